@@ -1,19 +1,25 @@
 package dev.eoslint.benchmarks.speed;
 
+import dev.eoslint.benchmarks.ChildProcess.Outcome;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A program that is measured.
  *
  * @param name its name
  * @param command the program and its arguments; the root of the tree follows them
- * @param exitCodes the exit codes with which it has done its work
+ * @param done whether it has done its work
  */
-record Competitor(String name, List<String> command, Set<Integer> exitCodes) {
+record Competitor(String name, List<String> command, Predicate<Outcome> done) {
 
   Competitor {
     command = List.copyOf(command);
-    exitCodes = Set.copyOf(exitCodes);
+  }
+
+  /** Creates a program that has done its work when it ends with one of {@code exitCodes}. */
+  Competitor(String name, List<String> command, Set<Integer> exitCodes) {
+    this(name, command, outcome -> exitCodes.contains(outcome.exitCode()));
   }
 }

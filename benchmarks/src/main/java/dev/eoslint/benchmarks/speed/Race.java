@@ -45,7 +45,7 @@ final class Race {
     List<String> command = new ArrayList<>(competitor.command());
     command.add(tree.toString());
     Outcome outcome = ChildProcess.run(command, tree, PATIENCE);
-    if (!competitor.exitCodes().contains(outcome.exitCode())) {
+    if (!competitor.done().test(outcome)) {
       throw new IOException(
           competitor.name()
               + " ended with exit code "

@@ -1,5 +1,6 @@
 package dev.eoslint.benchmarks.speed;
 
+import dev.eoslint.benchmarks.ChildProcess.Outcome;
 import dev.eoslint.benchmarks.speed.SpeedReport.Step;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -149,7 +150,6 @@ public final class SpeedCommand implements Callable<Integer> {
         Set.of(0, 3));
   }
 
-  /** PMD ends with 4 when it finds something, and with 5 when it could not parse something. */
   private static Competitor pmd(Path libraries, Path rule) {
     return new Competitor(
         SpeedReport.PMD,
@@ -166,7 +166,16 @@ public final class SpeedCommand implements Callable<Integer> {
             "--format",
             "text",
             "--dir"),
-        Set.of(0, 4, 5));
+        SpeedCommand::pmdIsDone);
+  }
+
+  /**
+   * PMD ends with 4 when it finds something, and with 5 when it could not parse something. Where it
+   * could not resolve a type it ends with 1, as it does when it fails, but sums its work up.
+   */
+  private static boolean pmdIsDone(Outcome outcome) {
+    return Set.of(0, 4, 5).contains(outcome.exitCode())
+        || (outcome.exitCode() == 1 && outcome.errors().contains("processing error"));
   }
 
   private static String java() {
