@@ -1,7 +1,7 @@
 package dev.eoslint.cli;
 
-import dev.eoslint.analyzer.lint.Deferred;
 import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.rules.BuiltInRules;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;

@@ -54,6 +54,9 @@ public record Catalogue(
 
   /** Returns this catalogue with what the settings say, which wins. */
   public Catalogue with(List<DeclaredClient> clients) {
+    if (clients.isEmpty()) {
+      return this;
+    }
     Map<String, TypeRules> all = new HashMap<>(rules);
     Set<String> declared = new HashSet<>(marks.getOrDefault(DECLARED, Set.of()));
     for (DeclaredClient client : clients) {
@@ -63,7 +66,9 @@ public record Catalogue(
         calls.addAll(known.rules());
       }
       all.put(
-          client.type(), new TypeRules(known == null ? Receiver.CLIENT : known.receiver(), calls));
+          client.type(),
+          new TypeRules(
+              known == null ? Receiver.CLIENT : known.receiver(), () -> List.copyOf(calls)));
       declared.add(client.type());
     }
     Map<String, Set<String>> allMarks = new HashMap<>(marks);

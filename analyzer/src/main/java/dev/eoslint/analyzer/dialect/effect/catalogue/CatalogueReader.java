@@ -26,7 +26,7 @@ final class CatalogueReader {
   private final Map<String, String> verbs = new HashMap<>();
   private final Map<String, String> interceptors = new HashMap<>();
   private final List<String> types = new ArrayList<>();
-  private final List<CallRule> block = new ArrayList<>();
+  private final List<String> block = new ArrayList<>();
   private Receiver receiver = Receiver.CLIENT;
 
   private CatalogueReader() {}
@@ -34,11 +34,11 @@ final class CatalogueReader {
   /**
    * Reads a catalogue.
    *
-   * @throws IllegalArgumentException if a line cannot be understood; the message names it
+   * @throws IllegalArgumentException if a type is described twice
    */
   static Catalogue read(String text) {
     CatalogueReader reader = new CatalogueReader();
-    for (String line : text.lines().toList()) {
+    for (String line : text.split("\n")) {
       if (!line.isBlank() && !line.startsWith("#")) {
         reader.line(line);
       }
@@ -49,13 +49,13 @@ final class CatalogueReader {
 
   private void line(String line) {
     if (Character.isWhitespace(line.charAt(0))) {
-      block.add(rule(line.strip()));
+      block.add(line);
       return;
     }
     if (!block.isEmpty()) {
       endBlock();
     }
-    List<String> words = List.of(line.strip().split("\\s+"));
+    List<String> words = words(line);
     List<String> rest = words.subList(1, words.size());
     Optional<Receiver> kind = Optional.ofNullable(RECEIVERS.get(words.get(0)));
     if (kind.isPresent()) {
@@ -71,7 +71,9 @@ final class CatalogueReader {
   }
 
   private void endBlock() {
-    TypeRules read = new TypeRules(receiver, block);
+    List<String> lines = List.copyOf(block);
+    TypeRules read =
+        new TypeRules(receiver, () -> lines.stream().map(line -> rule(line.strip())).toList());
     for (String type : types) {
       if (rules.put(type, read) != null) {
         throw new IllegalArgumentException("Type " + type + " is described twice");
@@ -98,7 +100,7 @@ final class CatalogueReader {
   }
 
   private static Step step(String written, String line) {
-    List<String> words = List.of(written.split("\\s+"));
+    List<String> words = words(written);
     Step.Kind kind = STEPS.get(words.get(0));
     if (kind == null) {
       throw new IllegalArgumentException("Unknown step '" + words.get(0) + "' in: " + line);
@@ -119,5 +121,15 @@ final class CatalogueReader {
     boolean optional = word.endsWith("?");
     String number = word.substring(1, word.length() - (optional ? 1 : 0));
     return new Step.Operand(Integer.parseInt(number), optional);
+  }
+
+  private static List<String> words(String line) {
+    List<String> words = new ArrayList<>();
+    for (String word : line.strip().split(" ")) {
+      if (!word.isEmpty()) {
+        words.add(word);
+      }
+    }
+    return words;
   }
 }

@@ -1,21 +1,39 @@
 package dev.eoslint.analyzer.dialect.effect.catalogue;
 
+import dev.eoslint.analyzer.source.Deferred;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
- * What the methods of a type say or do.
- *
- * @param receiver what its objects are
- * @param rules the rules in order
+ * What the methods of a type say or do. They are read when they are first asked for: an application
+ * uses few libraries.
  */
-public record TypeRules(Receiver receiver, List<CallRule> rules) {
+public final class TypeRules {
 
   private static final String CONSTRUCTOR = "<init>";
 
-  /** Copies the rules. */
-  public TypeRules {
-    rules = List.copyOf(rules);
+  private final Receiver receiver;
+
+  private final Deferred<List<CallRule>> rules;
+
+  TypeRules(Receiver receiver, Supplier<List<CallRule>> rules) {
+    this.receiver = receiver;
+    this.rules = new Deferred<>(rules);
+  }
+
+  /** Returns what an object of the type is. */
+  public Receiver receiver() {
+    return receiver;
+  }
+
+  /**
+   * Returns the rules, of which the first that fits counts.
+   *
+   * @throws IllegalArgumentException if a line of the catalogue cannot be understood
+   */
+  public List<CallRule> rules() {
+    return rules.get();
   }
 
   /**
@@ -26,11 +44,11 @@ public record TypeRules(Receiver receiver, List<CallRule> rules) {
    */
   public Optional<CallRule> rule(String method, int count) {
     Optional<CallRule> named =
-        rules.stream()
+        rules().stream()
             .filter(rule -> rule.methods().contains(method) && rule.accepts(count))
             .findFirst();
     return named.isPresent() || method.equals(CONSTRUCTOR)
         ? named
-        : rules.stream().filter(rule -> rule.methods().contains(CallRule.ANY_OTHER)).findFirst();
+        : rules().stream().filter(rule -> rule.methods().contains(CallRule.ANY_OTHER)).findFirst();
   }
 }

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.effect.catalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CatalogueReaderTest {
@@ -59,11 +60,11 @@ class CatalogueReaderTest {
   @Test
   void namesTheLineThatItDoesNotUnderstand() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> CatalogueReader.read("client a.B\n  send: jumps"))
+        .isThrownBy(() -> allRules(CatalogueReader.read("client a.B\n  send: jumps")))
         .withMessageContaining("'jumps'")
         .withMessageContaining("send: jumps");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> CatalogueReader.read("client a.B\n  send"))
+        .isThrownBy(() -> allRules(CatalogueReader.read("client a.B\n  send")))
         .withMessageContaining("send");
     assertThatIllegalArgumentException()
         .isThrownBy(
@@ -92,5 +93,14 @@ class CatalogueReaderTest {
         .extracting(Step::text)
         .isNotEmpty()
         .allSatisfy(type -> assertThat(catalogue.rulesOf(type)).as(type).isPresent());
+  }
+
+  @Test
+  void understandsEachLineOfTheCatalogueThatShips() {
+    assertThat(allRules(Catalogue.load())).isNotEmpty().noneMatch(rule -> rule.steps().isEmpty());
+  }
+
+  private static List<CallRule> allRules(Catalogue catalogue) {
+    return catalogue.rules().values().stream().flatMap(type -> type.rules().stream()).toList();
   }
 }

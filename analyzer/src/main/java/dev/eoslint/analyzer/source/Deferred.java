@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.lint;
+package dev.eoslint.analyzer.source;
 
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.lint;
+package dev.eoslint.analyzer.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
