@@ -15,6 +15,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>commons-cli</groupId>
+      <artifactId>commons-cli</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.eoslint</groupId>
       <artifactId>eoslint-analyzer</artifactId>
     </dependency>
@@ -25,10 +29,6 @@
     <dependency>
       <groupId>dev.eoslint</groupId>
       <artifactId>eoslint-rules</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
     </dependency>
   </dependencies>
 
@@ -65,6 +65,10 @@
             </manifest>
           </archive>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

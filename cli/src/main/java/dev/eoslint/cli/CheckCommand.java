@@ -16,60 +16,47 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Optional;
 import java.util.function.Supplier;
-import picocli.CommandLine.ArgGroup;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
+import org.apache.commons.cli.Option;
 
 /** Lints files and folders. */
-@Command(
-    name = "check",
-    description = {
-      "Lints the sources and configuration below each PATH.",
-      "",
-      "What the command line says wins over the settings file, and that over the defaults. The"
-          + " settings file is '.eoslint.yml' or 'eoslint.yml' in the root: the nearest folder from"
-          + " the PATHs upwards that holds one of them, '.git' or '.mvn'."
-    },
-    abbreviateSynopsis = true,
-    descriptionHeading = "%n",
-    parameterListHeading = "%nParameters:%n",
-    optionListHeading = "%nOptions:%n",
-    exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {
-      "0:No finding at or above the failing level.",
-      "1:Findings at or above the failing level.",
-      "2:Wrong command line or settings; nothing was analysed.",
-      "3:Something was not analysed, or a report was not written. Wins over 1."
-    })
-final class CheckCommand implements Callable<Integer> {
+final class CheckCommand implements Command {
+
+  private static final Option FORMAT =
+      Usage.option(
+          "format",
+          "NAME[=FILE]",
+          "text, json or sarif, to standard output or to a file. Repeatable. Default: text.");
+
+  private static final Option COLOR =
+      Usage.option(
+          "color",
+          "WHEN",
+          "auto, always or never. auto obeys NO_COLOR and FORCE_COLOR. Default: auto.");
+
+  private static final Usage USAGE =
+      new Usage(
+          "check",
+          "[OPTIONS] [PATH...]",
+          List.of(
+              "Lints the sources and configuration below each PATH.",
+              "What the command line says wins over the settings file, and that over the defaults."
+                  + " The settings file is '.eoslint.yml' or 'eoslint.yml' in the root: the nearest"
+                  + " folder from the PATHs upwards that holds one of them, '.git' or '.mvn'."),
+          List.of(
+              new Usage.TermSection(
+                  "Parameters",
+                  List.of(
+                      new Usage.Term(
+                          "[PATH...]",
+                          "Folders and single files; the working folder when there is none."))),
+              new Usage.OptionSection("Options", List.of(COLOR, FORMAT, Usage.HELP)),
+              SettingsOptions.SECTION,
+              ExitCode.section()));
 
   private final Supplier<Linter> linter;
   private final Surroundings surroundings;
-
-  @Parameters(
-      paramLabel = "PATH",
-      arity = "0..*",
-      description = "Folders and single files; the working folder when there is none.")
-  private List<String> paths = new ArrayList<>();
-
-  @Option(
-      names = "--format",
-      paramLabel = "NAME[=FILE]",
-      description =
-          "text, json or sarif, to standard output or to a file. Repeatable. Default: text.")
-  private List<String> formats = new ArrayList<>();
-
-  @Option(
-      names = "--color",
-      paramLabel = "WHEN",
-      description = "auto, always or never. auto obeys NO_COLOR and FORCE_COLOR. Default: auto.")
-  private String color = "auto";
-
-  @ArgGroup(validate = false, heading = "%nSettings, which win over those of the file:%n")
-  private SettingsOptions options = new SettingsOptions();
 
   CheckCommand(Supplier<Linter> linter, Surroundings surroundings) {
     this.linter = linter;
@@ -77,19 +64,29 @@ final class CheckCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws UsageException, SettingsException, IOException {
+  public Usage usage() {
+    return USAGE;
+  }
+
+  @Override
+  public ExitCode run(Arguments arguments) throws UsageException, SettingsException, IOException {
     long start = System.nanoTime();
-    List<FormatChoice> choices = FormatChoice.read(formats, surroundings.workingFolder());
-    ColorChoice colors = Word.read("--color", color, ColorChoice.words(), ColorChoice::of);
-    List<Path> inputs = inputs();
+    List<FormatChoice> choices =
+        FormatChoice.read(arguments.values(FORMAT), surroundings.workingFolder());
+    ColorChoice colors =
+        Word.read(
+            "--color", arguments.value(COLOR).orElse("auto"), ColorChoice.words(), ColorChoice::of);
+    List<Path> inputs = inputs(arguments.parameters());
     Path root = root(inputs);
-    LintSettings settings = options.over(settingsFile(root), linter.get().catalogue());
+    SettingsOptions options = new SettingsOptions(arguments);
+    LintSettings settings =
+        options.over(settingsFile(options.configFile(), root), linter.get().catalogue());
     LintResult result = linter.get().lint(new LintRequest(root, inputs, settings));
     ReportWriter writer =
         new ReportWriter(
             surroundings, colors.style(surroundings), Duration.ofNanos(System.nanoTime() - start));
     List<ReportNotWritable> failures = writer.write(result, choices);
-    return exitCode(result, settings, failures).number();
+    return exitCode(result, settings, failures);
   }
 
   private static ExitCode exitCode(
@@ -100,7 +97,7 @@ final class CheckCommand implements Callable<Integer> {
     return settings.failOn().isReachedBy(result) ? ExitCode.FINDINGS : ExitCode.CLEAN;
   }
 
-  private List<Path> inputs() throws UsageException {
+  private List<Path> inputs(List<String> paths) throws UsageException {
     List<Path> inputs = new ArrayList<>();
     for (String path : paths.isEmpty() ? List.of("") : paths) {
       inputs.add(input(path));
@@ -136,14 +133,14 @@ final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  private LintSettings settingsFile(Path root) throws UsageException, SettingsException {
-    if (options.configFile().isEmpty()) {
+  private LintSettings settingsFile(Optional<String> named, Path root)
+      throws UsageException, SettingsException {
+    if (named.isEmpty()) {
       return SettingsFile.readIn(root, linter.get().catalogue());
     }
-    Path file = input(options.configFile().get());
+    Path file = input(named.get());
     if (!Files.isRegularFile(file)) {
-      throw new UsageException(
-          "The settings file '%s' is not a file.".formatted(options.configFile().get()));
+      throw new UsageException("The settings file '%s' is not a file.".formatted(named.get()));
     }
     return SettingsFile.read(file, linter.get().catalogue());
   }

@@ -1,24 +1,15 @@
 package dev.eoslint.cli;
 
 import dev.eoslint.analyzer.lint.Linter;
-import dev.eoslint.analyzer.lint.NearestName;
 import dev.eoslint.analyzer.lint.SettingsException;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import picocli.CommandLine;
-import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Runs one command line and never ends the process. */
 final class CommandRun {
@@ -37,11 +28,7 @@ final class CommandRun {
 
   CommandRun(Surroundings surroundings) {
     this.surroundings = surroundings;
-    this.err = writer(surroundings.err());
-  }
-
-  private static PrintWriter writer(OutputStream stream) {
-    return new PrintWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8), true);
+    this.err = new PrintWriter(surroundings.err(), true, StandardCharsets.UTF_8);
   }
 
   /**
@@ -51,16 +38,17 @@ final class CommandRun {
    */
   int exitCode(Supplier<Linter> linter, String... arguments) {
     try {
-      String[] line = withCommand(arguments);
-      int exitCode = command(linter, line[0]).execute(line);
+      ExitCode exitCode = run(linter, List.of(arguments));
       surroundings.out().flush();
       surroundings.err().flush();
-      return exitCode;
+      return exitCode.number();
     } catch (OutOfMemoryError full) {
       return fault(
           "eoslint ran out of memory. Give it more with EOSLINT_JAVA_OPTIONS=-Xmx2g, or lint fewer"
               + " folders at once.");
-    } catch (IOException
+    } catch (UsageException
+        | SettingsException
+        | IOException
         | RuntimeException
         | StackOverflowError
         | LinkageError
@@ -69,22 +57,20 @@ final class CommandRun {
     }
   }
 
-  /** Reading the options of a command takes time, so only the help of all commands knows all. */
-  private CommandLine command(Supplier<Linter> linter, String first) {
-    CommandLine line = new CommandLine(new Eoslint());
-    COMMANDS.stream()
-        .filter(name -> name.equals(first) || !COMMANDS.contains(first))
-        .forEach(name -> line.addSubcommand(command(name, linter)));
-    return line.setExpandAtFiles(false)
-        .setOut(writer(surroundings.out()))
-        .setErr(err)
-        .setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF))
-        .setUsageHelpWidth(100)
-        .setParameterExceptionHandler((wrong, arguments) -> refuse(wrong))
-        .setExecutionExceptionHandler((failure, command, parsed) -> explain(failure));
+  /** A command line that names no command is one of {@link #DEFAULT_COMMAND}. */
+  private ExitCode run(Supplier<Linter> linter, List<String> line)
+      throws UsageException, SettingsException, IOException {
+    String first = line.isEmpty() ? "" : line.get(0);
+    if (TOP_LEVEL_OPTIONS.contains(first)) {
+      return tellOfProgram(linter, line);
+    }
+    boolean named = COMMANDS.contains(first);
+    Command command = command(named ? first : DEFAULT_COMMAND, linter);
+    Arguments arguments = Arguments.read(command.usage(), line.subList(named ? 1 : 0, line.size()));
+    return arguments.has(Usage.HELP) ? print(HelpText.of(command.usage())) : command.run(arguments);
   }
 
-  private Object command(String name, Supplier<Linter> linter) {
+  private Command command(String name, Supplier<Linter> linter) {
     return switch (name) {
       case "check" -> new CheckCommand(linter, surroundings);
       case "explain" -> new ExplainCommand(linter, surroundings);
@@ -93,36 +79,19 @@ final class CommandRun {
     };
   }
 
-  private static String[] withCommand(String... arguments) {
-    boolean named =
-        arguments.length > 0
-            && (COMMANDS.contains(arguments[0]) || TOP_LEVEL_OPTIONS.contains(arguments[0]));
-    return named
-        ? arguments
-        : Stream.concat(Stream.of(DEFAULT_COMMAND), Arrays.stream(arguments))
-            .toArray(String[]::new);
+  private ExitCode tellOfProgram(Supplier<Linter> linter, List<String> line)
+      throws UsageException, IOException {
+    Usage program =
+        ProgramUsage.of(COMMANDS.stream().map(name -> command(name, linter).usage()).toList());
+    return print(
+        Arguments.read(program, line).has(Usage.HELP)
+            ? HelpText.of(program)
+            : "eoslint " + ToolVersion.number() + "\n");
   }
 
-  private int refuse(ParameterException wrong) {
-    CommandLine command = wrong.getCommandLine();
-    String message = String.valueOf(wrong.getMessage());
-    if (wrong instanceof UnmatchedArgumentException unmatched) {
-      message = unmatched(unmatched.getUnmatched().get(0), command);
-    }
-    return usage(
-        message
-            + (message.endsWith(".") || message.endsWith("?") ? "" : ".")
-            + " See '%s --help'.".formatted(command.getCommandSpec().qualifiedName()));
-  }
-
-  private static String unmatched(String argument, CommandLine command) {
-    if (!argument.startsWith("-")) {
-      return "'%s' is one argument too many.".formatted(argument);
-    }
-    int equals = argument.indexOf('=');
-    String option = equals < 0 ? argument : argument.substring(0, equals);
-    Set<String> known = new TreeSet<>(command.getCommandSpec().optionsMap().keySet());
-    return "There is no option '%s'.%s".formatted(option, NearestName.question(option, known));
+  private ExitCode print(String text) throws IOException {
+    surroundings.out().write(text.getBytes(StandardCharsets.UTF_8));
+    return ExitCode.CLEAN;
   }
 
   private int explain(Throwable failure) {

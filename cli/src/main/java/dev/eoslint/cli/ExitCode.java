@@ -1,23 +1,32 @@
 package dev.eoslint.cli;
 
+import java.util.Arrays;
+
 /** What the exit code of the command means; the same for every output format. */
 enum ExitCode {
-  /** Nothing was found that makes the run fail. */
-  CLEAN(0),
-  /** There are findings at or above the failing level. */
-  FINDINGS(1),
-  /** The command line or the settings file is wrong; nothing was analysed. */
-  USAGE(2),
-  /** eoslint failed, a report could not be written, or something was not analysed. */
-  FAULT(3);
+  CLEAN(0, "No finding at or above the failing level."),
+  FINDINGS(1, "Findings at or above the failing level."),
+  USAGE(2, "Wrong command line or settings; nothing was analysed."),
+  FAULT(3, "Something was not analysed, or a report was not written. Wins over 1.");
 
   private final int number;
+  private final String meaning;
 
-  ExitCode(int number) {
+  ExitCode(int number, String meaning) {
     this.number = number;
+    this.meaning = meaning;
   }
 
   int number() {
     return number;
+  }
+
+  /** Returns all of them as the help lists them. */
+  static Usage.Section section() {
+    return new Usage.TermSection(
+        "Exit codes",
+        Arrays.stream(values())
+            .map(code -> new Usage.Term(Integer.toString(code.number), code.meaning))
+            .toList());
   }
 }

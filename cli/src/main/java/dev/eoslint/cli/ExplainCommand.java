@@ -6,26 +6,27 @@ import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.reports.RuleExplanation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
 
 /** Prints the page of one rule. */
-@Command(
-    name = "explain",
-    description = "Prints what there is to know about a rule: why it matters and how to repair it.",
-    descriptionHeading = "%n",
-    parameterListHeading = "%nParameters:%n",
-    optionListHeading = "%nOptions:%n")
-final class ExplainCommand implements Callable<Integer> {
+final class ExplainCommand implements Command {
+
+  private static final Usage.Term RULE = new Usage.Term("RULE", "The name of the rule.");
+
+  private static final Usage USAGE =
+      new Usage(
+          "explain",
+          "[-h] RULE",
+          List.of(
+              "Prints what there is to know about a rule: why it matters and how to repair it."),
+          List.of(
+              new Usage.TermSection("Parameters", List.of(RULE)),
+              new Usage.OptionSection("Options", List.of(Usage.HELP))));
 
   private final Supplier<Linter> linter;
   private final Surroundings surroundings;
-
-  @Parameters(paramLabel = "RULE", description = "The name of the rule.")
-  private String name = "";
 
   ExplainCommand(Supplier<Linter> linter, Surroundings surroundings) {
     this.linter = linter;
@@ -33,7 +34,14 @@ final class ExplainCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws UsageException, IOException {
+  public Usage usage() {
+    return USAGE;
+  }
+
+  @Override
+  public ExitCode run(Arguments arguments) throws UsageException, IOException {
+    arguments.requireParameters(RULE.label());
+    String name = arguments.parameters().get(0);
     RuleCatalogue catalogue = linter.get().catalogue();
     Optional<RuleDescription> rule = catalogue.find(name);
     if (rule.isEmpty()) {
@@ -41,6 +49,6 @@ final class ExplainCommand implements Callable<Integer> {
     }
     String text = new RuleExplanation(rule.get(), catalogue.onByDefault().contains(name)).text();
     surroundings.out().write(text.getBytes(StandardCharsets.UTF_8));
-    return ExitCode.CLEAN.number();
+    return ExitCode.CLEAN;
   }
 }

@@ -5,27 +5,28 @@ import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.reports.RuleTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Callable;
+import java.util.List;
 import java.util.function.Supplier;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import org.apache.commons.cli.Option;
 
 /** Prints all rules. */
-@Command(
-    name = "rules",
-    description = "Lists all rules, with severity, confidence and whether they are on by default.",
-    descriptionHeading = "%n",
-    optionListHeading = "%nOptions:%n")
-final class RulesCommand implements Callable<Integer> {
+final class RulesCommand implements Command {
 
   /** Where the index of rules finds the pages. */
   private static final String PAGES = "rules/";
 
+  private static final Option MARKDOWN =
+      Usage.flag("markdown", "Print a table in Markdown, with links to the pages.");
+
+  private static final Usage USAGE =
+      new Usage(
+          "rules",
+          "[-h] [--markdown]",
+          List.of("Lists all rules, with severity, confidence and whether they are on by default."),
+          List.of(new Usage.OptionSection("Options", List.of(Usage.HELP, MARKDOWN))));
+
   private final Supplier<Linter> linter;
   private final Surroundings surroundings;
-
-  @Option(names = "--markdown", description = "Print a table in Markdown, with links to the pages.")
-  private boolean markdown;
 
   RulesCommand(Supplier<Linter> linter, Surroundings surroundings) {
     this.linter = linter;
@@ -33,11 +34,17 @@ final class RulesCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException {
+  public Usage usage() {
+    return USAGE;
+  }
+
+  @Override
+  public ExitCode run(Arguments arguments) throws UsageException, IOException {
+    arguments.requireParameters();
     RuleCatalogue catalogue = linter.get().catalogue();
     RuleTable table = new RuleTable(catalogue.rules(), catalogue.onByDefault());
-    String text = markdown ? table.markdown(PAGES) : table.text();
+    String text = arguments.has(MARKDOWN) ? table.markdown(PAGES) : table.text();
     surroundings.out().write(text.getBytes(StandardCharsets.UTF_8));
-    return ExitCode.CLEAN.number();
+    return ExitCode.CLEAN;
   }
 }

@@ -8,8 +8,7 @@ import dev.eoslint.analyzer.rule.Confidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
+import org.apache.commons.cli.Option;
 
 /** The options that say the same as the settings file. */
 final class SettingsOptions {
@@ -17,63 +16,71 @@ final class SettingsOptions {
   private static final List<String> CONFIDENCES =
       List.of(Confidence.HIGH.word(), Confidence.MEDIUM.word(), Confidence.LOW.word());
 
-  @Option(
-      names = "--config",
-      paramLabel = "FILE",
-      description = "The settings file, instead of the one in the root.")
-  private @Nullable String config;
+  private static final Option CONFIG =
+      Usage.option("config", "FILE", "The settings file, instead of the one in the root.");
 
-  @Option(
-      names = "--fail-on",
-      paramLabel = "LEVEL",
-      description =
+  private static final Option FAIL_ON =
+      Usage.option(
+          "fail-on",
+          "LEVEL",
           "error, warning, info or never: the lowest severity that gives exit code 1."
-              + " Default: warning.")
-  private @Nullable String failOn;
+              + " Default: warning.");
 
-  @Option(
-      names = "--min-confidence",
-      paramLabel = "LEVEL",
-      description =
-          "high, medium or low: findings that are less sure are not shown. Default: medium.")
-  private @Nullable String minimumConfidence;
+  private static final Option MIN_CONFIDENCE =
+      Usage.option(
+          "min-confidence",
+          "LEVEL",
+          "high, medium or low: findings that are less sure are not shown. Default: medium.");
 
-  @Option(
-      names = "--select",
-      paramLabel = "RULE",
-      split = ",",
-      description = "Run only these rules. Repeatable, or several with commas.")
-  private List<String> selected = new ArrayList<>();
+  private static final Option SELECT =
+      Usage.option(
+          "select", "RULE[,RULE...]", "Run only these rules. Repeatable, or several with commas.");
 
-  @Option(
-      names = "--ignore",
-      paramLabel = "RULE",
-      split = ",",
-      description = "Do not run these rules. Repeatable, or several with commas.")
-  private List<String> ignored = new ArrayList<>();
+  private static final Option IGNORE =
+      Usage.option(
+          "ignore",
+          "RULE[,RULE...]",
+          "Do not run these rules. Repeatable, or several with commas.");
 
-  @Option(
-      names = "--exclude",
-      paramLabel = "GLOB",
-      description =
+  private static final Option EXCLUDE =
+      Usage.option(
+          "exclude",
+          "GLOB",
           "Do not read these paths, in addition to those of the file: '**/generated/**'."
-              + " Relative to the root. Repeatable.")
-  private List<String> excludes = new ArrayList<>();
+              + " Relative to the root. Repeatable.");
 
-  @Option(names = "--include-tests", description = "Lint test sources too.")
-  private boolean includeTests;
+  private static final Option INCLUDE_TESTS = Usage.flag("include-tests", "Lint test sources too.");
 
-  @Option(
-      names = "--kafka-version",
-      paramLabel = "VERSION",
-      description =
+  private static final Option KAFKA_VERSION =
+      Usage.option(
+          "kafka-version",
+          "VERSION",
           "The version of the Kafka clients, such as 3.9. Default: the lowest that the build files"
-              + " show, or else the newest known.")
-  private @Nullable String kafkaVersion;
+              + " show, or else the newest known.");
+
+  /** All of them as the help lists them. */
+  static final Usage.Section SECTION =
+      new Usage.OptionSection(
+          "Settings, which win over those of the file",
+          List.of(
+              CONFIG,
+              EXCLUDE,
+              FAIL_ON,
+              IGNORE,
+              INCLUDE_TESTS,
+              KAFKA_VERSION,
+              MIN_CONFIDENCE,
+              SELECT));
+
+  private final Arguments arguments;
+
+  SettingsOptions(Arguments arguments) {
+    this.arguments = arguments;
+  }
 
   /** Returns the settings file that the user names. */
-  Optional<String> configFile() {
-    return Optional.ofNullable(config);
+  Optional<String> configFile() throws UsageException {
+    return arguments.value(CONFIG);
   }
 
   /**
@@ -82,40 +89,47 @@ final class SettingsOptions {
    * @throws UsageException when an option has an unknown value or names an unknown rule
    */
   LintSettings over(LintSettings settings, RuleCatalogue catalogue) throws UsageException {
-    LintSettings all = settings.withExcludes(excludes);
-    if (includeTests) {
+    LintSettings all = settings.withExcludes(arguments.values(EXCLUDE));
+    if (arguments.has(INCLUDE_TESTS)) {
       all = all.withIncludeTests(true);
     }
-    if (failOn != null) {
-      all = all.withFailOn(Word.read("--fail-on", failOn, FailingLevel.words(), FailingLevel::of));
+    Optional<String> failOn = arguments.value(FAIL_ON);
+    if (failOn.isPresent()) {
+      all =
+          all.withFailOn(
+              Word.read("--fail-on", failOn.get(), FailingLevel.words(), FailingLevel::of));
     }
-    if (minimumConfidence != null) {
+    Optional<String> minimumConfidence = arguments.value(MIN_CONFIDENCE);
+    if (minimumConfidence.isPresent()) {
       all =
           all.withMinimumConfidence(
-              Word.read("--min-confidence", minimumConfidence, CONFIDENCES, Confidence::of));
+              Word.read("--min-confidence", minimumConfidence.get(), CONFIDENCES, Confidence::of));
     }
-    if (kafkaVersion != null) {
-      all = all.withKafkaVersion(version(kafkaVersion));
+    Optional<String> kafkaVersion = arguments.value(KAFKA_VERSION);
+    if (kafkaVersion.isPresent()) {
+      all = all.withKafkaVersion(version(kafkaVersion.get()));
     }
     return withRules(all, catalogue);
   }
 
   private LintSettings withRules(LintSettings settings, RuleCatalogue catalogue)
       throws UsageException {
-    requireRules(selected, catalogue);
-    requireRules(ignored, catalogue);
+    List<String> selected = rules(SELECT, catalogue);
+    List<String> ignored = rules(IGNORE, catalogue);
     LintSettings chosen =
         selected.isEmpty() ? settings : settings.withOnlyRules(selected, catalogue);
     return chosen.withoutRules(ignored);
   }
 
-  private static void requireRules(List<String> names, RuleCatalogue catalogue)
-      throws UsageException {
+  private List<String> rules(Option option, RuleCatalogue catalogue) throws UsageException {
+    List<String> names = new ArrayList<>();
+    arguments.values(option).forEach(value -> names.addAll(List.of(value.split(","))));
     for (String name : names) {
       if (!catalogue.contains(name)) {
         throw new UsageException(catalogue.unknown(name) + " 'eoslint rules' lists all rules.");
       }
     }
+    return names;
   }
 
   private static KafkaVersion version(String text) throws UsageException {

@@ -114,6 +114,12 @@ final class CheckCommandTest {
         "chekc | There is no file or folder 'chekc'. Did you mean the command 'check'?",
         "--formt=json | There is no option '--formt'. Did you mean '--format'? See 'eoslint check"
             + " --help'.",
+        "--form=json | There is no option '--form'. Did you mean '--format'? See 'eoslint check"
+            + " --help'.",
+        "--include-tests=no | The option '--include-tests' takes no value. See 'eoslint check"
+            + " --help'.",
+        "--color=never --color=always | The option '--color' can be given only once. See 'eoslint"
+            + " check --help'.",
         "-x | There is no option '-x'. See 'eoslint check --help'.",
         "--format | Missing required parameter for option '--format' (NAME[=FILE]). See 'eoslint"
             + " check --help'.",

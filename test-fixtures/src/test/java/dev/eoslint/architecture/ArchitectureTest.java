@@ -120,7 +120,7 @@ final class ArchitectureTest {
         new Library("net.sf.jsqlparser", DIALECT + ".effect.sql"),
         new Library("org.snakeyaml.engine", CONFIG),
         new Library("org.apache.maven", MAVEN),
-        new Library("picocli", CLI, REPORTS));
+        new Library("org.apache.commons.cli", CLI));
   }
 
   @ParameterizedTest
