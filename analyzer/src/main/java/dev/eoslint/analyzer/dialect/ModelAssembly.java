@@ -100,6 +100,7 @@ final class ModelAssembly {
         deployments,
         brokers.clusters(),
         brokers.topics(),
+        brokers.transactionVersions(),
         new CreatedTopics(modules).of(facts.topics()),
         brokerSettings);
   }

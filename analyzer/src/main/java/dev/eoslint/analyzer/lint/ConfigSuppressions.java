@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds suppressions in properties and YAML, whose comments end with their line. */
+/** Finds suppressions in properties, YAML and shell scripts, whose comments end with their line. */
 final class ConfigSuppressions {
 
   private final SourceText text;
@@ -19,22 +19,26 @@ final class ConfigSuppressions {
   private final boolean trailingComments;
 
   private ConfigSuppressions(
-      SourceText text, ConfigFile file, String leaders, boolean trailingComments) {
+      SourceText text, List<ConfigDocument> documents, String leaders, boolean trailingComments) {
     this.text = text;
-    this.entries =
-        file.documents().stream().map(ConfigDocument::entries).flatMap(List::stream).toList();
+    this.entries = documents.stream().map(ConfigDocument::entries).flatMap(List::stream).toList();
     this.leaders = leaders;
     this.trailingComments = trailingComments;
   }
 
   /** Returns the suppressions of a properties file, where a comment has a line of its own. */
   static List<Suppression> inProperties(SourceText text, ConfigFile file) {
-    return new ConfigSuppressions(text, file, "#!", false).read();
+    return new ConfigSuppressions(text, file.documents(), "#!", false).read();
   }
 
   /** Returns the suppressions of a YAML file. */
   static List<Suppression> inYaml(SourceText text, ConfigFile file) {
-    return new ConfigSuppressions(text, file, "#", true).read();
+    return new ConfigSuppressions(text, file.documents(), "#", true).read();
+  }
+
+  /** Returns the suppressions of a shell script. */
+  static List<Suppression> inShell(SourceText text) {
+    return new ConfigSuppressions(text, List.of(), "#", true).read();
   }
 
   private List<Suppression> read() {

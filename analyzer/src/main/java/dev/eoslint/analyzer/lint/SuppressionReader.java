@@ -44,6 +44,7 @@ final class SuppressionReader {
       case YAML -> ConfigSuppressions.inYaml(text, ConfigReaders.yaml().read(text));
       case PROPERTIES ->
           ConfigSuppressions.inProperties(text, ConfigReaders.properties().read(text));
+      case SHELL -> ConfigSuppressions.inShell(text);
       case XML -> XmlSuppressions.in(text);
       default -> List.of();
     };

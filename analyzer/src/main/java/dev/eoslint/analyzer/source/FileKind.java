@@ -14,6 +14,8 @@ public enum FileKind {
   XML,
   /** JSON: {@code .json}. */
   JSON,
+  /** Shell scripts: {@code .sh}, {@code .bash}. */
+  SHELL,
   /**
    * Gradle build scripts and version catalogues: {@code .gradle}, {@code .gradle.kts}, {@code
    * .versions.toml}.
@@ -34,6 +36,7 @@ public enum FileKind {
       case "yaml", "yml" -> Optional.of(YAML);
       case "xml" -> Optional.of(XML);
       case "json" -> Optional.of(JSON);
+      case "sh", "bash" -> Optional.of(SHELL);
       case "gradle" -> Optional.of(GRADLE);
       case "kts" -> gradle(fileName, ".gradle.kts");
       case "toml" -> gradle(fileName, ".versions.toml");

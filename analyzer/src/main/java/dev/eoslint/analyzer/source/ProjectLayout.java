@@ -63,8 +63,8 @@ final class ProjectLayout {
       Set.of(
           "avsc", "bat", "class", "cmd", "conf", "cpp", "css", "csv", "gif", "go", "gz", "h",
           "html", "ico", "jar", "jpg", "js", "jsp", "jsx", "kt", "less", "lock", "log", "map", "md",
-          "pem", "pdf", "php", "png", "proto", "py", "rb", "rs", "rst", "scala", "scss", "sh",
-          "sql", "svg", "tf", "ts", "tsx", "ttf", "txt", "vue", "woff", "woff2", "zip");
+          "pem", "pdf", "php", "png", "proto", "py", "rb", "rs", "rst", "scala", "scss", "sql",
+          "svg", "tf", "ts", "tsx", "ttf", "txt", "vue", "woff", "woff2", "zip");
 
   private static final Pattern WORD_BOUNDARY = Pattern.compile("[-_.]|(?<=[a-z0-9])(?=[A-Z])");
 

@@ -3,6 +3,7 @@ package dev.eoslint.rules.broker;
 import dev.eoslint.analyzer.kafka.BrokerKey;
 import dev.eoslint.analyzer.model.BrokerCluster;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.TransactionVersion;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
@@ -10,10 +11,11 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A rule that reports brokers that append to a partition without asking whether its transaction is
- * open.
+ * open, or that cannot tell one transaction of a producer from the next.
  *
  * <p>Source: KIP-890.
  */
@@ -26,6 +28,8 @@ import java.util.List;
     kafkaVersions = "brokers 3.6 and later",
     tags = {"broker", "transactions"})
 public final class BrokerTransactionVerificationDisabled implements Rule {
+
+  private static final Set<String> OLD_PROTOCOLS = Set.of("0", "1");
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -44,6 +48,20 @@ public final class BrokerTransactionVerificationDisabled implements Rule {
             .forEach(problems::add);
       }
     }
+    application.transactionVersions().stream()
+        .filter(version -> OLD_PROTOCOLS.contains(version.level()))
+        .map(BrokerTransactionVerificationDisabled::oldProtocol)
+        .forEach(problems::add);
     return problems;
+  }
+
+  private static Problem oldProtocol(TransactionVersion version) {
+    return Problem.at(
+            version.site(),
+            ("This command keeps 'transaction.version' at '%s'. Producers then keep their epoch"
+                    + " from one transaction to the next, so that a write that arrives late can"
+                    + " become part of the next one; use level '2' on brokers 4.0 and later.")
+                .formatted(version.level()))
+        .withSeverity(Severity.INFO);
   }
 }

@@ -35,6 +35,7 @@ public final class BrokerReader {
                 Comparator.comparing(BrokerCluster::file)
                     .thenComparing(cluster -> cluster.brokers().get(0).site()))
             .toList(),
-        strimzi.topics().stream().sorted(Comparator.comparing(DeclaredTopic::site)).toList());
+        strimzi.topics().stream().sorted(Comparator.comparing(DeclaredTopic::site)).toList(),
+        FeatureCommands.read(files));
   }
 }

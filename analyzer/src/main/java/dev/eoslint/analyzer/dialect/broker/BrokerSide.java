@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.broker;
 
 import dev.eoslint.analyzer.model.BrokerCluster;
 import dev.eoslint.analyzer.model.DeclaredTopic;
+import dev.eoslint.analyzer.model.TransactionVersion;
 import java.util.List;
 
 /**
@@ -9,12 +10,17 @@ import java.util.List;
  *
  * @param clusters in the order of their files
  * @param topics in the order of their sites
+ * @param transactionVersions in the order of their sites
  */
-public record BrokerSide(List<BrokerCluster> clusters, List<DeclaredTopic> topics) {
+public record BrokerSide(
+    List<BrokerCluster> clusters,
+    List<DeclaredTopic> topics,
+    List<TransactionVersion> transactionVersions) {
 
   /** Copies the lists. */
   public BrokerSide {
     clusters = List.copyOf(clusters);
     topics = List.copyOf(topics);
+    transactionVersions = List.copyOf(transactionVersions);
   }
 }

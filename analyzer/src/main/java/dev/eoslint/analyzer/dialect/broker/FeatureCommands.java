@@ -1,0 +1,111 @@
+package dev.eoslint.analyzer.dialect.broker;
+
+import dev.eoslint.analyzer.config.ConfigDocument;
+import dev.eoslint.analyzer.config.ConfigEntry;
+import dev.eoslint.analyzer.config.ShellCommand;
+import dev.eoslint.analyzer.dialect.ConfigurationFiles;
+import dev.eoslint.analyzer.model.TransactionVersion;
+import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceText;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The level of the feature {@code transaction.version} that commands give to a cluster: in shell
+ * scripts, and in the commands of containers and jobs.
+ *
+ * <p>Source: KIP-1022, for {@code kafka-storage format} and {@code kafka-features}.
+ */
+final class FeatureCommands {
+
+  private static final String FEATURE = "transaction.version";
+
+  private static final Pattern TOOL =
+      Pattern.compile("(?:.*/)?kafka-(?:storage|features)(?:\\.sh)?");
+  private static final Pattern LEVEL =
+      Pattern.compile("(?:--feature=)?transaction\\.version(?:=(.*))?");
+  private static final Pattern COMMAND_KEY =
+      Pattern.compile("(.*)\\.(?:args|cmd|command|entrypoint|run|script|shell)(?:\\[\\d+])?");
+
+  private static final Set<String> SETTING = Set.of("format", "upgrade", "downgrade", "disable");
+  private static final Set<String> WITHOUT_EFFECT = Set.of("--dry-run", "echo", "printf");
+
+  private FeatureCommands() {}
+
+  /** Returns the last level that each file sets, without the files that serve development. */
+  static List<TransactionVersion> read(ConfigurationFiles files) {
+    return Stream.of(FileKind.SHELL, FileKind.YAML)
+        .flatMap(kind -> files.ofKind(kind).stream())
+        .filter(file -> file.matters() && files.text(file).content().contains(FEATURE))
+        .filter(file -> DevelopmentSigns.in(file.path(), List.of()).isEmpty())
+        .flatMap(file -> last(commands(file, files)).stream())
+        .sorted(Comparator.comparing(TransactionVersion::site))
+        .toList();
+  }
+
+  private static List<ShellCommand> commands(SourceFile file, ConfigurationFiles files) {
+    return file.kind() == FileKind.SHELL
+        ? ShellCommand.in(files.text(file))
+        : files.read(file).stream()
+            .flatMap(content -> content.documents().stream())
+            .flatMap(FeatureCommands::commands)
+            .toList();
+  }
+
+  /** The command of a container and its arguments, each a text or a list, are one script. */
+  private static Stream<ShellCommand> commands(ConfigDocument document) {
+    Map<String, List<ConfigEntry>> scripts = new LinkedHashMap<>();
+    for (ConfigEntry entry : document.entries()) {
+      Matcher key = COMMAND_KEY.matcher(entry.key());
+      if (key.matches()) {
+        scripts.computeIfAbsent(key.group(1), first -> new ArrayList<>()).add(entry);
+      }
+    }
+    return scripts.values().stream().flatMap(FeatureCommands::commands);
+  }
+
+  private static Stream<ShellCommand> commands(List<ConfigEntry> parts) {
+    String script = parts.stream().map(ConfigEntry::value).collect(Collectors.joining(" "));
+    return parts.stream()
+        .filter(part -> part.value().contains(FEATURE))
+        .map(ConfigEntry::site)
+        .flatMap(
+            site ->
+                ShellCommand.in(new SourceText(site.file(), script)).stream()
+                    .map(command -> new ShellCommand(command.words(), site)));
+  }
+
+  private static Optional<TransactionVersion> last(List<ShellCommand> commands) {
+    return commands.stream()
+        .filter(command -> setsFeatures(command.words()))
+        .flatMap(FeatureCommands::levels)
+        .reduce((earlier, later) -> later);
+  }
+
+  private static boolean setsFeatures(List<String> words) {
+    return words.stream().anyMatch(TOOL.asMatchPredicate())
+        && !Collections.disjoint(words, SETTING)
+        && Collections.disjoint(words, WITHOUT_EFFECT);
+  }
+
+  private static Stream<TransactionVersion> levels(ShellCommand command) {
+    String unnamed = command.words().contains("disable") ? "0" : "";
+    return command.words().stream()
+        .map(LEVEL::matcher)
+        .filter(Matcher::matches)
+        .map(level -> Objects.requireNonNullElse(level.group(1), unnamed))
+        .map(level -> new TransactionVersion(level, command.site()));
+  }
+}
