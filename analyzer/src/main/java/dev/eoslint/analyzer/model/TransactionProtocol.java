@@ -41,4 +41,25 @@ public record TransactionProtocol(
   public List<PollingFault> pollingFaults(PollingFault.Kind kind) {
     return pollingFaults.stream().filter(fault -> fault.kind() == kind).toList();
   }
+
+  /** Returns the ways on which the same call, over the same calls, can meet an open transaction. */
+  public List<ProducerCall> inTransaction(ProducerCall call) {
+    return calls.stream()
+        .filter(other -> other.site().equals(call.site()) && other.path().equals(call.path()))
+        .filter(other -> !other.before(ProducerState.InTransaction.class).isEmpty())
+        .toList();
+  }
+
+  /**
+   * Returns whether a condition may keep a call from being made until a later round of its loop,
+   * when an earlier one has begun a transaction.
+   */
+  public boolean mayWaitForBegin(ProducerCall call) {
+    boolean beforeAny =
+        call.before(ProducerState.Ready.class).stream()
+            .allMatch(ready -> ready.by() == ProducerCall.Kind.INITIALISE);
+    return call.conditional()
+        && inTransaction(call).stream()
+            .anyMatch(later -> beforeAny || later.before().containsAll(call.before()));
+  }
 }

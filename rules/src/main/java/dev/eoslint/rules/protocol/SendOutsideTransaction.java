@@ -31,6 +31,7 @@ public final class SendOutsideTransaction implements Rule {
   public List<Problem> judge(KafkaApplication application) {
     return application.protocol().calls(ProducerCall.Kind.SEND).stream()
         .filter(call -> call.isAlways(ProducerState.Ready.class) || isBeforeInitialisation(call))
+        .filter(call -> !application.protocol().mayWaitForBegin(call))
         .map(SendOutsideTransaction::problem)
         .toList();
   }

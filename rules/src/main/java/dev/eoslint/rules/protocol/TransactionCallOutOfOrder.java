@@ -96,7 +96,9 @@ public final class TransactionCallOutOfOrder implements Rule {
 
   private static Optional<Problem> withoutTransaction(
       ProducerCall call, KafkaApplication application) {
-    if (!call.isAlways(ProducerState.Ready.class) || isOnlySometimes(call, application)) {
+    if (!call.isAlways(ProducerState.Ready.class)
+        || isOnlySometimes(call, application)
+        || application.protocol().mayWaitForBegin(call)) {
       return Optional.empty();
     }
     ProducerState.Ready ready = call.before(ProducerState.Ready.class).get(0);
@@ -119,11 +121,7 @@ public final class TransactionCallOutOfOrder implements Rule {
     boolean unaborted =
         call.before(ProducerState.Ready.class).stream()
             .noneMatch(ready -> ready.by() == ProducerCall.Kind.ABORT);
-    return call.handling()
-        && unaborted
-        && application.protocol().calls().stream()
-            .filter(other -> other.site().equals(call.site()) && other.path().equals(call.path()))
-            .anyMatch(other -> !other.before(ProducerState.InTransaction.class).isEmpty());
+    return call.handling() && unaborted && !application.protocol().inTransaction(call).isEmpty();
   }
 
   private static String after(ProducerState.Ready ready) {

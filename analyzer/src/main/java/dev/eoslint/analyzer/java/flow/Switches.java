@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.java.flow;
 
 import dev.eoslint.analyzer.java.tree.Expression;
 import dev.eoslint.analyzer.java.value.AbstractValue;
+import dev.eoslint.analyzer.java.value.Frame;
 import dev.eoslint.analyzer.java.value.State;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,15 +55,20 @@ final class Switches {
   private List<State> executeCases(Expression.Switch choice, CaseLabels labels, Position at) {
     List<State> ends = new ArrayList<>();
     Optional<State> falling = Optional.empty();
-    for (Expression.Case each : choice.cases()) {
+    List<Optional<State>> chosen =
+        choice.cases().stream().map(each -> labels.entering(each, at.state())).toList();
+    boolean open = chosen.stream().filter(Optional::isPresent).count() > 1;
+    for (int index = 0; index < chosen.size(); index++) {
+      Expression.Case each = choice.cases().get(index);
       List<State> entering = new ArrayList<>();
-      labels.entering(each, at.state()).ifPresent(entering::add);
+      chosen.get(index).ifPresent(entering::add);
       falling.ifPresent(entering::add);
       if (entering.isEmpty()) {
         continue;
       }
       State start = State.join(entering).orElseThrow();
-      boolean ended = interpreter.statements().executeAll(each.body(), at.with(start));
+      Frame frame = open ? at.frame().under(choice.selector().site()) : at.frame();
+      boolean ended = interpreter.statements().executeAll(each.body(), at.with(start).with(frame));
       falling = Optional.of(start).filter(state -> ended && !each.arrow());
       if (ended && each.arrow()) {
         ends.add(start);

@@ -1,0 +1,29 @@
+package com.acme.quarry;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+public final class ScriptedLoad {
+
+  public static void write(String servers, List<String> steps) {
+    Map<String, Object> settings = new HashMap<>();
+    settings.put("bootstrap.servers", servers);
+    settings.put("transactional.id", "quarry-" + System.getenv("POD_NAME"));
+    try (KafkaProducer<String, String> producer =
+        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+      producer.initTransactions();
+      for (String step : steps) {
+        switch (step) {
+          case "begin" -> producer.beginTransaction();
+          case "commit" -> producer.commitTransaction();
+          case "abort" -> producer.abortTransaction();
+          default -> producer.send(new ProducerRecord<>("blocks", step));
+        }
+      }
+    }
+  }
+}
