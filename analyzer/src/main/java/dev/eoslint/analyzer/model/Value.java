@@ -327,7 +327,8 @@ public sealed interface Value {
       return "<" + random.evidence + ">";
     } else if (this instanceof Composite composite) {
       StringBuilder text = new StringBuilder();
-      composite.parts.forEach(part -> text.append(part.display()));
+      composite.parts.forEach(
+          part -> text.append(part instanceof OneOf ? "(" + part.display() + ")" : part.display()));
       return text.toString();
     } else if (this instanceof OneOf oneOf) {
       return String.join(" or ", oneOf.alternatives.stream().map(Value::display).toList());
