@@ -41,8 +41,10 @@ final class FileBytes {
     if (utf16().isPresent()) {
       return length >= 4 && bytes[2] == 0 && bytes[3] == 0;
     }
-    for (int index = 0; index < Math.min(length, BINARY_PROBE); index++) {
-      if (bytes[index] == 0) {
+    byte[] content = bytes;
+    int probed = Math.min(length, BINARY_PROBE);
+    for (int index = 0; index < probed; index++) {
+      if (content[index] == 0) {
         return true;
       }
     }

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.source;
 
 import dev.eoslint.analyzer.model.Site;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The decoded text of a file, which knows positions. CR LF, LF and CR each end a line.
@@ -12,7 +13,9 @@ public final class SourceText {
 
   private final String path;
   private final String content;
-  private final int[] lineStarts;
+
+  /** Many texts are only searched, and never asked for a position. */
+  private volatile int @Nullable [] knownLineStarts;
 
   /**
    * Creates a text.
@@ -23,7 +26,6 @@ public final class SourceText {
   public SourceText(String path, String content) {
     this.path = path;
     this.content = content;
-    this.lineStarts = lineStarts(content);
   }
 
   /** Returns the path relative to the root of the tree. */
@@ -38,7 +40,7 @@ public final class SourceText {
 
   /** Returns the number of lines; a final line end opens an empty last line. */
   public int lineCount() {
-    return lineStarts.length;
+    return lineStarts().length;
   }
 
   /**
@@ -47,11 +49,11 @@ public final class SourceText {
    * @param line 1-based; a line that does not exist is the empty text
    */
   public String line(int line) {
-    if (line < 1 || line > lineStarts.length) {
+    if (line < 1 || line > lineStarts().length) {
       return "";
     }
-    int start = lineStarts[line - 1];
-    int end = line < lineStarts.length ? lineStarts[line] : content.length();
+    int start = lineStarts()[line - 1];
+    int end = line < lineStarts().length ? lineStarts()[line] : content.length();
     while (end > start && isLineEnd(content.charAt(end - 1))) {
       end--;
     }
@@ -60,13 +62,13 @@ public final class SourceText {
 
   /** Returns the 1-based line of the character at {@code offset}. */
   public int lineOf(int offset) {
-    int found = Arrays.binarySearch(lineStarts, offset);
+    int found = Arrays.binarySearch(lineStarts(), offset);
     return found >= 0 ? found + 1 : -found - 1;
   }
 
   /** Returns the 1-based column of the character at {@code offset}. */
   public int columnOf(int offset) {
-    return offset - lineStarts[lineOf(offset) - 1] + 1;
+    return offset - lineStarts()[lineOf(offset) - 1] + 1;
   }
 
   /**
@@ -76,25 +78,39 @@ public final class SourceText {
    * @param column 1-based column
    */
   public int offset(int line, int column) {
-    int start = lineStarts[Math.min(Math.max(line, 1), lineStarts.length) - 1];
+    int start = lineStarts()[Math.min(Math.max(line, 1), lineStarts().length) - 1];
     return Math.min(start + Math.max(column, 1) - 1, content.length());
   }
 
   /** Returns the site of the characters from {@code start} to before {@code end}. */
   public Site site(int start, int end) {
-    return new Site(path, lineOf(start), columnOf(start), lineOf(end), columnOf(end));
+    int first = lineOf(start);
+    int last =
+        end >= start && first < lineStarts().length && end < lineStarts()[first]
+            ? first
+            : lineOf(end);
+    return new Site(
+        path, first, start - lineStarts()[first - 1] + 1, last, end - lineStarts()[last - 1] + 1);
   }
 
-  private static int[] lineStarts(String content) {
+  private int[] lineStarts() {
+    int[] starts = knownLineStarts;
+    if (starts == null) {
+      starts = lineStarts(content.toCharArray());
+      knownLineStarts = starts;
+    }
+    return starts;
+  }
+
+  private static int[] lineStarts(char[] content) {
     int[] starts = new int[64];
     int count = 1;
-    for (int index = 0; index < content.length(); index++) {
-      char character = content.charAt(index);
+    for (int index = 0; index < content.length; index++) {
+      char character = content[index];
       if (!isLineEnd(character)) {
         continue;
       }
-      boolean crLf =
-          character == '\r' && index + 1 < content.length() && content.charAt(index + 1) == '\n';
+      boolean crLf = character == '\r' && index + 1 < content.length && content[index + 1] == '\n';
       if (crLf) {
         index++;
       }

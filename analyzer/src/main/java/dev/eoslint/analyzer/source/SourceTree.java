@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * The files in the scope of a run.
@@ -35,7 +37,8 @@ public final class SourceTree {
 
   private final Path root;
   private final List<SourceFile> files;
-  private final Map<String, List<SourceFile>> javaFilesByName;
+  private final Map<String, List<SourceFile>> filesByName = new HashMap<>();
+  private final Map<FileKind, List<SourceFile>> filesByKind = new EnumMap<>(FileKind.class);
   private final Notices notices;
   private final Map<String, WeakReference<SourceText>> texts = new ConcurrentHashMap<>();
   private final Map<String, List<SourceFile>> javaFilesByWord = new ConcurrentHashMap<>();
@@ -43,18 +46,23 @@ public final class SourceTree {
 
   private SourceTree(Path root, List<ScannedFile> scanned, Notices notices) {
     this.root = root;
-    this.files = scanned.stream().map(ScannedFile::file).toList();
     this.notices = notices;
-    this.wordIndex =
-        new WordIndex(
-            scanned.stream().filter(each -> each.file().kind() == FileKind.JAVA).toList(),
-            (file, buffer) -> content(file, buffer).withAsciiBytes());
-    this.javaFilesByName = new HashMap<>();
-    for (SourceFile file : files) {
-      if (file.kind() == FileKind.JAVA) {
-        javaFilesByName.computeIfAbsent(file.name(), unused -> new ArrayList<>()).add(file);
+    List<SourceFile> all = new ArrayList<>(scanned.size());
+    List<ScannedFile> java = new ArrayList<>(scanned.size());
+    for (ScannedFile each : scanned) {
+      all.add(each.file());
+      index(each.file());
+      if (each.file().kind() == FileKind.JAVA) {
+        java.add(each);
       }
     }
+    this.files = Collections.unmodifiableList(all);
+    this.wordIndex = new WordIndex(java, (file, buffer) -> content(file, buffer).withAsciiBytes());
+  }
+
+  private void index(SourceFile file) {
+    filesByKind.computeIfAbsent(file.kind(), first -> new ArrayList<>()).add(file);
+    filesByName.computeIfAbsent(file.name(), first -> new ArrayList<>(1)).add(file);
   }
 
   /**
@@ -94,12 +102,12 @@ public final class SourceTree {
 
   /** Returns the files of a kind, sorted by path. */
   public List<SourceFile> files(FileKind kind) {
-    return files.stream().filter(file -> file.kind() == kind).toList();
+    return Collections.unmodifiableList(filesByKind.getOrDefault(kind, List.of()));
   }
 
   /** Returns the files of a kind that hold a trigger word, sorted by path. */
   public List<SourceFile> mattering(FileKind kind) {
-    return files.stream().filter(file -> file.kind() == kind && file.matters()).toList();
+    return files(kind).stream().filter(SourceFile::matters).toList();
   }
 
   /**
@@ -150,7 +158,7 @@ public final class SourceTree {
 
   /** Returns the Java files called {@code <simpleTypeName>.java}, sorted by path. */
   public List<SourceFile> javaFilesNamed(String simpleTypeName) {
-    List<SourceFile> found = javaFilesByName.get(simpleTypeName + ".java");
+    List<SourceFile> found = filesByName.get(simpleTypeName + ".java");
     return found == null ? List.of() : Collections.unmodifiableList(found);
   }
 
@@ -178,6 +186,19 @@ public final class SourceTree {
    */
   public List<SourceFile> matteringJavaFilesContaining(List<String> words) {
     return wordIndex.filesContaining(words, SourceFile::matters);
+  }
+
+  /**
+   * Returns a test, for one thread, that all Java files pass that contain one of {@code words}, and
+   * a few others.
+   */
+  public Predicate<SourceFile> perhapsContaining(List<String> words) {
+    return wordIndex.perhapsContaining(words);
+  }
+
+  /** Returns the Java files that contain {@code word}, and a few others, sorted by path. */
+  public List<SourceFile> javaFilesPerhapsContaining(String word) {
+    return wordIndex.filesPerhapsContaining(word);
   }
 
   /** Returns what reading has to tell so far, in the natural order of notices. */

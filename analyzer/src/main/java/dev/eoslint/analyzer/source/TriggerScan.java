@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.source;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,9 +25,10 @@ final class TriggerScan {
 
   /** Returns the files that are text, not too large and can be read, in the same order. */
   List<ScannedFile> read(List<FoundFile> files) {
-    return Workers.map(files, FileBuffer.FILES_PER_THREAD, FileBuffer::new, this::read).stream()
-        .flatMap(Optional::stream)
-        .toList();
+    List<ScannedFile> read = new ArrayList<>(files.size());
+    Workers.map(files, FileBuffer.FILES_PER_THREAD, FileBuffer::new, this::read)
+        .forEach(file -> file.ifPresent(read::add));
+    return read;
   }
 
   private Optional<ScannedFile> read(FoundFile found, FileBuffer buffer) {
@@ -47,7 +49,8 @@ final class TriggerScan {
               found.path().toString(), found.location(), found.kind(), found.test(), matters);
       boolean askedForWords = found.kind() == FileKind.JAVA;
       return Optional.of(
-          new ScannedFile(file, askedForWords ? WordFilter.of(searched) : WordFilter.EMPTY));
+          new ScannedFile(
+              file, askedForWords ? WordFilter.ofCapitalised(searched) : WordFilter.EMPTY));
     } catch (IOException unreadable) {
       notices.incomplete(found.path().toString(), Notices.FILE_UNREADABLE);
       return Optional.empty();

@@ -49,16 +49,35 @@ final class WordCursor {
 
   /** Moves to the next word and returns whether there is one. */
   boolean next() {
+    byte[] text = bytes;
+    int end = length;
+    int index = position;
+    while (index < end && !isPartOfWord(text[index])) {
+      index++;
+    }
+    return take(index);
+  }
+
+  /** Moves to the next word that begins with A to Z and returns whether there is one. */
+  boolean nextCapitalised() {
     // Each byte of a tree passes here: fields are read and written once for each word.
     byte[] text = bytes;
     int end = length;
     int index = position;
-    while (index < end && !PARTS_OF_WORDS[text[index] & 0xFF]) {
+    while (index < end
+        && ((char) (text[index] - 'A') > 'Z' - 'A'
+            || (index > 0 && isPartOfWord(text[index - 1])))) {
       index++;
     }
+    return take(index);
+  }
+
+  private boolean take(int start) {
+    byte[] text = bytes;
+    int end = length;
+    int index = start;
     int sum = 0;
-    int start = index;
-    while (index < end && PARTS_OF_WORDS[text[index] & 0xFF]) {
+    while (index < end && isPartOfWord(text[index])) {
       sum = 31 * sum + text[index];
       index++;
     }

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.source;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 
 /**
  * The words of a file as a Bloom filter: a word that it does not know is not in the file, one that
@@ -25,9 +24,7 @@ final class WordFilter {
 
   /** Returns the filter of all words of a file. */
   static WordFilter of(FileBytes file) {
-    // About a bit for each byte lets a few in a thousand words pass that are not there.
-    int size = Math.max(SMALLEST, Integer.highestOneBit(Math.max(file.length(), 1)));
-    WordFilter filter = new WordFilter(size);
+    WordFilter filter = sizedFor(file);
     WordCursor words = WordCursor.over(file);
     while (words.next()) {
       filter.add(spread(words.hash()));
@@ -35,14 +32,19 @@ final class WordFilter {
     return filter;
   }
 
-  /** Returns whether one of the texts may be in the file. A stream for each file is too slow. */
-  boolean mayContainOneOf(List<SoughtText> texts) {
-    for (SoughtText text : texts) {
-      if (mayContain(text)) {
-        return true;
-      }
+  /** Returns the filter of the words that begin with a capital letter, as the names of types do. */
+  static WordFilter ofCapitalised(FileBytes file) {
+    WordFilter filter = sizedFor(file);
+    WordCursor words = WordCursor.over(file);
+    while (words.nextCapitalised()) {
+      filter.add(spread(words.hash()));
     }
-    return false;
+    return filter;
+  }
+
+  /** About a bit for each byte lets a few in a thousand words pass that are not there. */
+  private static WordFilter sizedFor(FileBytes file) {
+    return new WordFilter(Math.max(SMALLEST, Integer.highestOneBit(file.length())));
   }
 
   /** Returns whether all words of a text may be in the file. */
@@ -107,11 +109,18 @@ final class WordFilter {
       return new SoughtText(text.getBytes(StandardCharsets.UTF_8), Arrays.copyOf(hashes, count));
     }
 
+    /** Returns whether it is a word that {@link #ofCapitalised} takes in. */
+    boolean isCapitalised() {
+      return words.length == 1 && bytes[0] >= 'A' && bytes[0] <= 'Z';
+    }
+
     /** Returns whether a file contains the text with no part of a word beside it. */
     boolean isIn(FileBytes file) {
       int last = file.length() - bytes.length;
+      byte[] content = file.bytes();
       for (int start = 0; start <= last; start++) {
-        if (startsAt(file, start)
+        if ((bytes.length == 0 || content[start] == bytes[0])
+            && startsAt(file, start)
             && !splitsWord(file, start)
             && !splitsWord(file, start + bytes.length)) {
           return true;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.source.WordFilter.SoughtText;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,16 @@ final class WordFilterTest {
             .count();
 
     assertThat(passing).isLessThan(200);
+  }
+
+  @Test
+  void takesCapitalisedWordsAloneIfAsked() {
+    WordFilter filter = WordFilter.ofCapitalised(bytes("Relay orderSender = new Zone.Area"));
+
+    assertThat(List.of("Relay", "Zone", "Area"))
+        .allMatch(word -> filter.mayContain(SoughtText.of(word)));
+    assertThat(List.of("Sender", "orderSender", "new"))
+        .noneMatch(word -> filter.mayContain(SoughtText.of(word)));
   }
 
   @Test
