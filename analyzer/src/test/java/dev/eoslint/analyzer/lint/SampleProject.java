@@ -108,7 +108,7 @@ final class SampleProject {
       texts.clear();
       try (JavaFileParser parser = new JavaFileParser()) {
         JavaProject project = new JavaProject(sources, parser, name -> false);
-        project.mattering().forEach(project::parsed);
+        project.parseAhead(project.mattering());
         sources.files().stream().filter(SourceFile::matters).map(sources::text).forEach(texts::add);
         return new ReadApplication(
             ApplicationReader.read(

@@ -2,23 +2,35 @@ package dev.eoslint.analyzer.java.parse;
 
 import com.github.javaparser.Range;
 import com.github.javaparser.ast.Node;
+import com.github.javaparser.ast.stmt.BlockStmt;
 import dev.eoslint.analyzer.java.generated.GeneratedMembers;
+import dev.eoslint.analyzer.java.scan.Span;
 import dev.eoslint.analyzer.java.tree.JavaFile;
+import dev.eoslint.analyzer.java.tree.Statement;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The three readers of one file, which call one another, and its positions. */
 final class Conversion {
 
-  private final String path;
+  private final Excerpt excerpt;
+  private final Map<Span, List<Statement>> leftOut;
   private final GeneratedMembers generated;
   private final TypeReader types = new TypeReader(this);
   private final ExpressionReader expressions = new ExpressionReader(this);
   private final StatementReader statements = new StatementReader(this);
   private final DeclarationReader declarations = new DeclarationReader(this);
 
-  Conversion(String path, List<JavaFile.Import> imports) {
-    this.path = path;
+  /**
+   * Creates the readers.
+   *
+   * @param leftOut the statements of the bodies that are empty in the excerpt, by their places
+   */
+  Conversion(Excerpt excerpt, List<JavaFile.Import> imports, Map<Span, List<Statement>> leftOut) {
+    this.excerpt = excerpt;
+    this.leftOut = leftOut;
     this.generated = new GeneratedMembers(imports);
   }
 
@@ -43,13 +55,17 @@ final class Conversion {
     return declarations;
   }
 
-  /** The parser counts the last character in; a site ends after it. */
-  Site site(Node node) {
-    return node.getRange().map(this::site).orElseGet(() -> Site.startOf(path));
+  /** Returns the body of a method, constructor or initialiser. */
+  Statement.Block body(BlockStmt block) {
+    return block
+        .getRange()
+        .map(range -> leftOut.get(excerpt.span(range)))
+        .map(deferred -> new Statement.Block(site(block), deferred))
+        .orElseGet(() -> statements.block(block));
   }
 
-  private Site site(Range range) {
-    return new Site(
-        path, range.begin.line, range.begin.column, range.end.line, range.end.column + 1);
+  Site site(Node node) {
+    Optional<Range> range = node.getRange();
+    return range.isPresent() ? excerpt.site(range.get()) : Site.startOf(excerpt.file().path());
   }
 }

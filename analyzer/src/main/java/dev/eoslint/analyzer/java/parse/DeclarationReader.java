@@ -153,7 +153,7 @@ final class DeclarationReader {
       } else if (member instanceof InitializerDeclaration initialiser) {
         initialisers.add(
             new TypeDeclaration.Initialiser(
-                initialiser.isStatic(), conversion.statements().block(initialiser.getBody())));
+                initialiser.isStatic(), conversion.body(initialiser.getBody())));
       } else if (member instanceof com.github.javaparser.ast.body.TypeDeclaration<?> nested) {
         types.add(type(nested));
       }
@@ -194,7 +194,7 @@ final class DeclarationReader {
           method,
           method.getNameAsString(),
           conversion.types().read(method.getType()),
-          method.getBody().map(conversion.statements()::block));
+          method.getBody().map(conversion::body));
     }
 
     private Method constructor(ConstructorDeclaration constructor) {
@@ -203,7 +203,7 @@ final class DeclarationReader {
           Method.CONSTRUCTOR,
           new TypeName(
               conversion.site(constructor.getName()), constructor.getNameAsString(), List.of(), 0),
-          Optional.of(conversion.statements().block(constructor.getBody())));
+          Optional.of(conversion.body(constructor.getBody())));
     }
 
     private Method callable(
@@ -235,7 +235,7 @@ final class DeclarationReader {
           false,
           new TypeName(
               conversion.site(constructor.getName()), constructor.getNameAsString(), List.of(), 0),
-          Optional.of(conversion.statements().block(constructor.getBody())),
+          Optional.of(conversion.body(constructor.getBody())),
           modifiers(constructor),
           conversion.types().annotations(constructor.getAnnotations()));
     }

@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.java.parse;
 
+import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.Workers;
-import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -57,17 +57,25 @@ public final class JavaFileParser implements AutoCloseable {
       }
       """;
 
-  private final Deque<ParserLane> idle = new ConcurrentLinkedDeque<>();
+  /** Up to this many characters, a body costs less than to come back for it. */
+  private static final int SHORT_BODY = 60;
+
+  private final ParserLanes lanes = new ParserLanes();
 
   /** Parses {@code text}; what is not understood becomes a notice. */
   public ParsedJava parse(SourceText text) {
-    ParserLane free = idle.poll();
-    ParserLane lane = free == null ? new ParserLane() : free;
-    try {
-      return lane.parse(text);
-    } finally {
-      idle.push(lane);
-    }
+    return new FileParsing(text, lanes, notice -> {}).parse(body -> false);
+  }
+
+  /**
+   * Parses the declarations in {@code text}, and the body of a method when somebody looks at its
+   * statements. That has to happen on one thread, and before this parser is closed.
+   *
+   * @param later takes the notice of a body that is not understood
+   */
+  public ParsedJava parseDeclarations(SourceText text, Consumer<Notice> later) {
+    return new FileParsing(text, lanes, later)
+        .parse(body -> body.end() - body.start() > SHORT_BODY);
   }
 
   /**
@@ -90,6 +98,6 @@ public final class JavaFileParser implements AutoCloseable {
   /** Ends the threads that parse. */
   @Override
   public void close() {
-    idle.forEach(ParserLane::close);
+    lanes.close();
   }
 }

@@ -5,31 +5,53 @@ import com.github.javaparser.ParseResult;
 import com.github.javaparser.ParserConfiguration;
 import com.github.javaparser.ParserConfiguration.LanguageLevel;
 import com.github.javaparser.Problem;
-import com.github.javaparser.Range;
 import com.github.javaparser.TokenRange;
 import com.github.javaparser.ast.CompilationUnit;
+import com.github.javaparser.ast.ImportDeclaration;
+import com.github.javaparser.ast.stmt.BlockStmt;
+import dev.eoslint.analyzer.java.scan.Preamble;
+import dev.eoslint.analyzer.java.scan.Span;
 import dev.eoslint.analyzer.java.tree.JavaFile;
+import dev.eoslint.analyzer.java.tree.Statement;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Notice;
-import dev.eoslint.analyzer.source.SourceText;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Turns the text of a Java file into its tree with the parser library. */
 final class JavaSyntax {
 
   private JavaSyntax() {}
 
-  /** Returns what {@code text} says; a syntax error becomes a notice. */
-  static ParsedJava parse(SourceText text) {
-    ParseResult<CompilationUnit> result = new JavaParser(configuration()).parse(text.content());
-    JavaFile file =
-        result
-            .getResult()
-            .map(unit -> read(unit, text.path()))
-            .orElseGet(() -> new JavaFile(text.path(), "", List.of(), List.of()));
+  /**
+   * Returns what a file says; a syntax error becomes a notice.
+   *
+   * @param preamble what stands before the excerpt
+   * @param leftOut the statements of the bodies that are empty in the excerpt, by their places
+   */
+  static ParsedJava file(Excerpt excerpt, Preamble preamble, Map<Span, List<Statement>> leftOut) {
+    ParseResult<CompilationUnit> result = new JavaParser(configuration()).parse(excerpt.text());
     return new ParsedJava(
-        file,
-        result.getProblems().stream().limit(1).map(problem -> notice(problem, text)).toList());
+        read(result.getResult().orElseGet(CompilationUnit::new), excerpt, preamble, leftOut),
+        result.getProblems().stream().limit(1).map(problem -> notice(problem, excerpt)).toList());
+  }
+
+  /**
+   * The statements of a body.
+   *
+   * @param statements what was understood
+   * @param broken whether it has a syntax error
+   */
+  record Body(List<Statement> statements, boolean broken) {}
+
+  /** Returns what a block says, in a file with these imports. */
+  static Body body(Excerpt excerpt, List<JavaFile.Import> imports) {
+    ParseResult<BlockStmt> result = new JavaParser(configuration()).parseBlock(excerpt.text());
+    BlockStmt block = result.getResult().orElseGet(BlockStmt::new);
+    return new Body(
+        new Conversion(excerpt, imports, Map.of()).body(block).statements(),
+        !result.isSuccessful());
   }
 
   private static ParserConfiguration configuration() {
@@ -42,32 +64,32 @@ final class JavaSyntax {
     return configuration;
   }
 
-  private static JavaFile read(CompilationUnit unit, String path) {
-    List<JavaFile.Import> imports =
-        unit.getImports().stream()
-            .map(
-                declared ->
-                    new JavaFile.Import(
-                        declared.getNameAsString(), declared.isStatic(), declared.isAsterisk()))
-            .toList();
-    DeclarationReader declarations = new Conversion(path, imports).declarations();
+  private static JavaFile read(
+      CompilationUnit unit,
+      Excerpt excerpt,
+      Preamble preamble,
+      Map<Span, List<Statement>> leftOut) {
+    List<JavaFile.Import> imports = new ArrayList<>(preamble.imports());
+    for (ImportDeclaration each : unit.getImports()) {
+      imports.add(new JavaFile.Import(each.getNameAsString(), each.isStatic(), each.isAsterisk()));
+    }
+    DeclarationReader declarations = new Conversion(excerpt, imports, leftOut).declarations();
     return new JavaFile(
-        path,
-        unit.getPackageDeclaration().map(declared -> declared.getNameAsString()).orElse(""),
+        excerpt.file().path(),
+        unit.getPackageDeclaration()
+            .map(declared -> declared.getNameAsString())
+            .orElse(preamble.packageName()),
         imports,
         unit.getTypes().stream().map(declarations::type).toList());
   }
 
-  private static Notice notice(Problem problem, SourceText text) {
+  private static Notice notice(Problem problem, Excerpt excerpt) {
     Site site =
         problem
             .getLocation()
             .flatMap(TokenRange::toRange)
-            .map(
-                range ->
-                    text.site(
-                        text.offset(range.begin.line, range.begin.column), endOf(text, range)))
-            .orElseGet(() -> Site.startOf(text.path()));
+            .map(excerpt::site)
+            .orElseGet(() -> Site.startOf(excerpt.file().path()));
     String message = problem.getMessage().lines().findFirst().orElse("syntax error").strip();
     return new Notice(
         Notice.Level.INCOMPLETE,
@@ -76,14 +98,8 @@ final class JavaSyntax {
             + withFinalPeriod(message));
   }
 
-  private static int endOf(SourceText text, Range range) {
-    return Math.max(
-        text.offset(range.begin.line, range.begin.column),
-        text.offset(range.end.line, range.end.column + 1));
-  }
-
   /** Returns {@code message} as a sentence. */
-  static String withFinalPeriod(String message) {
+  private static String withFinalPeriod(String message) {
     return message.endsWith(".") ? message : message + ".";
   }
 }

@@ -1,16 +1,9 @@
 package dev.eoslint.analyzer.java.parse;
 
-import dev.eoslint.analyzer.java.scan.JavaScanner;
-import dev.eoslint.analyzer.java.scan.ParserGuard;
-import dev.eoslint.analyzer.java.tree.JavaFile;
-import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.source.Notice;
-import dev.eoslint.analyzer.source.SourceText;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -18,10 +11,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses one Java file after the other and never hangs or fails on one.
+ * Runs the parser on one text after the other and never hangs or fails on one.
  *
  * <p>The parser library needs exponential time on some nestings and cannot be interrupted. So a
  * scan refuses such files first; the rest is parsed on a thread of its own with a deep stack and a
@@ -44,29 +38,27 @@ final class ParserLane implements AutoCloseable {
 
   private Worker worker = Worker.start();
 
-  /** Parses {@code text}; what is not understood becomes a notice. */
-  ParsedJava parse(SourceText text) {
-    Optional<String> refusal = ParserGuard.refuses(JavaScanner.scan(text));
-    if (refusal.isPresent()) {
-      return givenUp(text, refusal.get());
-    }
-    Future<ParsedJava> running = worker.executor().submit(() -> JavaSyntax.parse(text));
+  /**
+   * Runs the parser.
+   *
+   * @param givenUp makes the result of a full sentence that says why the parser gave none
+   */
+  <T> T run(Callable<T> parsing, Function<String, T> givenUp) {
     try {
-      return await(running);
+      return await(worker.executor().submit(parsing));
     } catch (TimeoutException tooSlow) {
       worker.executor().shutdownNow();
       worker = Worker.start();
-      return givenUp(
-          text, "The file was not parsed within %d seconds.".formatted(DEADLINE.toSeconds()));
+      return givenUp.apply("The file was not parsed within " + DEADLINE.toSeconds() + " seconds.");
     } catch (ExecutionException failure) {
-      return givenUp(text, "The file could not be parsed: " + describe(failure));
+      return givenUp.apply("The file could not be parsed: " + describe(failure) + ".");
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      return givenUp(text, "The run was interrupted before the file was parsed.");
+      return givenUp.apply("The run was interrupted before the file was parsed.");
     }
   }
 
-  private ParsedJava await(Future<ParsedJava> running)
+  private <T> T await(Future<T> running)
       throws InterruptedException, ExecutionException, TimeoutException {
     try {
       return running.get(DEADLINE.toMillis(), TimeUnit.MILLISECONDS);
@@ -76,7 +68,7 @@ final class ParserLane implements AutoCloseable {
   }
 
   /** Asking for the time of a thread costs the start of a run more than parsing a file. */
-  private ParsedJava awaitProcessor(Future<ParsedJava> running)
+  private <T> T awaitProcessor(Future<T> running)
       throws InterruptedException, ExecutionException, TimeoutException {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long start = threads.getThreadCpuTime(worker.threadId());
@@ -97,16 +89,6 @@ final class ParserLane implements AutoCloseable {
   @Override
   public void close() {
     worker.executor().shutdownNow();
-  }
-
-  private static ParsedJava givenUp(SourceText text, String message) {
-    return new ParsedJava(
-        new JavaFile(text.path(), "", List.of(), List.of()),
-        List.of(
-            new Notice(
-                Notice.Level.INCOMPLETE,
-                Site.startOf(text.path()),
-                JavaSyntax.withFinalPeriod(message))));
   }
 
   private static String describe(ExecutionException failure) {

@@ -35,7 +35,12 @@ public record JavaFile(
 
     /** Returns whether the simple name {@code member} can mean a static member because of it. */
     public boolean mayImportMember(String member) {
-      return isStatic && (onDemand || simpleName().equals(member));
+      return isStatic && (onDemand || endsIn(member));
+    }
+
+    /** Returns whether {@code simpleName} is the last part of the name. */
+    public boolean endsIn(String simpleName) {
+      return name.endsWith(simpleName) && simpleName().equals(simpleName);
     }
 
     /** Returns the qualified name of the type whose members a static import imports. */

@@ -54,4 +54,11 @@ public record Method(
   public boolean accepts(int count) {
     return variableArity ? count >= parameters.size() - 1 : count == parameters.size();
   }
+
+  /** Returns false where it can be told without parsing that no body holds {@code identifier}. */
+  public boolean mayMention(String identifier) {
+    return body.isPresent()
+        && (!(body.get().statements() instanceof DeferredStatements deferred)
+            || deferred.mayMention(identifier));
+  }
 }
