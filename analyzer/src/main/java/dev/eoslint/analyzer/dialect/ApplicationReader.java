@@ -16,6 +16,7 @@ import dev.eoslint.analyzer.dialect.streams.StreamsFiles;
 import dev.eoslint.analyzer.dialect.streams.StreamsSemantics;
 import dev.eoslint.analyzer.dialect.timing.WaitSemantics;
 import dev.eoslint.analyzer.dialect.topic.TopicSemantics;
+import dev.eoslint.analyzer.java.flow.DrivingWords;
 import dev.eoslint.analyzer.java.flow.Interpreter;
 import dev.eoslint.analyzer.java.flow.Roots;
 import dev.eoslint.analyzer.java.parse.JavaFileParser;
@@ -79,8 +80,20 @@ public final class ApplicationReader {
           "KTable",
           "NewTopic",
           "TopicBuilder",
-          "incrementalAlterConfigs",
+          "AlterConfigOp",
           "alterConfigs");
+
+  /** Words of methods that tell something of the application although they name no client. */
+  private static final List<String> TELLING_WORDS =
+      List.of(
+          "Bean",
+          "Transactional",
+          "processing.guarantee",
+          "ProducerRecord",
+          "ConsumerRecords",
+          "initTransactions",
+          "commitTransaction",
+          "abortTransaction");
 
   private static final List<String> CONFIGURATION_WORDS =
       List.of(
@@ -163,9 +176,9 @@ public final class ApplicationReader {
     semantics.add(new ReactiveSemantics(effects));
     semantics.add(effects);
     semantics.add(new JdkSemantics(configurations, configurations));
-    Roots roots = Roots.of(project, DRIVING_WORDS);
+    Roots roots = Roots.of(project, new DrivingWords(DRIVING_WORDS, TELLING_WORDS));
     SpringApplication spring = new SpringApplication(roots, configurations, modules, facts);
-    Interpreter interpreter = new Interpreter(project, semantics, spring.surroundings());
+    Interpreter interpreter = new Interpreter(roots, semantics, spring.surroundings());
     execute(roots, spring, interpreter);
     spring.addConfiguredClients();
     readClientFiles();

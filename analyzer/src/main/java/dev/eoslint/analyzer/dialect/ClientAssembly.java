@@ -51,10 +51,12 @@ final class ClientAssembly {
 
   /** Where one class makes the clients of others, those that it makes for two of them differ. */
   private static boolean mayBeSame(ClientSighting one, ClientSighting other) {
+    if (!one.creation().equals(other.creation())) {
+      return false;
+    }
     Optional<String> owner = owner(one);
     Optional<String> otherOwner = owner(other);
-    return one.creation().equals(other.creation())
-        && (owner.isEmpty() || otherOwner.isEmpty() || owner.equals(otherOwner));
+    return owner.isEmpty() || otherOwner.isEmpty() || owner.equals(otherOwner);
   }
 
   /** Returns the file of the code that asks the file of the creation for the client. */

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.java;
 
+import dev.eoslint.analyzer.java.flow.DrivingWords;
 import dev.eoslint.analyzer.java.flow.Interpreter;
 import dev.eoslint.analyzer.java.flow.Roots;
 import dev.eoslint.analyzer.java.parse.JavaFileParser;
@@ -136,8 +137,8 @@ public final class ProbedCode {
     semantics.add(new JdkSemantics(ENVIRONMENT, FILES));
     read(
         project -> {
-          Roots roots = Roots.of(project, List.of("see", "look"));
-          Interpreter interpreter = new Interpreter(project, semantics, surroundings);
+          Roots roots = Roots.of(project, new DrivingWords(List.of("see", "look"), List.of()));
+          Interpreter interpreter = new Interpreter(roots, semantics, surroundings);
           for (MethodSymbol main : roots.mains()) {
             interpreter.runRoot(main, List.of());
           }

@@ -76,10 +76,12 @@ final class EntityWrites implements LibrarySemantics {
   }
 
   private Optional<String> activeRecord(JavaType type) {
-    return type.symbol().stream()
-        .flatMap(symbol -> symbol.superTypeNames().stream())
-        .filter(name -> catalogue.isMarked("active-record", name))
-        .findFirst();
+    return type.symbol()
+        .flatMap(
+            symbol ->
+                symbol.superTypeNames().stream()
+                    .filter(name -> catalogue.isMarked("active-record", name))
+                    .findFirst());
   }
 
   private Optional<AbstractValue> onActiveRecord(

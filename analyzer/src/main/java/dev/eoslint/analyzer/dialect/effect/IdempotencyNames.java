@@ -38,7 +38,8 @@ final class IdempotencyNames {
           "(^|_)(version|revision|offset|sequence|seq|status|state|processed|handled|applied|epoch"
               + "|etag|generation|position|last|event|events)($|_)");
 
-  private static final Pattern WORD_START = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])");
+  private static final Pattern BETWEEN_WORDS =
+      Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|[^A-Za-z0-9]");
 
   private IdempotencyNames() {}
 
@@ -81,11 +82,7 @@ final class IdempotencyNames {
   }
 
   private static String words(String name) {
-    return WORD_START
-        .matcher(name)
-        .replaceAll("_")
-        .replaceAll("[^A-Za-z0-9]", "_")
-        .toLowerCase(Locale.ROOT);
+    return BETWEEN_WORDS.matcher(name).replaceAll("_").toLowerCase(Locale.ROOT);
   }
 
   private static String plain(String name) {

@@ -60,7 +60,8 @@ final class InterfaceClients implements LibrarySemantics {
   /** An operation of a SOAP service; one that the project implements is not called from afar. */
   private Optional<AbstractValue> operation(
       TypeSymbol service, MethodSymbol method, Invocation invocation) {
-    boolean isRemote = isMarked("soap", service) && service.project().subtypesOf(service).isEmpty();
+    boolean isRemote =
+        isMarked("soap", service) && service.project().subtypesOf(service).findAny().isEmpty();
     if (!isRemote) {
       return Optional.empty();
     }
@@ -114,7 +115,10 @@ final class InterfaceClients implements LibrarySemantics {
 
   private static boolean isFeign(TypeSymbol client) {
     return declaresFeign(client)
-        || client.project().subtypesOf(client).stream().anyMatch(InterfaceClients::declaresFeign);
+        || client
+            .project()
+            .subtypesMentioning(client, "FeignClient")
+            .anyMatch(InterfaceClients::declaresFeign);
   }
 
   private static boolean declaresFeign(TypeSymbol type) {

@@ -5,6 +5,8 @@ import dev.eoslint.analyzer.java.tree.TypeDeclaration;
 import dev.eoslint.analyzer.java.value.AbstractValue;
 import dev.eoslint.analyzer.java.value.Invocation;
 import dev.eoslint.analyzer.java.value.LibrarySemantics;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,6 +14,8 @@ import java.util.Optional;
  * effect that depends on their answer is taken to be guarded.
  */
 final class NamedMemories implements LibrarySemantics {
+
+  private final Map<String, Boolean> judged = new HashMap<>();
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
@@ -39,11 +43,12 @@ final class NamedMemories implements LibrarySemantics {
         .orElse(true);
   }
 
-  private static boolean isNamed(Invocation invocation) {
-    return invocation
-            .type()
-            .filter(type -> IdempotencyNames.isMemory(type.simpleName()))
-            .isPresent()
-        || IdempotencyNames.isMemory(invocation.method());
+  private boolean isNamed(Invocation invocation) {
+    return invocation.type().filter(type -> isMemory(type.simpleName())).isPresent()
+        || isMemory(invocation.method());
+  }
+
+  private boolean isMemory(String name) {
+    return judged.computeIfAbsent(name, IdempotencyNames::isMemory);
   }
 }

@@ -97,6 +97,6 @@ record RepositoryType(
                       : argument;
                 })
             .toList();
-    return new JavaType(parent.name(), arguments, parent.arrayDepth(), parent.symbol());
+    return parent.withArguments(arguments);
   }
 }

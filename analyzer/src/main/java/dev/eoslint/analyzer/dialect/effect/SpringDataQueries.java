@@ -139,6 +139,6 @@ final class SpringDataQueries {
   }
 
   private static JavaType generic(String name, JavaType argument) {
-    return new JavaType(name, List.of(argument), 0, Optional.empty());
+    return JavaType.library(name).withArguments(List.of(argument));
   }
 }

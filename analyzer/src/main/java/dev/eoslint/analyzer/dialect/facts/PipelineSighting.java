@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The processing of the records of one consumer as it was seen in one execution. */
-public final class PipelineSighting implements Frame.EnclosingScope {
+public final class PipelineSighting implements Frame.WatchedScope {
 
   private final Site entry;
   private final Optional<ClientSighting> consumer;

@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** One transaction as it was seen in one execution. */
-public final class ScopeSighting implements Frame.EnclosingScope {
+public final class ScopeSighting implements Frame.WatchedScope {
 
   private final Site begin;
   private final TransactionScope.Kind kind;

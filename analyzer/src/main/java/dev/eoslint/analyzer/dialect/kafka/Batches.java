@@ -57,13 +57,7 @@ final class Batches {
 
   /** Returns all batches. */
   static Set<Integer> all(State state) {
-    Set<Integer> found = new TreeSet<>();
-    for (int id : state.objectsWithStatus()) {
-      if (state.statuses(id).stream().anyMatch(Batch.class::isInstance)) {
-        found.add(id);
-      }
-    }
-    return found;
+    return state.protocol().idsOf(Batch.class::isInstance);
   }
 
   /** Returns the batches that were polled last. */
@@ -81,15 +75,9 @@ final class Batches {
 
   /** Returns the batches of one consumer. */
   static Set<Integer> all(int consumer, State state) {
-    Set<Integer> found = new TreeSet<>();
-    for (int id : state.objectsWithStatus()) {
-      for (Status status : state.statuses(id)) {
-        if (status instanceof Batch batch && batch.consumer() == consumer) {
-          found.add(id);
-        }
-      }
-    }
-    return found;
+    return state
+        .protocol()
+        .idsOf(status -> status instanceof Batch batch && batch.consumer() == consumer);
   }
 
   /** Returns the batches whose content flows into {@code values}. */
@@ -125,11 +113,10 @@ final class Batches {
         (known || invocation.type().isEmpty())
             && invocation.arguments().isEmpty()
             && ABOUT_RECORDS.contains(invocation.method());
-    Set<Integer> sources =
-        about
-            ? Sources.ofAll(
-                invocation.receiver().map(List::of).orElseGet(List::of), invocation.state())
-            : Set.of();
+    if (!about || invocation.receiver().isEmpty()) {
+      return Optional.empty();
+    }
+    Set<Integer> sources = Sources.of(invocation.receiver().get(), invocation.state());
     return sources.stream().anyMatch(source -> isBatch(source, invocation.state()))
         ? Optional.of(AbstractValue.derivedFrom(without(sources, invocation.state())))
         : Optional.empty();
@@ -138,8 +125,8 @@ final class Batches {
   private static AbstractValue collection(String type, Invocation invocation) {
     return new Opaque(
         Optional.of(
-            new JavaType(
-                type, List.of(JavaType.library(KafkaTypes.CONSUMER_RECORD)), 0, Optional.empty())),
+            JavaType.library(type)
+                .withArguments(List.of(JavaType.library(KafkaTypes.CONSUMER_RECORD)))),
         Sources.ofAll(invocation.receiver().map(List::of).orElseGet(List::of), invocation.state()));
   }
 

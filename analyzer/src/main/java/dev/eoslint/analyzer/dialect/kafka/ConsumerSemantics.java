@@ -129,8 +129,7 @@ final class ConsumerSemantics {
       }
       case "seek", "seekToBeginning", "seekToEnd" -> {
         setsPosition(consumer, state);
-        invocation.arguments().stream()
-            .flatMap(argument -> argument.references().stream())
+        invocation.givenObjects().stream()
             .forEach(offset -> state.changeStatuses(offset, Status::afterUnseenUse));
       }
       case "unsubscribe" -> {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
+import dev.eoslint.analyzer.java.value.Frame;
 import dev.eoslint.analyzer.java.value.Status;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
@@ -37,6 +38,11 @@ public sealed interface ConsumerStatus extends Status {
 
     Polled with(Round other) {
       return new Polled(site, loops, detachments, subscription, other);
+    }
+
+    @Override
+    public boolean watches(Frame frame) {
+      return frame.loops().containsAll(loops);
     }
 
     @Override

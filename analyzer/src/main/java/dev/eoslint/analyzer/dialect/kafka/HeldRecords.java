@@ -80,12 +80,11 @@ final class HeldRecords {
   /** Notes that some call may take its time, or may keep the producers that it is given. */
   static void called(Invocation invocation) {
     State state = invocation.state();
-    invocation.arguments().stream()
-        .flatMap(argument -> argument.references().stream())
-        .filter(id -> library(id, state).filter(HeldRecords::isProducer).isPresent())
-        .forEach(
-            id ->
-                library(id, state).ifPresent(each -> state.update(id, asGiven(each, invocation))));
+    for (int id : invocation.givenObjects()) {
+      library(id, state)
+          .filter(HeldRecords::isProducer)
+          .ifPresent(each -> state.update(id, asGiven(each, invocation)));
+    }
     boolean waits =
         WAITS.contains(invocation.method())
             || (invocation.method().equals("get")

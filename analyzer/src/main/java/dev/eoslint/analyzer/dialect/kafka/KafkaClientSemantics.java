@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
 import dev.eoslint.analyzer.java.reach.JavaType;
 import dev.eoslint.analyzer.java.reach.MethodSymbol;
 import dev.eoslint.analyzer.java.value.AbstractValue;
+import dev.eoslint.analyzer.java.value.Engine;
 import dev.eoslint.analyzer.java.value.Failure;
 import dev.eoslint.analyzer.java.value.Frame;
 import dev.eoslint.analyzer.java.value.HeapObject;
@@ -177,6 +178,11 @@ public final class KafkaClientSemantics implements LibrarySemantics {
     if (exception.isEmpty()) {
       held.executionEnds(state, detachments);
     }
+  }
+
+  @Override
+  public void handedOut(AbstractValue value, State state, Frame frame, Engine engine) {
+    producers.handedOut(value);
   }
 
   @Override

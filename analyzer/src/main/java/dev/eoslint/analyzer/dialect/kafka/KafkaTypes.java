@@ -99,7 +99,7 @@ public final class KafkaTypes {
   }
 
   static JavaType records() {
-    return new JavaType(
-        CONSUMER_RECORDS, List.of(JavaType.library(CONSUMER_RECORD)), 0, Optional.empty());
+    return JavaType.library(CONSUMER_RECORDS)
+        .withArguments(List.of(JavaType.library(CONSUMER_RECORD)));
   }
 }

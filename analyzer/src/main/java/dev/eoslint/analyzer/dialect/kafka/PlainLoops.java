@@ -257,11 +257,9 @@ public final class PlainLoops {
     if (KafkaTypes.isConsumer(invocation.type())) {
       return;
     }
-    invocation.arguments().stream()
-        .flatMap(argument -> argument.references().stream())
-        .flatMap(id -> facts.client(id).stream())
-        .map(ClientSighting::creation)
-        .forEach(facts.loops()::markPassedOn);
+    for (int id : invocation.givenObjects()) {
+      facts.client(id).map(ClientSighting::creation).ifPresent(facts.loops()::markPassedOn);
+    }
   }
 
   /** Notes that {@code invocation} does something with records for good. */

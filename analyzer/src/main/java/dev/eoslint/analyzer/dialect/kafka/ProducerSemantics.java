@@ -80,6 +80,11 @@ final class ProducerSemantics {
     unclosed.executionEnds(state, normally, detachments);
   }
 
+  /** Code out of view gets {@code value}. */
+  void handedOut(AbstractValue value) {
+    unclosed.handedOut(value);
+  }
+
   private void apply(int producer, Invocation invocation, List<AbstractValue> futures) {
     switch (invocation.method()) {
       case "initTransactions" -> initialise(producer, invocation);

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
+import dev.eoslint.analyzer.java.value.Frame;
 import dev.eoslint.analyzer.java.value.Status;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
@@ -14,5 +15,10 @@ import java.util.List;
 record SharePolled(Site site, List<Site> loops, int detachments) implements Status {
   SharePolled {
     loops = List.copyOf(loops);
+  }
+
+  @Override
+  public boolean watches(Frame frame) {
+    return frame.loops().containsAll(loops);
   }
 }

@@ -111,8 +111,7 @@ final class StaticMembers {
   static void called(Invocation invocation) {
     boolean basic = invocation.type().filter(type -> type.name().startsWith("java.")).isPresent();
     if (!basic) {
-      invocation.arguments().stream()
-          .flatMap(argument -> argument.references().stream())
+      invocation.givenObjects().stream()
           .filter(
               id ->
                   library(id, invocation.state())

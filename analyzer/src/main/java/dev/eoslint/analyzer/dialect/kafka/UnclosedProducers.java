@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.dialect.facts.ClosingFacts;
 import dev.eoslint.analyzer.java.reach.MethodSymbol;
 import dev.eoslint.analyzer.java.reach.TypeSymbol;
 import dev.eoslint.analyzer.java.tree.Variable;
+import dev.eoslint.analyzer.java.value.AbstractValue;
 import dev.eoslint.analyzer.java.value.HeapObject;
 import dev.eoslint.analyzer.java.value.HeapObject.Instance;
 import dev.eoslint.analyzer.java.value.Invocation;
@@ -56,6 +57,13 @@ final class UnclosedProducers {
         .client(producer)
         .ifPresentOrElse(
             closings()::addPerhapsClosed, () -> closings().addUnknownClosed(invocation.site()));
+  }
+
+  /** Code out of view gets {@code value}, and may close it at any later time. */
+  void handedOut(AbstractValue value) {
+    for (int object : value.references()) {
+      facts.client(object).ifPresent(closings()::addPerhapsClosed);
+    }
   }
 
   /** An execution ends, on its way or by an exception. */

@@ -152,7 +152,9 @@ public final class ReactiveSemantics implements LibrarySemantics {
 
   @Override
   public void handedOut(AbstractValue value, State state, Frame frame, Engine engine) {
-    subscribe(value, new Path(state.fork(), frame, engine, Place.OUT_OF_VIEW, 0));
+    if (!value.references().isEmpty()) {
+      subscribe(value, new Path(state.fork(), frame, engine, Place.OUT_OF_VIEW, 0));
+    }
   }
 
   /**

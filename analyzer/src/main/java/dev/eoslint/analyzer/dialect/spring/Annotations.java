@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.java.tree.Annotation;
 import dev.eoslint.analyzer.java.tree.Expression;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Finds annotations by what their names mean. */
 final class Annotations {
@@ -15,9 +16,18 @@ final class Annotations {
   /** Returns the annotation of the type {@code qualifiedName} among {@code annotations}. */
   static Optional<Annotation> find(
       List<Annotation> annotations, String qualifiedName, TypeSymbol in) {
-    return annotations.stream()
-        .filter(annotation -> means(annotation, in).equals(qualifiedName))
-        .findFirst();
+    return find(annotations, qualifiedName::equals, in);
+  }
+
+  /** Returns the first of {@code annotations} whose type has such a qualified name. */
+  static Optional<Annotation> find(
+      List<Annotation> annotations, Predicate<String> type, TypeSymbol in) {
+    for (Annotation annotation : annotations) {
+      if (type.test(means(annotation, in))) {
+        return Optional.of(annotation);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the qualified name of the type of {@code annotation}. */

@@ -47,7 +47,7 @@ final class ContainerSemantics implements LibrarySemantics {
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
-    String type = invocation.type().map(JavaType::name).orElse("");
+    String type = invocation.typeName();
     if (invocation.creates(SpringTypes.CONTAINER_FACTORY)) {
       return Optional.of(unmanaged(SpringTypes.CONTAINER_FACTORY, Map.of(), invocation));
     } else if (SpringTypes.declaredAs(SpringTypes.CONTAINER_FACTORY).contains(type)) {

@@ -45,7 +45,7 @@ public final class SpringApplication {
     this.modules = modules;
     this.facts = facts;
     List<TypeSymbol> types =
-        roots.project().mattering().stream()
+        roots.project().matteringContaining(List.of("Bean", "KafkaListener")).stream()
             .flatMap(file -> roots.project().typesIn(file).stream())
             .toList();
     this.beans = new SpringBeans(types, modules);

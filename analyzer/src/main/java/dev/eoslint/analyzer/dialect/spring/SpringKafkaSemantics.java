@@ -39,7 +39,7 @@ final class SpringKafkaSemantics implements LibrarySemantics {
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
-    String type = invocation.type().map(known -> known.name()).orElse("");
+    String type = invocation.typeName();
     if (type.isEmpty()) {
       containers.noteSetter(invocation);
     }

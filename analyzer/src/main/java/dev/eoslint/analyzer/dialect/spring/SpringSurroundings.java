@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** What Spring injects, and the transactions that it opens around methods. */
 public final class SpringSurroundings implements Surroundings {
@@ -86,8 +85,7 @@ public final class SpringSurroundings implements Surroundings {
 
   @Override
   public Optional<Frame.EnclosingScope> around(MethodSymbol method, Frame frame) {
-    boolean inTransaction = frame.scopes().stream().anyMatch(ScopeSighting.class::isInstance);
-    if (inTransaction || method.declaration().isConstructor()) {
+    if (frame.isIn(ScopeSighting.class) || method.declaration().isConstructor()) {
       return Optional.empty();
     }
     return transactional(method)
@@ -117,12 +115,10 @@ public final class SpringSurroundings implements Surroundings {
         || self.equals(frame.self())) {
       return false;
     }
+    TypeSymbol owner = method.owner();
     boolean annotated =
-        Stream.concat(
-                method.declaration().annotations().stream(),
-                method.owner().declaration().annotations().stream())
-            .filter(annotation -> annotation.simpleName().equals("Async"))
-            .anyMatch(annotation -> Annotations.means(annotation, method.owner()).equals(ASYNC));
+        Annotations.find(method.declaration().annotations(), ASYNC, owner).isPresent()
+            || Annotations.find(owner.declaration().annotations(), ASYNC, owner).isPresent();
     return annotated
         && !method.declaration().isConstructor()
         && !method.owner().project().filesContaining("EnableAsync").isEmpty();
@@ -138,10 +134,7 @@ public final class SpringSurroundings implements Surroundings {
   }
 
   private static Optional<Annotation> transactional(List<Annotation> annotations, TypeSymbol in) {
-    return annotations.stream()
-        .filter(annotation -> annotation.simpleName().equals("Transactional"))
-        .filter(annotation -> SpringTypes.isTransactional(Annotations.means(annotation, in)))
-        .findFirst();
+    return Annotations.find(annotations, SpringTypes::isTransactional, in);
   }
 
   private static boolean opensTransaction(Annotation annotation) {

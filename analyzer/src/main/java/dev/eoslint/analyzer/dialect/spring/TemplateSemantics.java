@@ -38,7 +38,7 @@ final class TemplateSemantics implements LibrarySemantics {
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
-    String type = invocation.type().map(JavaType::name).orElse("");
+    String type = invocation.typeName();
     if (SpringTypes.isTemplate(type)) {
       return Optional.of(onTemplate(invocation));
     } else if (invocation.creates(SpringTypes.MANAGER)) {

@@ -86,12 +86,15 @@ final class ExceptionHandlers {
   }
 
   /** The scope of a handler that is judged. */
-  private static final class Judgement implements Frame.EnclosingScope {
+  private static final class Judgement implements Frame.WatchedScope {
     private boolean doesMore;
   }
 
   /** Notes that a handler which is being judged does more than log. */
   static void note(Invocation invocation) {
+    if (!invocation.frame().isIn(Judgement.class)) {
+      return;
+    }
     if (isOfProject(invocation)
         || !(ReportingMethods.contains(invocation.method())
             || HARMLESS.contains(invocation.method()))) {

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.streams;
 
 import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
 import dev.eoslint.analyzer.java.reach.JavaProject;
-import dev.eoslint.analyzer.java.reach.JavaType;
 import dev.eoslint.analyzer.java.value.AbstractValue;
 import dev.eoslint.analyzer.java.value.Invocation;
 import dev.eoslint.analyzer.java.value.LibrarySemantics;
@@ -54,7 +53,7 @@ public final class StreamsSemantics implements LibrarySemantics {
     ExceptionHandlers.note(invocation);
     sends.note(invocation);
     creations.noteGuarantee(invocation);
-    String type = invocation.type().map(JavaType::name).orElse("");
+    String type = invocation.typeName();
     if (type.equals(StreamsTypes.STREAMS_CONFIG) && PREFIXES.containsKey(invocation.method())) {
       return Optional.of(prefixed(invocation));
     }

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.streams;
 
 import dev.eoslint.analyzer.java.reach.JavaType;
 import dev.eoslint.analyzer.java.value.AbstractValue;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -164,7 +163,7 @@ final class StreamsTypes {
   /** Returns what {@code method} of {@code type} gives. */
   static AbstractValue result(String type, String method) {
     if (type.equals(STREAM) && method.equals("branch")) {
-      return AbstractValue.ofType(new JavaType(STREAM, List.of(), 1, Optional.empty()));
+      return AbstractValue.ofType(JavaType.library(STREAM).withArrayDepth(1));
     }
     Map<String, String> results = RESULTS.getOrDefault(type, Map.of());
     return Optional.ofNullable(results.get(method))

@@ -18,18 +18,59 @@ final class Budget {
   /** Each root gets this part of what the roots before it have left. */
   private static final int SHARES = 20;
 
+  /** Enough to execute all that has to do with the clients of most applications. */
+  static final int PLENTY = 10_000;
+
+  private static final int NO_DETOUR = Integer.MIN_VALUE;
+
   private int common = LARGEST_SHARE * SHARES;
   private int share = LARGEST_SHARE;
   private int left = LARGEST_SHARE;
+  private long taken;
+  private int endOfDetour = NO_DETOUR;
 
-  /** Takes one step; returns whether there was one left. */
+  /** Ends the execution of a detour. */
+  static final class DetourTooLong extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private DetourTooLong() {
+      super(null, null, false, false);
+    }
+  }
+
+  /**
+   * Takes one step; returns whether there was one left.
+   *
+   * @throws DetourTooLong when it is one too many for the detour that execution is on
+   */
   boolean take() {
     left--;
+    taken++;
+    if (left < endOfDetour) {
+      throw new DetourTooLong();
+    }
     return left > 0;
+  }
+
+  void startDetour(int steps) {
+    endOfDetour = left - steps;
+  }
+
+  void endDetour() {
+    endOfDetour = NO_DETOUR;
+  }
+
+  boolean isOnDetour() {
+    return endOfDetour != NO_DETOUR;
   }
 
   boolean isSpent() {
     return left <= 0;
+  }
+
+  /** Returns whether so few steps were taken that there is no need to choose what to execute. */
+  boolean isPlenty() {
+    return taken < PLENTY;
   }
 
   /** Gives the next root its share. */

@@ -77,11 +77,13 @@ final class Construction {
   }
 
   private static Optional<Statement.ConstructorCall> firstCall(MethodSymbol constructor) {
-    return constructor.declaration().body().stream()
-        .flatMap(body -> body.statements().stream().limit(1))
+    return constructor
+        .declaration()
+        .body()
+        .filter(body -> !body.statements().isEmpty())
+        .map(body -> body.statements().get(0))
         .filter(Statement.ConstructorCall.class::isInstance)
-        .map(Statement.ConstructorCall.class::cast)
-        .findFirst();
+        .map(Statement.ConstructorCall.class::cast);
   }
 
   /** Returns the constructor of {@code type} with so many parameters. */

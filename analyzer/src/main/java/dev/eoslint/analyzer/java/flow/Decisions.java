@@ -40,13 +40,13 @@ final class Decisions {
    */
   static Set<Integer> dividing(List<State> states) {
     Set<Integer> found = new TreeSet<>();
+    if (states.size() < 2) {
+      return found;
+    }
     for (State state : states) {
-      for (int object : state.objectsWithStatus()) {
+      for (int object : state.protocol().idsOf(Answer.class::isInstance)) {
         Optional<Answer> here = answer(object, state);
-        boolean divides =
-            here.isPresent()
-                && states.stream().anyMatch(other -> !answer(object, other).equals(here));
-        if (divides) {
+        if (states.stream().anyMatch(other -> !answer(object, other).equals(here))) {
           found.add(object);
         }
       }

@@ -196,8 +196,10 @@ final class ExceptionTypes {
     new TreeWalk(
             expression -> {
               if (expression instanceof Expression.Name name
-                  && state.variable(name.identifier()).stream()
-                      .anyMatch(value -> isCaught(value, state))) {
+                  && state
+                      .variable(name.identifier())
+                      .filter(value -> isCaught(value, state))
+                      .isPresent()) {
                 found.set(true);
               }
             })

@@ -70,8 +70,11 @@ final class Exits {
 
   /** Says that {@code exception} can leave the code in {@code state}. */
   void throwsFrom(Thrown exception, State state) {
-    if (catching || state.isUnfinished()) {
-      boolean tooMany = !thrown.containsKey(exception) && kindsLike(exception) >= MOST_KINDS;
+    if (keepsExceptions(state)) {
+      boolean tooMany =
+          thrown.size() >= MOST_KINDS
+              && !thrown.containsKey(exception)
+              && kindsLike(exception) >= MOST_KINDS;
       Thrown kind = tooMany ? exception.vaguely() : exception;
       State known = thrown.get(kind);
       if (known == null) {
@@ -80,6 +83,11 @@ final class Exits {
         known.joinWith(state);
       }
     }
+  }
+
+  /** Returns whether an exception that leaves the code in {@code state} is of interest. */
+  boolean keepsExceptions(State state) {
+    return catching || state.isUnfinished();
   }
 
   private long kindsLike(Thrown exception) {

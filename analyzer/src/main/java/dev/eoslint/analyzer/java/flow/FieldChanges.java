@@ -1,20 +1,21 @@
 package dev.eoslint.analyzer.java.flow;
 
+import dev.eoslint.analyzer.java.reach.MethodSymbol;
 import dev.eoslint.analyzer.java.reach.TypeSymbol;
+import dev.eoslint.analyzer.java.reach.TypeSymbol.FieldSymbol;
 import dev.eoslint.analyzer.java.tree.Annotation;
 import dev.eoslint.analyzer.java.tree.Expression;
 import dev.eoslint.analyzer.java.tree.Method;
-import dev.eoslint.analyzer.java.tree.Variable;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
-/** Which methods give a value to which instance fields of their type, found once for each type. */
+/** Which methods give a value to which instance fields of their type, found once for each field. */
 final class FieldChanges {
 
   private static final Set<String> AFTER_CONSTRUCTION =
@@ -35,73 +36,66 @@ final class FieldChanges {
           "computeIfAbsent",
           "clear");
 
-  private final Map<TypeSymbol, List<Change>> known = new HashMap<>();
+  private final Map<MethodSymbol, Change> byMethod = new HashMap<>();
+  private final Map<FieldSymbol, Boolean> assignedLater = new HashMap<>();
+  private final Map<FieldSymbol, Boolean> filledLater = new HashMap<>();
 
   /**
-   * A method that gives a value to fields, or that starts the object.
+   * What a method changes.
    *
-   * @param fields the instance fields that it gives a value to
-   * @param filled the instance fields whose map it changes
+   * @param assigned the names that it gives a value to
+   * @param filled the names whose map it changes
    */
-  record Change(Method method, Set<String> fields, Set<String> filled) {}
+  private record Change(Set<String> assigned, Set<String> filled) {}
 
-  /** Returns the fields of {@code type} that its methods change after the object has started. */
-  Set<String> changedLater(TypeSymbol type) {
-    Set<String> changed = new LinkedHashSet<>();
-    for (Change change : of(type)) {
-      if (!isStarting(change.method())) {
-        changed.addAll(change.fields());
-      }
-    }
-    return changed;
+  /** Returns whether a method gives a value to {@code field} after the object has started. */
+  boolean isAssignedLater(FieldSymbol field) {
+    return !field.declaration().isFinal()
+        && assignedLater.computeIfAbsent(field, asked -> isChangedLater(asked, Change::assigned));
   }
 
-  /** Returns the fields of {@code type} whose maps its methods change after construction. */
-  Set<String> filledLater(TypeSymbol type) {
-    Set<String> filled = new LinkedHashSet<>();
-    for (Change change : of(type)) {
-      if (!isStarting(change.method())) {
-        filled.addAll(change.filled());
-      }
-    }
-    return filled;
+  /** Returns whether a method changes the map in {@code field} after the object has started. */
+  boolean isFilledLater(FieldSymbol field) {
+    return filledLater.computeIfAbsent(field, asked -> isChangedLater(asked, Change::filled));
+  }
+
+  /** Returns whether {@code method}, of the type that declares {@code field}, gives it a value. */
+  boolean assigns(Method method, FieldSymbol field) {
+    return changes(method, field, Change::assigned);
+  }
+
+  private boolean isChangedLater(FieldSymbol field, Function<Change, Set<String>> way) {
+    return instanceMethods(field.owner()).stream()
+        .anyMatch(method -> !isStarting(method) && changes(method, field, way));
+  }
+
+  private boolean changes(Method method, FieldSymbol field, Function<Change, Set<String>> way) {
+    String name = field.declaration().name();
+    MethodSymbol symbol = new MethodSymbol(field.owner(), method);
+    return method.mayMention(name)
+        && way.apply(byMethod.computeIfAbsent(symbol, FieldChanges::find)).contains(name);
+  }
+
+  /** Returns the instance fields that {@code type} itself declares. */
+  static List<FieldSymbol> instanceFields(TypeSymbol type) {
+    return type.declaration().fields().stream()
+        .filter(field -> !field.isStatic())
+        .map(field -> new FieldSymbol(type, field))
+        .toList();
   }
 
   /** Returns whether a container calls {@code method} when it has constructed the object. */
   static boolean isStarting(Method method) {
-    return method.annotations().stream()
-        .map(Annotation::simpleName)
-        .anyMatch(AFTER_CONSTRUCTION::contains);
-  }
-
-  /** Returns the methods of {@code type} that change fields or start the object, in order. */
-  List<Change> of(TypeSymbol type) {
-    List<Change> changes = known.get(type);
-    if (changes == null) {
-      changes = find(type);
-      known.put(type, changes);
-    }
-    return changes;
-  }
-
-  private static List<Change> find(TypeSymbol type) {
-    Set<String> fields =
-        type.declaration().fields().stream()
-            .filter(field -> !field.isStatic())
-            .map(Variable::name)
-            .collect(Collectors.toSet());
-    List<Change> changes = new ArrayList<>();
-    for (Method method : instanceMethods(type)) {
-      Set<String> assigned = assigned(method, fields);
-      Set<String> filled = filled(method, fields);
-      if (!assigned.isEmpty() || !filled.isEmpty() || isStarting(method)) {
-        changes.add(new Change(method, assigned, filled));
+    for (Annotation annotation : method.annotations()) {
+      if (AFTER_CONSTRUCTION.contains(annotation.simpleName())) {
+        return true;
       }
     }
-    return changes;
+    return false;
   }
 
-  private static List<Method> instanceMethods(TypeSymbol type) {
+  /** Returns the instance methods with a body that {@code type} itself declares. */
+  static List<Method> instanceMethods(TypeSymbol type) {
     List<Method> methods = new ArrayList<>();
     for (Method method : type.declaration().methods()) {
       if (!method.isConstructor() && !method.isStatic() && method.body().isPresent()) {
@@ -111,33 +105,20 @@ final class FieldChanges {
     return methods;
   }
 
-  private static Set<String> assigned(Method method, Set<String> fields) {
-    Set<String> assigned = new LinkedHashSet<>();
+  private static Change find(MethodSymbol method) {
+    Change change = new Change(new HashSet<>(), new HashSet<>());
     TreeWalk walk =
         new TreeWalk(
             expression -> {
               if (expression instanceof Expression.Assignment assignment) {
-                fieldName(assignment.target()).filter(fields::contains).ifPresent(assigned::add);
+                fieldName(assignment.target()).ifPresent(change.assigned()::add);
+              } else if (expression instanceof Expression.Call call
+                  && FILLING.contains(call.name())) {
+                call.scope().flatMap(FieldChanges::fieldName).ifPresent(change.filled()::add);
               }
             });
-    method.body().ifPresent(walk::visit);
-    return assigned;
-  }
-
-  private static Set<String> filled(Method method, Set<String> fields) {
-    Set<String> filled = new LinkedHashSet<>();
-    TreeWalk walk =
-        new TreeWalk(
-            expression -> {
-              if (expression instanceof Expression.Call call && FILLING.contains(call.name())) {
-                call.scope()
-                    .flatMap(FieldChanges::fieldName)
-                    .filter(fields::contains)
-                    .ifPresent(filled::add);
-              }
-            });
-    method.body().ifPresent(walk::visit);
-    return filled;
+    method.declaration().body().ifPresent(walk::visit);
+    return change;
   }
 
   private static Optional<String> fieldName(Expression target) {

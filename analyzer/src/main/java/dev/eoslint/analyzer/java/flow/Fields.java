@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.java.value.AbstractValue;
 import dev.eoslint.analyzer.java.value.Flag;
 import dev.eoslint.analyzer.java.value.HeapObject.Instance;
 import dev.eoslint.analyzer.java.value.State;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,13 +32,10 @@ final class Fields {
   /** Returns what {@code field} of the object that {@code owner} is holds. */
   AbstractValue read(AbstractValue owner, FieldSymbol field, Position at) {
     String name = field.declaration().name();
-    List<AbstractValue> values =
-        at.state().objects(owner, Instance.class).stream()
-            .map(
-                instance ->
-                    Optional.ofNullable(instance.fields().get(name))
-                        .orElseGet(AbstractValue::opaque))
-            .toList();
+    List<AbstractValue> values = new ArrayList<>();
+    for (Instance instance : at.state().objects(owner, Instance.class)) {
+      values.add(instance.fields().getOrDefault(name, AbstractValue.opaque()));
+    }
     AbstractValue value =
         values.isEmpty() ? AbstractValue.derivedFrom(owner.sources()) : AbstractValue.join(values);
     if (!(value instanceof AbstractValue.Opaque opaque)) {

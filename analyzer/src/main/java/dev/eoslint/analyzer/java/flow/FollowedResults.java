@@ -2,18 +2,16 @@ package dev.eoslint.analyzer.java.flow;
 
 import dev.eoslint.analyzer.java.reach.JavaType;
 import dev.eoslint.analyzer.java.reach.MethodSymbol;
-import dev.eoslint.analyzer.java.reach.TypeSymbol;
 import dev.eoslint.analyzer.java.value.Frame;
 import dev.eoslint.analyzer.java.value.PossibleConstants;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 
 /** Tells which results of methods flags follow from the way that led to them to what uses them. */
 final class FollowedResults {
 
-  private final Map<TypeSymbol, Set<Site>> known = new HashMap<>();
+  private final Map<Site, Boolean> known = new HashMap<>();
 
   /** How far flags tell the caller which way led to what a method returns. */
   enum Extent {
@@ -65,12 +63,7 @@ final class FollowedResults {
    * or with the local variable that is assigned there.
    */
   boolean isUsedPlainly(Site part, Frame code) {
-    Set<Site> plain = known.get(code.type());
-    if (plain == null) {
-      plain = ResultUses.plainIn(code.type());
-      known.put(code.type(), plain);
-    }
-    return plain.contains(part);
+    return known.computeIfAbsent(part, site -> ResultUses.isPlain(site, code.type()));
   }
 
   private static boolean isBoolean(JavaType type) {

@@ -39,7 +39,9 @@ public final class Interpreter {
   private final Budget budget = new Budget();
   private final Statements statements = new Statements(this);
   private final Switches switches = new Switches(this);
+
   private final Tries tries;
+  private final Detours detours;
   private final Expressions expressions = new Expressions(this);
   private final Names names = new Names(this);
   private final Calls calls = new Calls(this);
@@ -71,13 +73,13 @@ public final class Interpreter {
   /**
    * Creates an interpreter.
    *
-   * @param project the sources
+   * @param roots the code that execution starts from, in its project
    * @param semantics what libraries do, in the order in which they are asked
    * @param surroundings what frameworks do around the code
    */
-  public Interpreter(
-      JavaProject project, List<LibrarySemantics> semantics, Surroundings surroundings) {
-    this.project = project;
+  public Interpreter(Roots roots, List<LibrarySemantics> semantics, Surroundings surroundings) {
+    this.project = roots.project();
+    this.detours = new Detours(budget, roots::callers);
     this.semantics = List.copyOf(semantics);
     this.surroundings = surroundings;
     this.tries = new Tries(this, this.semantics);
@@ -253,6 +255,10 @@ public final class Interpreter {
 
   Budget budget() {
     return budget;
+  }
+
+  Detours detours() {
+    return detours;
   }
 
   Statements statements() {

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.java.flow;
 
 import dev.eoslint.analyzer.java.reach.TypeSymbol;
+import dev.eoslint.analyzer.java.reach.TypeSymbol.FieldSymbol;
 import dev.eoslint.analyzer.java.value.AbstractValue;
 import dev.eoslint.analyzer.java.value.ConfigMap;
 import dev.eoslint.analyzer.java.value.HeapObject.Instance;
@@ -8,8 +9,6 @@ import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.java.value.LibrarySemantics;
 import dev.eoslint.analyzer.java.value.State;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Forgets what is not for ever, because methods of an object change it after construction. */
 final class LaterChanges {
@@ -24,27 +23,30 @@ final class LaterChanges {
 
   /** Forgets what construction made of the fields that some method of {@code type} changes. */
   void forget(TypeSymbol type, AbstractValue self, State state) {
-    for (TypeSymbol declaring : type.lineage()) {
-      for (String name : fieldChanges.filledLater(declaring)) {
-        values(self, name, state)
-            .flatMap(value -> value.references().stream())
-            .forEach(id -> overwrite(id, state));
-      }
-      for (String name : fieldChanges.changedLater(declaring)) {
-        values(self, name, state)
-            .filter(
-                value ->
-                    value instanceof AbstractValue.Scalar || isPlainLibraryObject(value, state))
-            .forEach(
-                value ->
-                    Fields.write(self, name, AbstractValue.derivedFrom(value.sources()), state));
-      }
+    for (FieldSymbol field : fields(type)) {
+      state
+          .object(self, Instance.class)
+          .map(instance -> instance.fields().get(field.declaration().name()))
+          .ifPresent(value -> forget(field, value, self, state));
     }
   }
 
-  private static Stream<AbstractValue> values(AbstractValue self, String name, State state) {
-    return state.objects(self, Instance.class).stream()
-        .flatMap(instance -> Optional.ofNullable(instance.fields().get(name)).stream());
+  private void forget(FieldSymbol field, AbstractValue value, AbstractValue self, State state) {
+    if (!state.objects(value, ConfigMap.class).isEmpty() && fieldChanges.isFilledLater(field)) {
+      value.references().forEach(id -> overwrite(id, state));
+    }
+    boolean replaceable =
+        value instanceof AbstractValue.Scalar || isPlainLibraryObject(value, state);
+    if (replaceable && fieldChanges.isAssignedLater(field)) {
+      Fields.write(
+          self, field.declaration().name(), AbstractValue.derivedFrom(value.sources()), state);
+    }
+  }
+
+  private static List<FieldSymbol> fields(TypeSymbol type) {
+    return type.lineage().stream()
+        .flatMap(each -> FieldChanges.instanceFields(each).stream())
+        .toList();
   }
 
   private static void overwrite(int id, State state) {
@@ -64,20 +66,14 @@ final class LaterChanges {
   /** Until code runs on another thread, the methods of its object can turn any flag. */
   void forgetFlags(AbstractValue object, State state) {
     for (Instance instance : state.objects(object, Instance.class)) {
-      for (TypeSymbol declaring : instance.type().lineage()) {
-        fieldChanges.changedLater(declaring).stream()
-            .filter(name -> isFlag(declaring, name))
-            .filter(name -> instance.fields().get(name) instanceof AbstractValue.Scalar)
-            .forEach(name -> Fields.write(object, name, AbstractValue.opaque(), state));
+      for (FieldSymbol field : fields(instance.type())) {
+        String name = field.declaration().name();
+        if (field.declaration().type().name().equals("boolean")
+            && instance.fields().get(name) instanceof AbstractValue.Scalar
+            && fieldChanges.isAssignedLater(field)) {
+          Fields.write(object, name, AbstractValue.opaque(), state);
+        }
       }
     }
-  }
-
-  private static boolean isFlag(TypeSymbol declaring, String name) {
-    return declaring
-        .declaration()
-        .field(name)
-        .filter(field -> field.type().name().equals("boolean"))
-        .isPresent();
   }
 }

@@ -32,9 +32,8 @@ final class LeftOut {
     if (last instanceof Statement.Continue next && next.label().isEmpty()) {
       return element.filter(loop -> loop.contains(attempt.site())).map(end -> from(attempt, end));
     } else if (last instanceof Statement.Return returned && returned.value().isEmpty()) {
-      Optional<Site> body = bodyAround(attempt.site(), at);
       return element
-          .flatMap(loop -> body.filter(code -> !code.contains(loop)))
+          .flatMap(loop -> bodyAround(attempt.site(), at).filter(code -> !code.contains(loop)))
           .map(end -> from(attempt, end));
     }
     return Optional.empty();

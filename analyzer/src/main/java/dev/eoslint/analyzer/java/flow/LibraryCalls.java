@@ -112,6 +112,7 @@ final class LibraryCalls {
   Optional<AbstractValue> ask(
       Optional<JavaType> type, Optional<AbstractValue> receiver, EvaluatedCall call, Position at) {
     CallResults.forget(at.state());
+    type.ifPresent(interpreter.detours()::meet);
     Optional<AbstractValue> answer = interpreter.typeQuestions().answer(receiver, call, at);
     if (answer.isPresent()) {
       return answer;
@@ -144,7 +145,7 @@ final class LibraryCalls {
    * throw what a method has to declare; logging does not fail.
    */
   private static void failSomehow(Invocation invocation, Position at) {
-    if (Reporting.isReport(invocation.method())) {
+    if (!at.exits().keepsExceptions(at.state()) || Reporting.isReport(invocation.method())) {
       return;
     }
     boolean reads = invocation.arguments().isEmpty();

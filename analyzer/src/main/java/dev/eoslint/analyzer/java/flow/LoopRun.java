@@ -22,6 +22,7 @@ final class LoopRun {
 
   private final Interpreter interpreter;
   private final Statement.Loop loop;
+  private final LoopVariables variables;
   private final AbstractValue elements;
 
   /** Those elements that are told apart, for which there is a round each. */
@@ -39,6 +40,7 @@ final class LoopRun {
       Interpreter interpreter, Statement.Loop loop, AbstractValue elements, Position round) {
     this.interpreter = interpreter;
     this.loop = loop;
+    this.variables = new LoopVariables(loop);
     this.elements = elements;
     this.apart =
         isOverClasses(loop)
@@ -101,7 +103,7 @@ final class LoopRun {
     }
     if (count == 0) {
       // The first test is made with the values before the loop.
-      LoopVariables.forget(loop, round.state());
+      variables.forget(round.state());
     }
     loop.element().ifPresent(element -> bind(element, count));
     boolean ended = interpreter.statements().execute(loop.body(), iterating());
@@ -117,7 +119,7 @@ final class LoopRun {
     if (loop.kind() == Statement.LoopKind.DO) {
       test();
     }
-    LoopVariables.forget(loop, round.state());
+    variables.forget(round.state());
     return true;
   }
 

@@ -12,11 +12,9 @@ import java.util.Set;
 /** Variables that a loop changes: their value in a round is not the one before the loop. */
 final class LoopVariables {
 
-  private LoopVariables() {}
+  private final Set<String> changed = new LinkedHashSet<>();
 
-  /** Makes the counters and texts that {@code loop} changes unknown; flags are followed. */
-  static void forget(Statement.Loop loop, State state) {
-    Set<String> changed = new LinkedHashSet<>();
+  LoopVariables(Statement.Loop loop) {
     TreeWalk walk =
         new TreeWalk(
             expression -> {
@@ -30,6 +28,10 @@ final class LoopVariables {
     walk.visit(loop.body());
     loop.updates().forEach(walk::visit);
     loop.condition().ifPresent(walk::visit);
+  }
+
+  /** Makes the counters and texts that the loop changes unknown; flags are followed. */
+  void forget(State state) {
     for (String variable : changed) {
       Optional<AbstractValue> value = state.variable(variable);
       boolean flag = value.filter(it -> it.isKnown(true) || it.isKnown(false)).isPresent();

@@ -49,13 +49,27 @@ final class MethodRuns {
           .semantics()
           .forEach(each -> each.calledAgain(method, arguments, site, at.state(), at.frame()));
     }
-    boolean tooDeep = at.frame().entered().size() >= DEEPEST;
-    if (runsAlready
-        || tooDeep
-        || interpreter.budget().isSpent()
-        || method.declaration().body().isEmpty()) {
+    if (runsAlready || interpreter.budget().isSpent() || method.declaration().body().isEmpty()) {
       return leaveOut(method, arguments, at);
     }
+
+    boolean tooDeep = at.frame().entered().size() >= DEEPEST;
+    Optional<AbstractValue> result =
+        tooDeep
+            ? Optional.empty()
+            : interpreter.detours().call(method, at, () -> run(method, self, arguments, site, at));
+    if (result.isEmpty()) {
+      UnseenChanges.assume(method, self, arguments, at.state());
+    }
+    return result.orElseGet(() -> leaveOut(method, arguments, at));
+  }
+
+  private AbstractValue run(
+      MethodSymbol method,
+      AbstractValue self,
+      List<AbstractValue> arguments,
+      Site site,
+      Position at) {
     return interpreter.surroundings().runsElsewhere(method, self, at.frame())
         ? runElsewhere(method, self, arguments, site, at)
         : runBody(

@@ -88,7 +88,8 @@ final class Names {
   }
 
   static String firstPart(String dotted) {
-    return dotted.split("\\.", 2)[0];
+    int dot = dotted.indexOf('.');
+    return dot < 0 ? dotted : dotted.substring(0, dot);
   }
 
   /** Returns what {@code expression} looks like if it is only names with dots between them. */

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.java.value.HeapObject;
 import dev.eoslint.analyzer.java.value.HeapObject.Instance;
 import dev.eoslint.analyzer.java.value.LibrarySemantics;
 import dev.eoslint.analyzer.java.value.State;
+import dev.eoslint.analyzer.source.SourceFile;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,9 @@ import java.util.Set;
  * those that hold objects which semantics tell apart.
  */
 final class ObtainedObjects {
+
+  /** Fields lead to most classes of a project; after so many, only files that matter are read. */
+  private static final int MOST_TYPES = 4;
 
   private final List<LibrarySemantics> semantics;
   private final Map<TypeSymbol, Boolean> holding = new HashMap<>();
@@ -41,9 +45,12 @@ final class ObtainedObjects {
   Optional<HeapObject> object(Opaque value, JavaType declared) {
     boolean handedOut =
         value.type().isEmpty() && value.sources().isEmpty() && value.reply().isEmpty();
+    if (!handedOut) {
+      return Optional.empty();
+    }
     return declared
         .symbol()
-        .filter(type -> handedOut && isClass(type) && holdsWhatIsToldApart(type))
+        .filter(type -> isClass(type) && holdsWhatIsToldApart(type))
         .map(Instance::handedOut);
   }
 
@@ -82,17 +89,25 @@ final class ObtainedObjects {
   }
 
   private boolean isToldApart(JavaType type) {
-    return type.symbol().isEmpty()
-        && semantics.stream().anyMatch(each -> each.symbolic(type).isPresent());
+    return semantics.stream().anyMatch(each -> each.symbolic(type).isPresent())
+        && type.symbol().isEmpty();
   }
 
   private boolean hasField(TypeSymbol type, Set<TypeSymbol> seen) {
-    return type.declaration().fields().stream()
-        .filter(field -> !field.isStatic())
-        .map(field -> type.resolve(field.type()))
-        .anyMatch(
-            field ->
-                isToldApart(field)
-                    || field.symbol().filter(each -> holdsWhatIsToldApart(each, seen)).isPresent());
+    List<JavaType> fields =
+        type.declaration().fields().stream()
+            .filter(field -> !field.isStatic())
+            .map(field -> type.resolve(field.type()))
+            .toList();
+    return fields.stream().anyMatch(this::isToldApart)
+        || fields.stream()
+            .filter(field -> seen.size() < MOST_TYPES || matters(field, type))
+            .flatMap(field -> field.symbol().stream())
+            .anyMatch(each -> holdsWhatIsToldApart(each, seen));
+  }
+
+  private static boolean matters(JavaType field, TypeSymbol in) {
+    return in.project().sources().javaFilesNamed(field.simpleName()).stream()
+        .anyMatch(SourceFile::matters);
   }
 }

@@ -3,8 +3,6 @@ package dev.eoslint.analyzer.java.flow;
 import dev.eoslint.analyzer.java.reach.JavaType;
 import dev.eoslint.analyzer.java.reach.MethodSymbol;
 import dev.eoslint.analyzer.java.reach.TypeSymbol;
-import dev.eoslint.analyzer.java.tree.Annotation;
-import dev.eoslint.analyzer.java.tree.Method;
 import dev.eoslint.analyzer.java.tree.TypeDeclaration;
 import dev.eoslint.analyzer.java.tree.Variable;
 import dev.eoslint.analyzer.java.value.AbstractValue;
@@ -15,11 +13,10 @@ import dev.eoslint.analyzer.java.value.LibrarySemantics;
 import dev.eoslint.analyzer.java.value.Locals;
 import dev.eoslint.analyzer.java.value.State;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Makes the objects that come from outside: what unseen callers and frameworks pass, and the
@@ -27,10 +24,10 @@ import java.util.Set;
  */
 final class OutsideObjects {
 
-  private static final Set<String> INJECTING = Set.of("Autowired", "Inject");
-
   private final Interpreter interpreter;
   private final FieldChanges fieldChanges;
+  private final Map<String, List<LibrarySemantics>> following = new HashMap<>();
+  private final Map<TypeSymbol, Lifecycle> lifecycles = new HashMap<>();
 
   OutsideObjects(Interpreter interpreter, FieldChanges fieldChanges) {
     this.interpreter = interpreter;
@@ -58,7 +55,7 @@ final class OutsideObjects {
     if (!(value instanceof AbstractValue.Opaque opaque)) {
       return value;
     }
-    for (LibrarySemantics semantics : interpreter.semantics()) {
+    for (LibrarySemantics semantics : following(type)) {
       Optional<HeapObject> object = semantics.symbolic(type);
       if (object.isPresent()) {
         AbstractValue.Reference reference = state.reference(object.get());
@@ -85,18 +82,25 @@ final class OutsideObjects {
         && type.declaration().kind() != TypeDeclaration.Kind.RECORD) {
       return self;
     }
-    Locals caller = state.locals();
-    Frame inside = frame.within(type, self).inScope(new Frame.Startup());
-    Position at = new Position(state, inside, Exits.uncaught());
-    injectFields(type, self, at);
-    Optional<MethodSymbol> constructor = chosenConstructor(type);
-    List<AbstractValue> arguments =
-        constructor.map(each -> parameters(each, state, inside)).orElseGet(List::of);
-    interpreter.construction().construct(type, constructor, self, arguments, at);
-    runAfterConstruction(type, self, at);
-    interpreter.laterChanges().forget(type, self, at.state());
+    Position at =
+        new Position(
+            state, frame.within(type, self).inScope(new Frame.Startup()), Exits.uncaught());
+    interpreter.detours().construct(type, at, () -> start(type, self, at));
     interpreter.surroundings().fill(self, type, state);
-    state.restore(caller);
+    return self;
+  }
+
+  private AbstractValue start(TypeSymbol type, AbstractValue self, Position at) {
+    Locals caller = at.state().locals();
+    injectFields(type, self, at);
+    Lifecycle lifecycle = lifecycles.computeIfAbsent(type, this::findLifecycle);
+    Optional<MethodSymbol> constructor = lifecycle.constructor();
+    List<AbstractValue> arguments =
+        constructor.map(each -> parameters(each, at.state(), at.frame())).orElseGet(List::of);
+    interpreter.construction().construct(type, constructor, self, arguments, at);
+    lifecycle.starters().forEach(starter -> runIfDue(starter, self, at));
+    interpreter.laterChanges().forget(type, self, at.state());
+    at.state().restore(caller);
     return self;
   }
 
@@ -112,67 +116,32 @@ final class OutsideObjects {
     }
   }
 
-  private static Optional<MethodSymbol> chosenConstructor(TypeSymbol type) {
-    List<Method> constructors =
-        type.declaration().methods().stream().filter(Method::isConstructor).toList();
-    Optional<Method> marked =
-        constructors.stream()
-            .filter(
-                each ->
-                    each.annotations().stream()
-                        .map(Annotation::simpleName)
-                        .anyMatch(INJECTING::contains))
-            .findFirst();
-    return marked
-        .or(
-            () ->
-                constructors.stream()
-                    .max(Comparator.comparingInt(each -> each.parameters().size())))
-        .map(method -> new MethodSymbol(type, method));
-  }
-
-  /**
-   * Runs what starts the object: methods that a container calls, and methods without parameters
-   * that give a value to a field which the constructor leaves open and which holds an object that
-   * semantics follow.
-   */
-  private void runAfterConstruction(TypeSymbol type, AbstractValue self, Position at) {
-    for (TypeSymbol declaring : type.lineage()) {
-      for (FieldChanges.Change change : fieldChanges.of(declaring)) {
-        boolean opensClient =
-            change.method().parameters().isEmpty()
-                && change.fields().stream()
-                    .anyMatch(field -> isOpenClientField(declaring, field, self, at));
-        if (FieldChanges.isStarting(change.method()) || opensClient) {
-          MethodSymbol symbol = new MethodSymbol(declaring, change.method());
-          interpreter
-              .methodRuns()
-              .invoke(
-                  symbol,
-                  self,
-                  parameters(symbol, at.state(), at.frame()),
-                  change.method().nameSite(),
-                  at);
-        }
-      }
+  /** What opens a client only runs where construction has left that open. */
+  private void runIfDue(Lifecycle.Starter starter, AbstractValue self, Position at) {
+    if (starter.runs(field -> isOpen(field, self, at.state()))) {
+      MethodSymbol method = starter.method();
+      List<AbstractValue> arguments = parameters(method, at.state(), at.frame());
+      interpreter.methodRuns().invoke(method, self, arguments, method.declaration().nameSite(), at);
     }
   }
 
-  private boolean isOpenClientField(
-      TypeSymbol declaring, String name, AbstractValue self, Position at) {
-    boolean open =
-        at.state().objects(self, Instance.class).stream()
-            .map(instance -> instance.fields().get(name))
-            .allMatch(value -> value == null || value instanceof AbstractValue.Null);
-    return open
-        && declaring
-            .declaration()
-            .field(name)
-            .map(field -> declaring.resolve(field.type()))
-            .filter(
-                type ->
-                    interpreter.semantics().stream()
-                        .anyMatch(each -> each.symbolic(type).isPresent()))
-            .isPresent();
+  private Lifecycle findLifecycle(TypeSymbol type) {
+    return Lifecycle.of(type, fieldChanges, field -> !following(field).isEmpty());
+  }
+
+  /** Returns the semantics that tell objects of {@code type} apart. */
+  private List<LibrarySemantics> following(JavaType type) {
+    return following.computeIfAbsent(
+        type.name(),
+        name ->
+            interpreter.semantics().stream()
+                .filter(each -> each.symbolic(type).isPresent())
+                .toList());
+  }
+
+  private static boolean isOpen(String field, AbstractValue self, State state) {
+    return state.objects(self, Instance.class).stream()
+        .map(instance -> instance.fields().get(field))
+        .allMatch(value -> value == null || value instanceof AbstractValue.Null);
   }
 }

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.Site;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What the body of a method or lambda does with the results of calls. They are used plainly where
@@ -35,22 +36,23 @@ final class ResultUses {
   }
 
   /**
-   * Returns the calls in the code of {@code type} whose results are used plainly, and the targets
-   * of assignments to local variables that are.
+   * Returns whether {@code part}, in the code of {@code type}, is a call whose result is used
+   * plainly, or the target of an assignment to a local variable that is.
    */
-  static Set<Site> plainIn(TypeSymbol type) {
+  static boolean isPlain(Site part, TypeSymbol type) {
     Set<Site> found = new HashSet<>();
     TypeDeclaration declaration = type.declaration();
-    declaration
-        .methods()
-        .forEach(method -> method.body().ifPresent(body -> add(body, type, found)));
-    declaration.initialisers().forEach(initialiser -> add(initialiser.body(), type, found));
+    Stream.concat(
+            declaration.methods().stream().flatMap(method -> method.body().stream()),
+            declaration.initialisers().stream().map(TypeDeclaration.Initialiser::body))
+        .filter(body -> body.site().contains(part))
+        .forEach(body -> add(body, type, found));
     for (Variable field : declaration.fields()) {
       ResultUses uses = new ResultUses(type, false);
-      field.initialiser().ifPresent(uses::other);
+      field.initialiser().filter(value -> value.site().contains(part)).ifPresent(uses::other);
       found.addAll(uses.plainUses());
     }
-    return found;
+    return found.contains(part);
   }
 
   private static void add(Statement.Block body, TypeSymbol type, Set<Site> found) {

@@ -28,10 +28,14 @@ public final class Roots {
   private static final int MOST_MENTIONS = 12;
 
   private final JavaProject project;
+  private final DrivingWords words;
   private final List<TypeSymbol> types = new ArrayList<>();
   private final Map<MethodSymbol, Set<String>> methods = new LinkedHashMap<>();
 
-  private Roots(JavaProject project) {
+  private Optional<ClientCallers> callers = Optional.empty();
+
+  private Roots(JavaProject project, DrivingWords words) {
+    this.words = words;
     this.project = project;
   }
 
@@ -41,10 +45,10 @@ public final class Roots {
    * @param drivingWords only files that can matter and hold one of these words drive a client;
    *     others are read when a call leads there
    */
-  public static Roots of(JavaProject project, List<String> drivingWords) {
-    List<SourceFile> driving = project.matteringContaining(drivingWords);
+  public static Roots of(JavaProject project, DrivingWords drivingWords) {
+    List<SourceFile> driving = drivingWords.filesOf(project);
     project.parseAhead(driving);
-    Roots roots = new Roots(project);
+    Roots roots = new Roots(project, drivingWords);
     driving.forEach(file -> roots.addAll(project.typesIn(file)));
     Set<SourceFile> users = new LinkedHashSet<>();
     for (SourceFile file : driving) {
@@ -138,7 +142,8 @@ public final class Roots {
   }
 
   /**
-   * Executes everything that was not executed yet, callers before callees.
+   * Executes what was not executed yet, callers before callees: everything while steps are plenty,
+   * and then what seems to lead to a client.
    *
    * @param run executes one method
    */
@@ -150,12 +155,24 @@ public final class Roots {
       if (next.isEmpty()) {
         return;
       }
-      waiting.remove(next.get());
-      if (next.get().declaration().isConstructor()) {
-        interpreter.runConstruction(next.get().owner());
+      MethodSymbol method = next.get();
+      waiting.remove(method);
+      if (!interpreter.budget().isPlenty() && !callers().contains(method)) {
+        continue;
+      }
+      if (method.declaration().isConstructor()) {
+        interpreter.runConstruction(method.owner());
       } else {
-        run.accept(next.get());
+        run.accept(method);
       }
     }
+  }
+
+  /** Returns the methods that seem to lead to a client; small applications never ask. */
+  ClientCallers callers() {
+    if (callers.isEmpty()) {
+      callers = Optional.of(new ClientCallers(types, words));
+    }
+    return callers.get();
   }
 }

@@ -5,16 +5,16 @@ import dev.eoslint.analyzer.java.tree.Expression;
 import dev.eoslint.analyzer.java.value.AbstractValue;
 import dev.eoslint.analyzer.java.value.Flag;
 import dev.eoslint.analyzer.java.value.HeapObject.Instance;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Finds the flags that expressions read: variables, fields, lasting properties of objects. */
 final class TestedFlags {
 
   /** Beginnings of the names of methods that tell a lasting property. */
-  private static final Set<String> PROPERTY_NAMES =
-      Set.of("is", "get", "uses", "supports", "should");
+  private static final List<String> PROPERTY_NAMES =
+      List.of("is", "get", "uses", "supports", "should");
 
   private TestedFlags() {}
 
@@ -52,9 +52,9 @@ final class TestedFlags {
           .map(flag -> test(flag, comparison.get()))
           .toList();
     }
-    return flags(condition, at).stream()
-        .map(flag -> new Test(flag, false, Optional.empty()))
-        .toList();
+    List<Test> tests = new ArrayList<>();
+    flags(condition, at).forEach(flag -> tests.add(new Test(flag, false, Optional.empty())));
+    return tests;
   }
 
   private static Test test(Flag flag, Comparison comparison) {
@@ -72,7 +72,7 @@ final class TestedFlags {
     Optional<Flag> first = flag(expression, at);
     Flag last = CallResults.last(at.state());
     boolean getter = expression instanceof Expression.Call && first.filter(last::equals).isEmpty();
-    return getter ? List.of(first.orElse(last), last) : first.stream().toList();
+    return getter ? List.of(first.orElse(last), last) : first.map(List::of).orElse(List.of());
   }
 
   /** Returns the flag whose value {@code expression} is. */
@@ -106,8 +106,10 @@ final class TestedFlags {
     }
     AbstractValue self = at.frame().self();
     boolean own =
-        at.state().objects(self, Instance.class).stream()
-            .anyMatch(instance -> instance.type().lineage().contains(field.owner()));
+        at.state()
+            .object(self, Instance.class)
+            .filter(instance -> instance.type().lineage().contains(field.owner()))
+            .isPresent();
     return own && self instanceof AbstractValue.Reference reference
         ? Optional.of(reference.id())
         : Optional.empty();
@@ -115,9 +117,7 @@ final class TestedFlags {
 
   /** {@code config.isTransactional()} says the same each time; {@code iterator.hasNext()} not. */
   static Optional<Flag> property(Expression.Call call, Position at) {
-    boolean named =
-        call.arguments().isEmpty() && PROPERTY_NAMES.stream().anyMatch(call.name()::startsWith);
-    if (!named) {
+    if (!call.arguments().isEmpty() || !namesProperty(call.name())) {
       return Optional.empty();
     } else if (call.scope().isEmpty() || call.scope().get() instanceof Expression.This) {
       return at.frame().self() instanceof AbstractValue.Reference reference
@@ -134,5 +134,14 @@ final class TestedFlags {
         ? Optional.of(at.state().localFlag(object + "." + getter + "()"))
         : field(object, at)
             .map(flag -> new Flag(flag.owner(), false, flag.name() + "." + getter + "()"));
+  }
+
+  private static boolean namesProperty(String method) {
+    for (String start : PROPERTY_NAMES) {
+      if (method.startsWith(start)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.java.tree.Statement;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,12 +17,11 @@ final class Thresholds {
 
   private static final Set<String> FEW = Set.of("0", "1");
 
-  private final Set<Site> sites = new HashSet<>();
-  private final Map<Site, Limit> limits = new HashMap<>();
+  private final Map<Site, Optional<Limit>> limits = new HashMap<>();
   private final Map<Site, Asked> asked = new HashMap<>();
   private final Map<Site, Optional<Limit>> times = new HashMap<>();
 
-  /** A decision whose condition may ask for a time; it is only looked at when somebody wants it. */
+  /** A decision whose condition may ask for one; it is only looked at when somebody wants it. */
   private record Asked(Statement.If decision, TypeSymbol type) {}
 
   /**
@@ -51,11 +49,6 @@ final class Thresholds {
   void note(Statement.If decision, TypeSymbol type) {
     Expression condition = decision.condition();
     asked.put(condition.site(), new Asked(decision, type));
-    if (reaches(condition) && sites.add(condition.site())) {
-      Counts.limit(condition, type)
-          .map(number -> limit(number, decision, type))
-          .ifPresent(limit -> limits.put(condition.site(), limit));
-    }
   }
 
   private static Limit limit(Expression number, Statement.If decision, TypeSymbol type) {
@@ -68,12 +61,17 @@ final class Thresholds {
   }
 
   boolean isCount(Site condition) {
-    return limits.containsKey(condition);
+    return limit(condition).isPresent();
   }
 
   /** Returns the number that a count has to reach for {@code condition} to hold. */
   Optional<Limit> limit(Site condition) {
-    return Optional.ofNullable(limits.get(condition));
+    return limits.computeIfAbsent(condition, site -> reaching(site).flatMap(Thresholds::count));
+  }
+
+  private static Optional<Limit> count(Asked asked) {
+    return Counts.limit(asked.decision().condition(), asked.type())
+        .map(number -> limit(number, asked.decision(), asked.type()));
   }
 
   /** Returns the time that has to pass for {@code condition} to hold. */
@@ -96,7 +94,12 @@ final class Thresholds {
   }
 
   boolean contains(Site condition) {
-    return sites.contains(condition);
+    return reaching(condition).isPresent();
+  }
+
+  private Optional<Asked> reaching(Site condition) {
+    return Optional.ofNullable(asked.get(condition))
+        .filter(each -> reaches(each.decision().condition()));
   }
 
   /** Comparisons with nothing or one ask whether there is anything. */

@@ -49,7 +49,7 @@ record Thrown(String type, boolean exact, String library, Optional<Cause> cause)
     String thrower = libraryOf(receiver.name());
     boolean known =
         receiver.symbol().isEmpty()
-            && INTERFACES.stream().noneMatch(thrower::startsWith)
+            && (thrower.equals(JDK) || INTERFACES.stream().noneMatch(thrower::startsWith))
             && !thrower.equals(libraryOf(caller.qualifiedName()));
     return known ? new Thrown(type, exact, thrower, cause) : this;
   }

@@ -17,7 +17,8 @@ final class TreeParts {
     if (expression instanceof Expression.Select select) {
       return List.of(select.scope());
     } else if (expression instanceof Expression.Call call) {
-      List<Expression> parts = new ArrayList<>(call.scope().stream().toList());
+      List<Expression> parts = new ArrayList<>();
+      call.scope().ifPresent(parts::add);
       parts.addAll(call.arguments());
       return parts;
     } else if (expression instanceof Expression.MethodReference reference) {

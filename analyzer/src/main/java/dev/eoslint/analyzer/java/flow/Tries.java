@@ -118,6 +118,7 @@ final class Tries {
       Statement.Try attempt, Map<Thrown, State> thrown, List<State> ends, Position at) {
     Map<Thrown, State> left = new LinkedHashMap<>(thrown);
     for (Statement.Catch handler : attempt.handlers()) {
+      Status.Handler described = describe(handler, attempt, at);
       Map<Thrown, List<State>> caught = new LinkedHashMap<>();
       matches(handler, left.keySet(), at)
           .forEach(
@@ -130,7 +131,7 @@ final class Tries {
       caught.forEach(
           (exception, states) -> {
             State start = State.join(states).orElseThrow();
-            start.changeAllStatuses(status -> status.whenCaught(describe(handler, attempt, at)));
+            start.changeAllStatuses(status -> status.whenCaught(described));
             run(handler, exception, start, ends, at);
           });
       if (caught.isEmpty()) {
@@ -138,8 +139,7 @@ final class Tries {
         State.join(thrown.values())
             .ifPresent(
                 state -> {
-                  state.changeAllStatuses(
-                      status -> status.whenPerhapsCaught(describe(handler, attempt, at)));
+                  state.changeAllStatuses(status -> status.whenPerhapsCaught(described));
                   run(handler, Thrown.ANYTHING, state, ends, at);
                 });
       }

@@ -2,6 +2,8 @@ package dev.eoslint.analyzer.java.reach;
 
 import dev.eoslint.analyzer.java.parse.JavaFileParser;
 import dev.eoslint.analyzer.java.parse.ParsedJava;
+import dev.eoslint.analyzer.java.scan.Outline;
+import dev.eoslint.analyzer.java.scan.Tokens;
 import dev.eoslint.analyzer.java.tree.JavaFile;
 import dev.eoslint.analyzer.java.tree.TypeDeclaration;
 import dev.eoslint.analyzer.source.FileKind;
@@ -12,12 +14,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The Java sources of the analysed tree, parsed when a question leads to them and at most once.
@@ -33,7 +34,8 @@ public final class JavaProject {
   private final Map<SourceFile, JavaFile> files = new LinkedHashMap<>();
   private final IdentityHashMap<TypeDeclaration, TypeSymbol> symbols = new IdentityHashMap<>();
   private final Map<String, Optional<TypeSymbol>> typesByName = new HashMap<>();
-  private final Map<String, List<TypeSymbol>> subtypes = new HashMap<>();
+  private final Map<SourceFile, Outline> outlines = new HashMap<>();
+  private final Hierarchy hierarchy = new Hierarchy(this);
   private final List<Notice> notices = new ArrayList<>();
 
   /**
@@ -70,7 +72,8 @@ public final class JavaProject {
     if (known != null) {
       return known;
     }
-    return add(file, parser.parse(sources.text(file)));
+
+    return add(file, parser.parseDeclarations(sources.text(file), notices::add));
   }
 
   /** Parses files at the same time, for which questions will come one after the other. */
@@ -103,7 +106,7 @@ public final class JavaProject {
 
   /** Returns the type with this canonical name: that of the project, or else one of a library. */
   public JavaType named(String qualifiedName) {
-    return type(qualifiedName).map(JavaType::of).orElseGet(() -> JavaType.library(qualifiedName));
+    return JavaType.named(qualifiedName, this);
   }
 
   /** Returns the project type with this canonical name. */
@@ -121,8 +124,8 @@ public final class JavaProject {
     String simpleName = qualifiedName.substring(dot + 1);
     String packageName = dot < 0 ? "" : qualifiedName.substring(0, dot);
     for (SourceFile file : sources.javaFilesNamed(simpleName)) {
-      JavaFile parsed = parsed(file);
-      if (parsed.packageName().equals(packageName)) {
+      if (packageOf(file).equals(packageName)) {
+        JavaFile parsed = parsed(file);
         for (TypeDeclaration type : parsed.types()) {
           if (type.name().equals(simpleName)) {
             return Optional.of(topLevel(parsed, type));
@@ -137,32 +140,32 @@ public final class JavaProject {
   }
 
   /**
-   * Returns the project types that extend or implement {@code type}, directly or not, in path
-   * order.
+   * Returns the project types that extend or implement {@code type}, directly or not: the nearest
+   * first, and those in path order. They are parsed as they are taken.
    */
-  public List<TypeSymbol> subtypesOf(TypeSymbol type) {
-    List<TypeSymbol> known = subtypes.get(type.qualifiedName());
-    if (known == null) {
-      // Types that extend one another in a circle must not ask for ever.
-      subtypes.put(type.qualifiedName(), List.of());
-      known = findSubtypes(type);
-      subtypes.put(type.qualifiedName(), known);
-    }
-    return known;
+  public Stream<TypeSymbol> subtypesOf(TypeSymbol type) {
+    return hierarchy.subtypesOf(type, file -> true);
   }
 
-  private List<TypeSymbol> findSubtypes(TypeSymbol type) {
-    Set<TypeSymbol> found = new LinkedHashSet<>();
-    for (SourceFile file : sources.javaFilesContaining(type.declaration().name())) {
-      for (TypeSymbol candidate : typesIn(file)) {
-        if (!candidate.equals(type) && candidate.lineage().contains(type)) {
-          found.add(candidate);
-        }
-      }
-    }
-    Set<TypeSymbol> all = new LinkedHashSet<>(found);
-    found.forEach(direct -> all.addAll(subtypesOf(direct)));
-    return List.copyOf(all);
+  /** Returns those of {@link #subtypesOf} whose files hold one of the words, and perhaps more. */
+  public Stream<TypeSymbol> subtypesMentioning(TypeSymbol type, String... words) {
+    return hierarchy.subtypesOf(type, sources.perhapsContaining(List.of(words)));
+  }
+
+  /** Returns whether a file in the package of a top-level type has its name. */
+  boolean hasFileOf(String packageName, String simpleName) {
+    return sources.javaFilesNamed(simpleName).stream()
+        .anyMatch(file -> packageOf(file).equals(packageName));
+  }
+
+  private String packageOf(SourceFile file) {
+    JavaFile parsed = files.get(file);
+    return parsed == null ? outline(file).preamble().packageName() : parsed.packageName();
+  }
+
+  /** Returns what {@code file} shows without being parsed. */
+  public Outline outline(SourceFile file) {
+    return outlines.computeIfAbsent(file, unread -> Outline.of(Tokens.of(sources.text(file))));
   }
 
   /** Returns the Java files whose text holds {@code word} and that can matter or not. */

@@ -88,9 +88,9 @@ final class TypeNames {
   private static JavaType build(
       TypeName written, List<JavaType> arguments, Optional<JavaType> found) {
     return found
-        .map(type -> new JavaType(type.name(), arguments, written.arrayDepth(), type.symbol()))
-        .orElseGet(
-            () -> new JavaType(written.name(), arguments, written.arrayDepth(), Optional.empty()));
+        .orElseGet(() -> JavaType.library(written.name()))
+        .withArguments(arguments)
+        .withArrayDepth(written.arrayDepth());
   }
 
   Optional<JavaType> resolveName(String written, TypeSymbol from) {
@@ -153,19 +153,24 @@ final class TypeNames {
       }
     }
     return imported(written, file)
-        .or(() -> projectType(qualify(file.packageName(), written)))
+        .or(() -> inPackage(file.packageName(), written))
         .or(() -> importedOnDemand(written, file))
         .or(() -> javaLang(written));
   }
 
+  private Optional<JavaType> inPackage(String packageName, String name) {
+    return project.hasFileOf(packageName, name)
+        ? Optional.of(project.named(qualify(packageName, name)))
+        : Optional.empty();
+  }
+
   private Optional<JavaType> imported(String name, JavaFile file) {
     for (JavaFile.Import declared : file.imports()) {
-      if (!declared.onDemand() && declared.simpleName().equals(name)) {
+      if (!declared.onDemand() && declared.endsIn(name)) {
         if (declared.isStatic()) {
           return projectType(declared.name());
         }
-        return projectType(declared.name())
-            .or(() -> Optional.of(JavaType.library(declared.name())));
+        return Optional.of(project.named(declared.name()));
       }
     }
     return Optional.empty();

@@ -7,11 +7,13 @@ import dev.eoslint.analyzer.java.tree.TypeName;
 import dev.eoslint.analyzer.java.tree.Variable;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A type that is declared in the analysed tree. Two symbols are equal if they are the same. */
 public final class TypeSymbol {
@@ -22,7 +24,17 @@ public final class TypeSymbol {
   private final TypeDeclaration declaration;
   private final String qualifiedName;
   private final Map<String, Optional<JavaType>> resolvedNames = new HashMap<>();
+  private final Map<String, Optional<FieldSymbol>> fields = new HashMap<>();
+  private final Map<Signature, List<MethodSymbol>> methods = new HashMap<>();
+  private final IdentityHashMap<TypeName, JavaType> resolvedTypes = new IdentityHashMap<>();
   private Optional<List<JavaType>> superTypes = Optional.empty();
+
+  /** Whether the search for the super types has ended; until then, there seem to be none. */
+  private boolean resolved;
+
+  private @Nullable List<TypeSymbol> lineage;
+
+  private record Signature(String name, int arguments) {}
 
   TypeSymbol(
       JavaProject project, JavaFile file, Optional<TypeSymbol> outer, TypeDeclaration declaration) {
@@ -77,7 +89,7 @@ public final class TypeSymbol {
 
   /** Returns what {@code written} means inside this type. */
   public JavaType resolve(TypeName written) {
-    return project.names().resolve(written, this);
+    return resolvedTypes.computeIfAbsent(written, name -> project.names().resolve(name, this));
   }
 
   /** Returns what the simple or qualified name {@code written} means as a type in here, if any. */
@@ -96,6 +108,7 @@ public final class TypeSymbol {
       // A type that is its own super type in broken code must not ask for ever.
       superTypes = Optional.of(List.of());
       superTypes = Optional.of(findSuperTypes());
+      resolved = true;
     }
     return superTypes.get();
   }
@@ -114,21 +127,16 @@ public final class TypeSymbol {
 
   /** Returns this type and all its project super types, nearest first. */
   public List<TypeSymbol> lineage() {
-    if (!hasProjectSuperType()) {
-      return List.of(this);
+    if (lineage != null) {
+      return lineage;
     }
     Set<TypeSymbol> seen = new LinkedHashSet<>();
     collectLineage(seen);
-    return List.copyOf(seen);
-  }
-
-  private boolean hasProjectSuperType() {
-    for (JavaType type : superTypes()) {
-      if (type.symbol().isPresent()) {
-        return true;
-      }
+    List<TypeSymbol> found = List.copyOf(seen);
+    if (found.stream().allMatch(type -> type.resolved)) {
+      lineage = found;
     }
-    return false;
+    return found;
   }
 
   private void collectLineage(Set<TypeSymbol> seen) {
@@ -178,6 +186,10 @@ public final class TypeSymbol {
 
   /** Returns the field called {@code name} of this type or of a project super type. */
   public Optional<FieldSymbol> field(String name) {
+    return fields.computeIfAbsent(name, this::findField);
+  }
+
+  private Optional<FieldSymbol> findField(String name) {
     for (TypeSymbol symbol : lineage()) {
       Optional<Variable> field = symbol.declaration.field(name);
       if (field.isPresent()) {
@@ -189,7 +201,8 @@ public final class TypeSymbol {
 
   /** Returns whether {@code name} is a constant of this enum. */
   public boolean hasEnumConstant(String name) {
-    return declaration.enumConstants().stream().anyMatch(entry -> entry.name().equals(name));
+    return declaration.kind() == TypeDeclaration.Kind.ENUM
+        && declaration.enumConstants().stream().anyMatch(entry -> entry.name().equals(name));
   }
 
   /**
@@ -197,13 +210,17 @@ public final class TypeSymbol {
    * project super types, nearest first.
    */
   public List<MethodSymbol> methods(String name, int count) {
+    return methods.computeIfAbsent(new Signature(name, count), unknown -> findMethods(name, count));
+  }
+
+  private List<MethodSymbol> findMethods(String name, int count) {
     List<MethodSymbol> found = new ArrayList<>();
     for (TypeSymbol symbol : lineage()) {
       for (Method method : symbol.declaration.methods(name, count)) {
         found.add(new MethodSymbol(symbol, method));
       }
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /** Returns the member types by this simple name, of this type or its project super types. */

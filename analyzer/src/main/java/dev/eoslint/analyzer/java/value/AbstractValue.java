@@ -30,7 +30,7 @@ public sealed interface AbstractValue {
    */
   record Scalar(Value value, Set<Integer> sources, boolean isLong) implements AbstractValue {
     public Scalar {
-      sources = Set.copyOf(sources);
+      sources = sources.isEmpty() ? Set.of() : Set.copyOf(sources);
     }
 
     /** Creates a scalar of which nothing else is known. */
@@ -72,7 +72,7 @@ public sealed interface AbstractValue {
   record Opaque(Optional<JavaType> type, Set<Integer> sources, Optional<Reply> reply)
       implements AbstractValue {
     public Opaque {
-      sources = Set.copyOf(sources);
+      sources = sources.isEmpty() ? Set.of() : Set.copyOf(sources);
     }
 
     /** Creates a value that answers no question. */
@@ -170,7 +170,7 @@ public sealed interface AbstractValue {
 
   /** Returns whether this is the boolean {@code expected} for certain. */
   default boolean isKnown(boolean expected) {
-    return text().filter(Boolean.toString(expected)::equals).isPresent();
+    return this instanceof Scalar && text().orElse("").equals(Boolean.toString(expected));
   }
 
   /** Returns the ids of all objects that this value can refer to. */
@@ -178,9 +178,22 @@ public sealed interface AbstractValue {
     if (this instanceof Reference reference) {
       return List.of(reference.id);
     } else if (this instanceof Choice choice) {
-      return choice.alternatives.stream().flatMap(each -> each.references().stream()).toList();
+      return referencesOf(choice.alternatives);
     }
     return List.of();
+  }
+
+  /** Returns the ids of all objects that any of {@code values} can refer to, in order. */
+  static List<Integer> referencesOf(List<AbstractValue> values) {
+    List<Integer> ids = new ArrayList<>();
+    for (AbstractValue value : values) {
+      if (value instanceof Reference reference) {
+        ids.add(reference.id);
+      } else if (value instanceof Choice) {
+        ids.addAll(value.references());
+      }
+    }
+    return ids;
   }
 
   /** Returns the values that this one can be, each of which is no choice. */
@@ -215,6 +228,9 @@ public sealed interface AbstractValue {
 
   /** Returns what holds when any of {@code values} can be. */
   static AbstractValue join(List<AbstractValue> values) {
+    if (values.size() == 1) {
+      return values.get(0);
+    }
     Set<AbstractValue> flat = new LinkedHashSet<>();
     for (AbstractValue value : values) {
       flat.addAll(value.alternatives());

@@ -84,4 +84,9 @@ public record Flag(int owner, boolean local, String name, Aspect aspect) {
         && (name.length() == assigned.name.length()
             || name.charAt(assigned.name.length()) == PROPERTY);
   }
+
+  /** Returns whether it belongs to a call that came after {@code activation}. */
+  boolean isOfCallAfter(int activation) {
+    return local && owner > activation;
+  }
 }

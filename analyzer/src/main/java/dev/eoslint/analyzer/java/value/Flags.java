@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /** Reads flags out of values. */
@@ -13,43 +12,17 @@ final class Flags {
 
   private Flags() {}
 
-  /**
-   * Returns the flags that tell a path from others. What the path assumes is more than what values
-   * say. Where a value of which nothing is known meets {@code null}, it comes from something that
-   * is not {@code null}.
-   *
-   * @param activation the call whose local variables these are
-   * @param owners the objects whose fields are looked at
-   * @param heap returns an object by its id
-   * @param assumptions what the path assumes
-   */
-  static Map<Flag, Boolean> telling(
-      int activation,
-      Map<String, AbstractValue> variables,
-      Map<Integer, HeapObject> owners,
-      IntFunction<Optional<HeapObject>> heap,
-      Map<Flag, Boolean> assumptions) {
-    Map<Flag, Boolean> telling = new LinkedHashMap<>(assumptions);
-    add(variables, name -> new Flag(activation, true, name), heap, telling);
-    owners.forEach(
-        (id, object) -> {
-          if (object instanceof Instance instance) {
-            add(instance.fields(), name -> new Flag(id, false, name), heap, telling);
-          }
-        });
-    return telling;
-  }
-
   /** Returns the flags that do not have the same value in {@code others}. */
   static Map<Flag, Boolean> without(
       Map<Flag, Boolean> flags, Map<Flag, Boolean> others, Set<String> otherVariables) {
-    Map<Flag, Boolean> left = new LinkedHashMap<>(flags);
-    left.entrySet()
-        .removeIf(
-            entry ->
-                entry.getValue().equals(others.get(entry.getKey()))
-                    || (entry.getKey().local()
-                        && !otherVariables.contains(entry.getKey().variable())));
+    Map<Flag, Boolean> left = new LinkedHashMap<>();
+    flags.forEach(
+        (flag, value) -> {
+          if (!value.equals(others.get(flag))
+              && (!flag.local() || otherVariables.contains(flag.variable()))) {
+            left.put(flag, value);
+          }
+        });
     return left;
   }
 
@@ -85,21 +58,22 @@ final class Flags {
     return truth(value);
   }
 
-  private static void add(
-      Map<String, AbstractValue> values,
-      Function<String, Flag> flag,
+  /**
+   * Adds the flags that the value of a variable or field tells. Where a value of which nothing is
+   * known meets {@code null}, it comes from something that is not {@code null}.
+   */
+  static void add(
+      Flag flag,
+      AbstractValue value,
       IntFunction<Optional<HeapObject>> heap,
       Map<Flag, Boolean> telling) {
-    values.forEach(
-        (name, value) -> {
-          truth(value).ifPresent(is -> telling.putIfAbsent(flag.apply(name), is));
-          Optional.of(false)
-              .filter(any -> value instanceof AbstractValue.Opaque)
-              .or(() -> nullness(value, heap))
-              .ifPresent(is -> telling.putIfAbsent(flag.apply(name).whetherNull(), is));
-          PossibleConstants.of(value, heap)
-              .ifPresent(constants -> add(constants, flag.apply(name), telling));
-        });
+    if (value instanceof AbstractValue.Opaque) {
+      telling.putIfAbsent(flag.whetherNull(), false);
+      return;
+    }
+    truth(value).ifPresent(is -> telling.putIfAbsent(flag, is));
+    nullness(value, heap).ifPresent(is -> telling.putIfAbsent(flag.whetherNull(), is));
+    PossibleConstants.of(value, heap).ifPresent(constants -> add(constants, flag, telling));
   }
 
   /** Tells which constant it is, and which ones it is not: several paths have that in common. */

@@ -55,6 +55,9 @@ public record Frame(
   /** A scope that a framework holds open around code. Each dialect defines its own. */
   public interface EnclosingScope {}
 
+  /** A scope in which a dialect wants to see all that happens, however far from a client. */
+  public interface WatchedScope extends EnclosingScope {}
+
   /** Returns the frame in which a root runs. */
   public static Frame root(TypeSymbol type, Optional<MethodSymbol> method, AbstractValue self) {
     return new Frame(
@@ -160,7 +163,13 @@ public record Frame(
     return isIn(ExceptionHandler.class);
   }
 
-  private boolean isIn(Class<? extends EnclosingScope> form) {
+  /** Returns whether the code runs in a {@link WatchedScope}. */
+  public boolean isWatched() {
+    return isIn(WatchedScope.class);
+  }
+
+  /** Returns whether a scope of this form stands around the code. */
+  public boolean isIn(Class<? extends EnclosingScope> form) {
     for (EnclosingScope scope : scopes) {
       if (form.isInstance(scope)) {
         return true;

@@ -119,6 +119,9 @@ public sealed interface HeapObject
 
     /** Returns this object after a field was set. */
     public Instance with(String field, AbstractValue value) {
+      if (value.equals(fields.get(field))) {
+        return this;
+      }
       Map<String, AbstractValue> changed = new LinkedHashMap<>(fields);
       changed.put(field, value);
       return new Instance(type, changed, creation);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class IdMap<V> {
 
-  private static final int BITS = 5;
+  private static final int BITS = 4;
   private static final int WIDTH = 1 << BITS;
 
   /** Branches and, in the lowest ones, values; {@code null} where there is none. */
@@ -145,7 +145,7 @@ final class IdMap<V> {
   }
 
   private static Object[] remove(Object[] branch, int shift, int id) {
-    Object[] left = branch.clone();
+    Object[] left = copy(branch);
     int index = index(id, shift);
     left[index] = shift == 0 ? null : remove((Object[]) branch[index], shift - BITS, id);
     return left;
@@ -171,7 +171,7 @@ final class IdMap<V> {
     for (int index = 0; here != there && index < WIDTH; index++) {
       Object left = here[index];
       Object right = there[index];
-      if (left == null) {
+      if (left == null && right != null) {
         joined = set(joined, here, index, right);
       } else if (right != null && left != right) {
         Object value =
@@ -191,9 +191,16 @@ final class IdMap<V> {
     if (changed[index] == element) {
       return changed;
     }
-    Object[] own = changed == original ? original.clone() : changed;
+    Object[] own = changed == original ? copy(original) : changed;
     own[index] = element;
     return own;
+  }
+
+  /** Under Java's first compiler, {@code clone} is a call into the virtual machine. */
+  private static Object[] copy(Object[] branch) {
+    Object[] copy = new Object[WIDTH];
+    System.arraycopy(branch, 0, copy, 0, WIDTH);
+    return copy;
   }
 
   private void forEach(

@@ -35,6 +35,11 @@ public record Invocation(
     arguments = List.copyOf(arguments);
   }
 
+  /** Returns the qualified name of the type; the empty text when it is unknown. */
+  public String typeName() {
+    return type.isPresent() ? type.get().name() : "";
+  }
+
   /** Returns whether the method belongs to the type called {@code qualifiedName}. */
   public boolean isOn(String qualifiedName) {
     return type.isPresent() && type.get().is(qualifiedName);
@@ -60,6 +65,11 @@ public record Invocation(
     return index >= 0 && index < arguments.size()
         ? Optional.of(arguments.get(index))
         : Optional.empty();
+  }
+
+  /** Returns the ids of the objects that the arguments can refer to. */
+  public List<Integer> givenObjects() {
+    return AbstractValue.referencesOf(arguments);
   }
 
   /** Returns the object that the receiver refers to, if it is one object of this form. */

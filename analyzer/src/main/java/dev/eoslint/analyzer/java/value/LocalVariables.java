@@ -60,17 +60,17 @@ final class LocalVariables {
   }
 
   Locals snapshot() {
-    return new Locals(Map.copyOf(values.view()), activation, caller);
+    return new Locals(values.copy().view(), activation, caller);
   }
 
   void enter(Map<String, AbstractValue> arguments, int newActivation) {
     caller = Optional.of(snapshot());
-    values = SharedMap.copyOf(arguments);
+    values = SharedMap.of(arguments);
     activation = newActivation;
   }
 
   void restore(Locals locals) {
-    values = SharedMap.copyOf(locals.variables());
+    values = SharedMap.of(locals.variables());
     activation = locals.activation();
     caller = locals.caller();
   }
@@ -88,7 +88,7 @@ final class LocalVariables {
                 other
                     .get(name)
                     .ifPresent(there -> common.put(name, AbstractValue.join(value, there))));
-    values = SharedMap.copyOf(common);
+    values = SharedMap.of(common);
   }
 
   /** Gives the object {@code id} the name {@code name}. */

@@ -33,6 +33,10 @@ public record PossibleConstants(TypeSymbol type, Set<String> names, boolean orNu
    */
   public static Optional<PossibleConstants> of(
       AbstractValue value, IntFunction<Optional<HeapObject>> heap) {
+    if (!(value instanceof AbstractValue.Choice)
+        && constant(value, heap).flatMap(Instance::constant).isEmpty()) {
+      return Optional.empty();
+    }
     Set<TypeSymbol> types = new LinkedHashSet<>();
     Set<String> names = new LinkedHashSet<>();
     boolean orNull = false;

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.java.value;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -10,16 +11,20 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The protocol states that an object can be in, each with the flags that hold when it is in it.
- *
- * @param conditions the flags by protocol state; none where it is possible whatever they are
- */
-record PossibleStatuses(Map<Status, Map<Flag, Boolean>> conditions) {
+/** The protocol states that an object can be in, each with the flags that hold when it is in it. */
+final class PossibleStatuses {
 
-  PossibleStatuses {
-    conditions = Collections.unmodifiableMap(new LinkedHashMap<>(conditions));
+  /** The flags by protocol state; none where it is possible whatever they are. */
+  private final Map<Status, Map<Flag, Boolean>> conditions;
+
+  /** All flags of the conditions, which each call and assignment looks through. */
+  private Flag @Nullable [] flags;
+
+  /** Takes conditions that nobody changes afterwards. */
+  PossibleStatuses(Map<Status, Map<Flag, Boolean>> conditions) {
+    this.conditions = conditions;
   }
 
   static PossibleStatuses certain(Status status) {
@@ -32,8 +37,21 @@ record PossibleStatuses(Map<Status, Map<Flag, Boolean>> conditions) {
     return new PossibleStatuses(all);
   }
 
+  Map<Status, Map<Flag, Boolean>> conditions() {
+    return Collections.unmodifiableMap(conditions);
+  }
+
   Set<Status> all() {
-    return conditions.keySet();
+    return conditions().keySet();
+  }
+
+  boolean isAny(Predicate<Status> property) {
+    for (Status status : conditions.keySet()) {
+      if (property.test(status)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -43,7 +61,8 @@ record PossibleStatuses(Map<Status, Map<Flag, Boolean>> conditions) {
    * @param there the flags that hold on the other path and not on this one
    */
   PossibleStatuses or(PossibleStatuses other, Map<Flag, Boolean> here, Map<Flag, Boolean> there) {
-    if (conditions.equals(other.conditions)) {
+
+    if (equals(other)) {
       return this;
     }
     Map<Status, Map<Flag, Boolean>> joined = new LinkedHashMap<>();
@@ -82,15 +101,24 @@ record PossibleStatuses(Map<Status, Map<Flag, Boolean>> conditions) {
   }
 
   private static Map<Flag, Boolean> inCommon(Map<Flag, Boolean> left, Map<Flag, Boolean> right) {
-    Map<Flag, Boolean> common = new LinkedHashMap<>(left);
-    common.entrySet().retainAll(right.entrySet());
+    Map<Flag, Boolean> common = new LinkedHashMap<>();
+    left.forEach(
+        (flag, value) -> {
+          if (value.equals(right.get(flag))) {
+            common.put(flag, value);
+          }
+        });
     return common;
   }
 
   private static Map<Status, Map<Flag, Boolean>> withCommonAnswer(
       Map<Status, Map<Flag, Boolean>> joined) {
-    List<Answer> answers =
-        joined.keySet().stream().filter(Answer.class::isInstance).map(Answer.class::cast).toList();
+    List<Answer> answers = new ArrayList<>();
+    for (Status status : joined.keySet()) {
+      if (status instanceof Answer answer) {
+        answers.add(answer);
+      }
+    }
     if (answers.size() > 1) {
       answers.forEach(joined::remove);
       joined.put(Answer.common(answers), Map.of());
@@ -154,6 +182,9 @@ record PossibleStatuses(Map<Status, Map<Flag, Boolean>> conditions) {
 
   /** Returns what is possible when {@code flag} has this value; all if that excludes everything. */
   PossibleStatuses when(Flag flag, boolean value) {
+    if (!dependOn(flag)) {
+      return this;
+    }
     Map<Status, Map<Flag, Boolean>> left = new LinkedHashMap<>(conditions);
     left.values().removeIf(when -> Boolean.valueOf(!value).equals(when.get(flag)));
     return left.isEmpty() || left.size() == conditions.size() ? this : new PossibleStatuses(left);
@@ -161,17 +192,22 @@ record PossibleStatuses(Map<Status, Map<Flag, Boolean>> conditions) {
 
   /** Returns the same without what depends on a flag that may have changed. */
   PossibleStatuses without(Flag assigned) {
-    return withoutFlags(flag -> flag.dependsOn(assigned));
+    return dependOn(assigned) ? withoutFlags(flag -> flag.dependsOn(assigned)) : this;
   }
 
   /** Returns the same without the flags of calls that came after {@code activation}. */
   PossibleStatuses withoutCallsAfter(int activation) {
-    return withoutFlags(flag -> flag.local() && flag.owner() > activation);
+    for (Flag flag : flags()) {
+      if (flag.isOfCallAfter(activation)) {
+        return withoutFlags(each -> each.isOfCallAfter(activation));
+      }
+    }
+    return this;
   }
 
   /** Returns the same with {@code to} in the place of {@code from}. */
   PossibleStatuses renamed(Flag from, Flag to, boolean negated) {
-    if (!dependOn(flag -> flag.isAbout(from))) {
+    if (!dependOn(from)) {
       return this;
     }
     Map<Status, Map<Flag, Boolean>> changed = new LinkedHashMap<>();
@@ -188,7 +224,7 @@ record PossibleStatuses(Map<Status, Map<Flag, Boolean>> conditions) {
 
   /** Returns the same where {@code to} holds whenever {@code from} does, or does not. */
   PossibleStatuses copied(Flag from, Flag to, boolean negated) {
-    if (!dependOn(flag -> flag.isAbout(from))) {
+    if (!dependOn(from)) {
       return this;
     }
     Map<Status, Map<Flag, Boolean>> changed = new LinkedHashMap<>();
@@ -225,9 +261,7 @@ record PossibleStatuses(Map<Status, Map<Flag, Boolean>> conditions) {
   }
 
   private PossibleStatuses withoutFlags(Predicate<Flag> gone) {
-    if (!dependOn(gone)) {
-      return this;
-    }
+
     Map<Status, Map<Flag, Boolean>> changed = new LinkedHashMap<>();
     conditions.forEach(
         (status, when) -> {
@@ -238,15 +272,32 @@ record PossibleStatuses(Map<Status, Map<Flag, Boolean>> conditions) {
     return new PossibleStatuses(changed);
   }
 
-  /** Few protocol states depend on flags at all, and this is asked at every call. */
-  private boolean dependOn(Predicate<Flag> flags) {
-    for (Map<Flag, Boolean> when : conditions.values()) {
-      for (Flag flag : when.keySet()) {
-        if (flags.test(flag)) {
-          return true;
-        }
+  /** Returns whether a flag of the conditions tells something of a variable or field. */
+  private boolean dependOn(Flag variable) {
+    for (Flag flag : flags()) {
+      if (flag.owner() == variable.owner() && flag.dependsOn(variable)) {
+        return true;
       }
     }
     return false;
+  }
+
+  private Flag[] flags() {
+    if (flags == null) {
+      List<Flag> all = new ArrayList<>();
+      conditions.values().forEach(when -> all.addAll(when.keySet()));
+      flags = all.toArray(new Flag[0]);
+    }
+    return flags;
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof PossibleStatuses possible && conditions.equals(possible.conditions);
+  }
+
+  @Override
+  public int hashCode() {
+    return conditions.hashCode();
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -45,8 +46,20 @@ public final class ProtocolStates {
     return statuses.ids();
   }
 
+  /** Returns the ids of the objects that can be in such a protocol state, in ascending order. */
+  public Set<Integer> idsOf(Predicate<Status> property) {
+    Set<Integer> ids = new TreeSet<>();
+    statuses.forEach(
+        (id, possible) -> {
+          if (possible.isAny(property)) {
+            ids.add(id);
+          }
+        });
+    return ids;
+  }
+
   boolean isAny(Predicate<Status> property) {
-    return statuses.anyMatch(possible -> possible.all().stream().anyMatch(property));
+    return statuses.anyMatch(possible -> possible.isAny(property));
   }
 
   void set(int id, PossibleStatuses possible) {
@@ -126,7 +139,7 @@ public final class ProtocolStates {
   }
 
   void forgetCallsAfter(int activation) {
-    assumptions.removeKeysIf(flag -> flag.local() && flag.owner() > activation);
+    assumptions.removeKeysIf(flag -> flag.isOfCallAfter(activation));
     statuses = statuses.replaceAll(possible -> possible.withoutCallsAfter(activation));
   }
 
@@ -161,15 +174,13 @@ public final class ProtocolStates {
     return statuses == other.statuses;
   }
 
-  /**
-   * Adds what is possible on another path.
-   *
-   * @param onlyHere the flags that tell this path from the other one
-   * @param onlyThere the flags that tell the other one from this path
-   */
-  void add(ProtocolStates other, Map<Flag, Boolean> onlyHere, Map<Flag, Boolean> onlyThere) {
+  /** Adds what is possible on another path, which {@code flags} tell from this one. */
+  void add(ProtocolStates other, TellingFlags flags) {
     statuses =
-        statuses.join(other.statuses, (known, possible) -> known.or(possible, onlyHere, onlyThere));
+        statuses.join(
+            other.statuses,
+            (known, possible) ->
+                known.equals(possible) ? known : known.or(possible, flags.here(), flags.there()));
   }
 
   /**
@@ -182,7 +193,8 @@ public final class ProtocolStates {
       ProtocolStates other,
       Function<Flag, Optional<Boolean>> here,
       Function<Flag, Optional<Boolean>> there) {
-    if (assumptions().equals(other.assumptions())) {
+    if (assumptions.isUnchangedFrom(other.assumptions)
+        || assumptions().equals(other.assumptions())) {
       return;
     }
     Set<Flag> assumed = new LinkedHashSet<>(assumptions().keySet());
@@ -194,6 +206,6 @@ public final class ProtocolStates {
         common.put(flag, value.get());
       }
     }
-    assumptions = SharedMap.copyOf(common);
+    assumptions = SharedMap.of(common);
   }
 }

@@ -24,8 +24,9 @@ final class SharedMap<K, V> {
     return new SharedMap<>(new LinkedHashMap<>(), false);
   }
 
-  static <K, V> SharedMap<K, V> copyOf(Map<K, V> entries) {
-    return new SharedMap<>(new LinkedHashMap<>(entries), false);
+  /** Returns a map that starts with {@code entries}, which nobody changes afterwards. */
+  static <K, V> SharedMap<K, V> of(Map<K, V> entries) {
+    return new SharedMap<>(entries, true);
   }
 
   /** Returns an independent copy. */
@@ -66,6 +67,9 @@ final class SharedMap<K, V> {
   }
 
   void removeKeysIf(Predicate<K> gone) {
+    if (entries.isEmpty()) {
+      return;
+    }
     for (K key : entries.keySet()) {
       if (gone.test(key)) {
         own().keySet().removeIf(gone);

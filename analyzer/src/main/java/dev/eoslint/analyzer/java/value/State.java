@@ -102,7 +102,7 @@ public final class State {
 
   /** Makes this the state where its path and that of {@code other} meet. */
   public void joinWith(State other) {
-    joinStatuses(other);
+    protocol.add(other.protocol, new TellingFlags(this, other));
     protocol.keepCommonAssumptions(other.protocol, this::known, other::known);
     variables.joinWith(other.variables);
     heap = heap.join(other.heap, HeapObject::join);
@@ -117,29 +117,6 @@ public final class State {
     return protocol
         .assumed(flag)
         .or(() -> Flags.valueOf(flag, variables.activation(), variables.view(), heap::get));
-  }
-
-  /** What tells the two paths apart still tells apart what is possible behind them. */
-  private void joinStatuses(State other) {
-    if (protocol.areSameAs(other.protocol)) {
-      return;
-    }
-    Map<Flag, Boolean> here = knownBeside(other);
-    Map<Flag, Boolean> there = other.knownBeside(this);
-    protocol.add(
-        other.protocol,
-        Flags.without(here, there, other.variables.view().keySet()),
-        Flags.without(there, here, variables.view().keySet()));
-  }
-
-  /** Returns the flags that are known here, but for those of objects that are the same in both. */
-  private Map<Flag, Boolean> knownBeside(State other) {
-    return Flags.telling(
-        variables.activation(),
-        variables.view(),
-        objectsBeside(other),
-        heap::get,
-        protocol.assumptions());
   }
 
   /** Adds an object and returns its id. */
@@ -177,7 +154,8 @@ public final class State {
 
   /** Returns the object {@code id}, if it is of this form. */
   public <T extends HeapObject> Optional<T> object(int id, Class<T> form) {
-    return object(id).filter(form::isInstance).map(form::cast);
+    HeapObject object = object(id).orElse(null);
+    return form.isInstance(object) ? Optional.of(form.cast(object)) : Optional.empty();
   }
 
   /** Returns the object that {@code value} refers to, if it is one object of this form. */
@@ -189,6 +167,10 @@ public final class State {
 
   /** Returns all objects that {@code value} can refer to and that have this form. */
   public <T extends HeapObject> List<T> objects(AbstractValue value, Class<T> form) {
+    if (!(value instanceof AbstractValue.Choice)) {
+      Optional<T> only = object(value, form);
+      return only.isPresent() ? List.of(only.get()) : List.of();
+    }
     List<T> found = new ArrayList<>();
     for (int id : value.references()) {
       object(id, form).ifPresent(found::add);
@@ -233,7 +215,7 @@ public final class State {
     return variables.snapshot();
   }
 
-  /** Starts another call with these local variables. */
+  /** Starts another call with these local variables, which the caller leaves as they are. */
   public void enter(Map<String, AbstractValue> arguments) {
     variables.enter(arguments, nextId.getAndIncrement());
   }
@@ -336,6 +318,11 @@ public final class State {
   /** Returns whether some object may be in a protocol state that something must still end. */
   public boolean isUnfinished() {
     return protocol.isAny(Status::isUnfinished);
+  }
+
+  /** Returns whether the protocol state of some object makes all count that happens in a frame. */
+  public boolean watches(Frame frame) {
+    return protocol.isAny(status -> status.watches(frame));
   }
 
   /**

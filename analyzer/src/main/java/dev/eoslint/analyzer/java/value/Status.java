@@ -15,6 +15,11 @@ public interface Status {
     return false;
   }
 
+  /** Returns whether all that happens in {@code frame} counts while an object is in this state. */
+  default boolean watches(Frame frame) {
+    return isUnfinished();
+  }
+
   /**
    * Returns whether it is the state of a client, which code keeps to use it again, and not of
    * something that passes by, such as the result of a call.

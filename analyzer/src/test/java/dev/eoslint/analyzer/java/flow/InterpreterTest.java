@@ -76,7 +76,9 @@ final class InterpreterTest {
             """)
         .read(
             project -> {
-              Interpreter interpreter = new Interpreter(project, List.of(), faulty);
+              Interpreter interpreter =
+                  new Interpreter(
+                      Roots.of(project, new DrivingWords(List.of(), List.of())), List.of(), faulty);
               TypeSymbol main = project.type("Main").orElseThrow();
               interpreter.runRoot(main.methods("first", 0).get(0), List.of());
               interpreter.runRoot(main.methods("second", 0).get(0), List.of());

@@ -43,7 +43,7 @@ final class RootsTest {
                 """)
             .read(
                 project ->
-                    Roots.of(project, List.of("see")).mains().stream()
+                    Roots.of(project, new DrivingWords(List.of("see"), List.of())).mains().stream()
                         .map(main -> main.owner().qualifiedName())
                         .toList());
 
@@ -158,7 +158,7 @@ final class RootsTest {
                 """)
             .read(
                 project ->
-                    Roots.of(project, List.of("see")).types().stream()
+                    Roots.of(project, new DrivingWords(List.of("see"), List.of())).types().stream()
                         .map(type -> type.qualifiedName())
                         .toList());
 

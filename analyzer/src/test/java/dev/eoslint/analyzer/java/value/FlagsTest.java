@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.eoslint.analyzer.java.reach.JavaType;
 import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.model.Site;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 final class FlagsTest {
@@ -22,7 +24,16 @@ final class FlagsTest {
   }
 
   private static Map<Flag, Boolean> telling(Map<String, AbstractValue> variables) {
-    return Flags.telling(CALL, variables, Map.of(), FlagsTest::noObject, Map.of());
+    return telling(variables, FlagsTest::noObject, Map.of());
+  }
+
+  private static Map<Flag, Boolean> telling(
+      Map<String, AbstractValue> variables,
+      IntFunction<Optional<HeapObject>> heap,
+      Map<Flag, Boolean> assumed) {
+    Map<Flag, Boolean> telling = new LinkedHashMap<>(assumed);
+    variables.forEach((name, value) -> Flags.add(local(name), value, heap, telling));
+    return telling;
   }
 
   private static Optional<Boolean> valueOf(Flag flag, AbstractValue value) {
@@ -66,9 +77,7 @@ final class FlagsTest {
     Map<Integer, HeapObject> heap =
         Map.of(1, client(Optional.of(SITE)), 2, client(Optional.empty()));
 
-    assertThat(
-            Flags.telling(
-                CALL, variables, Map.of(), id -> Optional.ofNullable(heap.get(id)), Map.of()))
+    assertThat(telling(variables, id -> Optional.ofNullable(heap.get(id)), Map.of()))
         .containsExactly(Map.entry(local("made").whetherNull(), false));
     assertThat(
             Flags.valueOf(
@@ -91,8 +100,7 @@ final class FlagsTest {
     Map<Flag, Boolean> assumed = Map.of(local("name").whetherNull(), true);
     Map<String, AbstractValue> variables = Map.of("name", AbstractValue.opaque());
 
-    assertThat(Flags.telling(CALL, variables, Map.of(), FlagsTest::noObject, assumed))
-        .isEqualTo(assumed);
+    assertThat(telling(variables, FlagsTest::noObject, assumed)).isEqualTo(assumed);
   }
 
   @Test

@@ -112,7 +112,7 @@ final class CollectionSemantics implements LibrarySemantics {
   }
 
   private static Optional<AbstractValue> staticCall(Invocation invocation) {
-    String type = invocation.type().map(JavaType::name).orElse("");
+    String type = invocation.typeName();
     String called = type + "." + invocation.method();
     if (MapCollectors.creates(invocation)) {
       return Optional.of(MapCollectors.create(invocation));
@@ -139,8 +139,8 @@ final class CollectionSemantics implements LibrarySemantics {
                 .type()
                 .map(
                     type ->
-                        new JavaType(
-                            "java.util.stream.Stream", type.arguments(), 0, Optional.empty())),
+                        JavaType.library("java.util.stream.Stream")
+                            .withArguments(type.arguments())),
             opaque.sources())
         : elements;
   }

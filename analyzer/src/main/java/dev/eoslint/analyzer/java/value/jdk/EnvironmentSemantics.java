@@ -82,7 +82,7 @@ final class EnvironmentSemantics implements LibrarySemantics {
   }
 
   private Optional<AbstractValue> staticCall(Invocation invocation) {
-    String type = invocation.type().map(known -> known.name()).orElse("");
+    String type = invocation.typeName();
     if (isRandomObject(type, invocation)) {
       return random(invocation, "new " + simpleName(type));
     } else if (RANDOM.getOrDefault(type, Set.of()).contains(invocation.method())) {

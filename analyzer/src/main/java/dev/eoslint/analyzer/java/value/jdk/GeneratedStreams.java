@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.java.value.jdk;
 
-import dev.eoslint.analyzer.java.reach.JavaType;
 import dev.eoslint.analyzer.java.value.AbstractValue;
 import dev.eoslint.analyzer.java.value.Engine.Timing;
 import dev.eoslint.analyzer.java.value.Frame;
@@ -24,7 +23,7 @@ final class GeneratedStreams {
 
   /** Returns whether {@code invocation} creates such a stream. */
   static boolean creates(Invocation invocation) {
-    String type = invocation.type().map(JavaType::name).orElse("");
+    String type = invocation.typeName();
     return type.startsWith(PACKAGE) && METHODS.contains(invocation.method());
   }
 

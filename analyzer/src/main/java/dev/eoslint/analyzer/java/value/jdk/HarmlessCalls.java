@@ -103,7 +103,7 @@ final class HarmlessCalls implements LibrarySemantics {
 
   @Override
   public Optional<List<Failure>> failures(Invocation invocation) {
-    String type = invocation.type().map(known -> known.name()).orElse("");
+    String type = invocation.typeName();
     if (isHarmless(type, invocation)) {
       return Optional.of(List.of());
     }

@@ -62,15 +62,14 @@ final class MapSemantics implements LibrarySemantics {
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
-    String type = invocation.type().map(known -> known.name()).orElse("");
+    String type = invocation.typeName();
     if (invocation.method().equals("<init>")) {
       return MAP_CLASSES.contains(type) ? Optional.of(create(invocation)) : Optional.empty();
     } else if (invocation.receiver().isEmpty()) {
       return staticCall(type, invocation);
     }
     AbstractValue receiver = invocation.receiver().get();
-    if (receiver.references().stream()
-        .anyMatch(id -> invocation.state().object(id).orElse(null) instanceof ConfigMap)) {
+    if (!invocation.state().objects(receiver, ConfigMap.class).isEmpty()) {
       return instanceCall(receiver, invocation);
     }
     boolean view = type.equals("java.util.Map") && VIEWS.contains(invocation.method());

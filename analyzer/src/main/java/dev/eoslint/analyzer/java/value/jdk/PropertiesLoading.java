@@ -44,12 +44,13 @@ final class PropertiesLoading implements LibrarySemantics {
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
-    String type = invocation.type().map(known -> known.name()).orElse("");
+    String type = invocation.typeName();
     if (invocation.method().equals("load") || invocation.method().equals("loadFromXML")) {
       return load(invocation);
     } else if (invocation.method().equals("<init>")) {
       return OPENERS.contains(type) ? opened(invocation) : Optional.empty();
-    } else if (STATIC_OPENERS.contains(type + "." + invocation.method())) {
+    } else if (invocation.receiver().isEmpty()
+        && STATIC_OPENERS.contains(type + "." + invocation.method())) {
       return opened(invocation);
     } else if (INSTANCE_OPENERS.contains(invocation.method())) {
       return invocation.arguments().isEmpty()

@@ -1,0 +1,91 @@
+package dev.eoslint.analyzer.java.flow;
+
+import dev.eoslint.analyzer.java.reach.JavaType;
+import dev.eoslint.analyzer.java.reach.MethodSymbol;
+import dev.eoslint.analyzer.java.reach.TypeSymbol;
+import dev.eoslint.analyzer.java.value.AbstractValue;
+import dev.eoslint.analyzer.java.value.State;
+import dev.eoslint.analyzer.model.Site;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Keeps execution near the clients once steps are scarce.
+ *
+ * <p>A detour is a call or construction that does not seem to lead to a client, outside of
+ * transactions and of the processing of records. All that it can bring is a value, such as a
+ * setting, and those take few steps. One that takes many is given up as if it had never been
+ * entered, and is not entered again. One that comes to a client after all is no detour.
+ */
+final class Detours {
+
+  /** The steps of a detour at first. */
+  static final int LONGEST = 2_000;
+
+  /** Its steps after many were given up: enough to fill a map with forty settings. */
+  static final int SHORTEST = 250;
+
+  /** Each detour that is given up takes this part of the steps from the next ones. */
+  private static final int SHORTENING = 4;
+
+  private final Budget budget;
+  private final Supplier<ClientCallers> callers;
+  private final Set<Site> givenUp = new HashSet<>();
+  private int length = LONGEST;
+
+  Detours(Budget budget, Supplier<ClientCallers> callers) {
+    this.budget = budget;
+    this.callers = callers;
+  }
+
+  /** Runs the body of {@code method}; returns nothing, and changes nothing, if that is given up. */
+  Optional<AbstractValue> call(MethodSymbol method, Position at, Supplier<AbstractValue> body) {
+    boolean wanted = budget.isPlenty() || callers.get().contains(method);
+
+    return run(method.declaration().nameSite(), wanted, at, body);
+  }
+
+  /** Runs the construction of an object from outside; changes nothing if that is given up. */
+  void construct(TypeSymbol type, Position at, Supplier<AbstractValue> construction) {
+    boolean wanted = budget.isPlenty() || callers.get().containsMemberOf(type);
+    run(type.declaration().nameSite(), wanted, at, construction);
+  }
+
+  /** Says that a method of a library is about to be called. */
+  void meet(JavaType library) {
+    if (budget.isOnDetour() && callers.get().isClient(library)) {
+      budget.endDetour();
+    }
+  }
+
+  private Optional<AbstractValue> run(
+      Site code, boolean wanted, Position at, Supplier<AbstractValue> execution) {
+    if (wanted || at.frame().isWatched() || at.state().watches(at.frame())) {
+      budget.endDetour();
+      return Optional.of(execution.get());
+    } else if (givenUp.contains(code)) {
+      return Optional.empty();
+    }
+    return budget.isOnDetour()
+        ? Optional.of(execution.get())
+        : attempt(code, at.state(), execution);
+  }
+
+  private Optional<AbstractValue> attempt(
+      Site code, State state, Supplier<AbstractValue> execution) {
+    State before = state.fork();
+    budget.startDetour(length);
+    try {
+      return Optional.of(execution.get());
+    } catch (Budget.DetourTooLong tooLong) {
+      state.become(before);
+      givenUp.add(code);
+      length = Math.max(length - length / SHORTENING, SHORTEST);
+      return Optional.empty();
+    } finally {
+      budget.endDetour();
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package dev.eoslint.analyzer.java.value;
+
+import dev.eoslint.analyzer.java.value.HeapObject.Instance;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The flags that tell two paths apart that are about to meet. They are worked out when somebody
+ * asks, since most paths agree on all protocol states.
+ */
+final class TellingFlags {
+
+  private final State left;
+  private final State right;
+  private @Nullable Sides sides;
+
+  private record Sides(Map<Flag, Boolean> here, Map<Flag, Boolean> there) {}
+
+  TellingFlags(State left, State right) {
+    this.left = left;
+    this.right = right;
+  }
+
+  /** Returns the flags that hold on the first path and not on the second one. */
+  Map<Flag, Boolean> here() {
+    return sides().here();
+  }
+
+  /** Returns the flags that hold on the second path and not on the first one. */
+  Map<Flag, Boolean> there() {
+    return sides().there();
+  }
+
+  private Sides sides() {
+    if (sides == null) {
+      Set<String> assumed = new HashSet<>();
+      left.protocol().assumptions().forEach((flag, value) -> assumed.add(flag.name()));
+      right.protocol().assumptions().forEach((flag, value) -> assumed.add(flag.name()));
+      Map<Flag, Boolean> here = new Known(left, assumed).beside(right);
+      Map<Flag, Boolean> there = new Known(right, assumed).beside(left);
+      sides =
+          new Sides(
+              Flags.without(here, there, right.variables().keySet()),
+              Flags.without(there, here, left.variables().keySet()));
+    }
+    return sides;
+  }
+
+  /**
+   * The flags that are known on one path. What it assumes is more than what values say.
+   *
+   * @param assumed the names of which either path assumes something
+   */
+  private record Known(State path, Set<String> assumed, Map<Flag, Boolean> flags) {
+
+    Known(State path, Set<String> assumed) {
+      this(path, assumed, new LinkedHashMap<>(path.protocol().assumptions()));
+    }
+
+    Map<Flag, Boolean> beside(State other) {
+      add(path.variables(), other.variables(), path::localFlag);
+      path.objectsBeside(other)
+          .forEach(
+              (id, object) -> {
+                if (object instanceof Instance instance) {
+                  add(
+                      instance.fields(),
+                      other.object(id, Instance.class).map(Instance::fields).orElse(Map.of()),
+                      name -> new Flag(id, false, name));
+                }
+              });
+      return flags;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // paths share the values that neither has changed
+    private void add(
+        Map<String, AbstractValue> values,
+        Map<String, AbstractValue> others,
+        Function<String, Flag> flag) {
+      values.forEach(
+          (name, value) -> {
+            if (value != others.get(name) || assumed.contains(name)) {
+              Flags.add(flag.apply(name), value, path::object, flags);
+            }
+          });
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package dev.eoslint.analyzer.java.flow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.java.ProbedCode;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class DetoursTest {
+
+  private static final String HELPERS =
+      """
+      package sample;
+
+      class Helpers {
+        static String brief() { return "brief"; }
+        static String lengthy() { %s return "lengthy"; }
+        static void fill(java.util.Map<String, String> map) { map.put("a", "new"); lengthy(); }
+        static String around(Runnable code) { code.run(); %s return "around"; }
+        static void spend() { %s }
+      }
+      """
+          .formatted(steps(Detours.LONGEST), steps(Detours.LONGEST), steps(Budget.PLENTY));
+
+  @TempDir private Path root;
+
+  private static String steps(int count) {
+    return "{}".repeat(count);
+  }
+
+  private List<String> seen(String statements) {
+    return ProbedCode.in(root).with(HELPERS).withMain(statements).run().values();
+  }
+
+  private List<String> seenWhenScarce(String statements) {
+    return seen("Helpers.spend();\n" + statements);
+  }
+
+  @Test
+  void everythingIsFollowedWhileStepsArePlenty() {
+    assertThat(seen("see(Helpers.lengthy());")).containsExactly("lengthy");
+  }
+
+  @Test
+  void longDetoursAreGivenUpAndShortOnesStillFollowed() {
+    assertThat(
+            seenWhenScarce(
+                "String own = \"own\"; see(Helpers.lengthy()); see(Helpers.brief()); see(own);"))
+        .containsExactly("?", "brief", "own");
+  }
+
+  @Test
+  void whatADetourWasGivenIsNotKnownAfterItIsGivenUp() {
+    String code = "Map<String, String> map = new HashMap<>(); Helpers.fill(map); see(map);";
+
+    assertThat(seen(code)).containsExactly("{a=new}");
+    assertThat(seenWhenScarce(code)).containsExactly("{...}");
+  }
+
+  @Test
+  void nothingIsADetourWhileSomethingIsUnfinished() {
+    assertThat(seenWhenScarce("Gate gate = new Gate(); gate.open(); see(Helpers.lengthy());"))
+        .containsExactly("lengthy");
+  }
+
+  @Test
+  void aCallThatComesToAClientIsNoDetour() {
+    String main =
+        """
+        package sample;
+
+        class Main {
+          static void use() { see("used"); }
+          public static void main(String[] args) { Helpers.spend(); see(Helpers.around(Main::use)); }
+        }
+        """;
+
+    assertThat(ProbedCode.seen(root, HELPERS, main)).containsExactly("used", "around");
+  }
+}
