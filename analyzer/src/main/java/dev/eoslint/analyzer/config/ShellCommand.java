@@ -16,18 +16,23 @@ import java.util.regex.Pattern;
  */
 public record ShellCommand(List<String> words, Site site) {
 
+  private static final String COMMENT = "#.*+";
+  private static final String CONTINUATION = "\\\\\\R";
+  private static final String HERE_DOCUMENT =
+      "<<-? *+['\"]?(?<mark>\\w++)(?s:.*?)(?:(?m:^\\t*+\\k<mark>$)|\\z)";
+  private static final String END = "(?<end>\\R|[;&|])";
+  private static final String WORD =
+      "(?<word>(?:[^\\s;&|\\\\'\"]++|\\\\.|'[^']*+'|\"(?s:[^\"\\\\]++|\\\\.)*+\")++)";
+
   private static final Pattern TOKEN =
-      Pattern.compile("#.*+|\\\\\\R|(?<end>\\R|[;&|])|(?<word>[^\\s;&|\\\\]++)");
+      Pattern.compile(String.join("|", COMMENT, CONTINUATION, HERE_DOCUMENT, END, WORD));
 
   /** Copies the words. */
   public ShellCommand {
     words = List.copyOf(words);
   }
 
-  /**
-   * Returns the commands of a script in order. Quotes do not hold words together, so that what is
-   * given to {@code sh -c} or {@code ssh} is seen too.
-   */
+  /** Returns the commands of a script in order, without comments and here-documents. */
   public static List<ShellCommand> in(SourceText script) {
     List<ShellCommand> commands = new ArrayList<>();
     List<MatchResult> words = new ArrayList<>();
@@ -41,6 +46,22 @@ public record ShellCommand(List<String> words, Site site) {
       }
     }
     return commands;
+  }
+
+  /** Returns the name of the program, without folders and without variables that are set for it. */
+  public String program() {
+    return words.stream()
+        .filter(word -> !word.contains("="))
+        .findFirst()
+        .map(word -> word.substring(word.lastIndexOf('/') + 1))
+        .orElse("");
+  }
+
+  /** Returns the commands in a text of another file, each with the site of the whole text. */
+  public static List<ShellCommand> in(String script, Site site) {
+    return in(new SourceText(site.file(), script)).stream()
+        .map(command -> new ShellCommand(command.words, site))
+        .toList();
   }
 
   private static ShellCommand of(List<MatchResult> words, SourceText script) {

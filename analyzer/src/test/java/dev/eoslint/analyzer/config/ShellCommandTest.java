@@ -22,6 +22,13 @@ final class ShellCommandTest {
         .containsExactly("a b", "c", "d", "e $#", "h");
   }
 
+  @Test
+  void quotesAndHereDocumentsHoldNoCommands() {
+    assertThat(commands("a \"b; \\\" c\" 'd\ne'\ncat <<-'END'\nf\n\tEND\nX=1 /bin/g"))
+        .extracting(ShellCommand::program)
+        .containsExactly("a", "cat", "g");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"\n", "\r\n"})
   void joinsLinesBehindABackslash(String lineEnd) {

@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.dialect.ConfigurationFiles;
 import dev.eoslint.analyzer.model.TransactionVersion;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
-import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -40,6 +39,13 @@ final class FeatureCommands {
       Pattern.compile("(.*)\\.(?:args|cmd|command|entrypoint|run|script|shell)(?:\\[\\d+])?");
 
   private static final Set<String> SETTING = Set.of("format", "upgrade", "downgrade", "disable");
+
+  /** Programs and keywords that run what follows them. */
+  private static final Set<String> RUNNING =
+      Set.of(
+          "bash", "do", "docker", "else", "env", "exec", "if", "kubectl", "oc", "podman", "sh",
+          "ssh", "sudo", "then", "timeout", "until");
+
   private static final Set<String> WITHOUT_EFFECT = Set.of("--dry-run", "echo", "printf");
 
   private FeatureCommands() {}
@@ -80,27 +86,40 @@ final class FeatureCommands {
     String script = parts.stream().map(ConfigEntry::value).collect(Collectors.joining(" "));
     return parts.stream()
         .filter(part -> part.value().contains(FEATURE))
-        .map(ConfigEntry::site)
-        .flatMap(
-            site ->
-                ShellCommand.in(new SourceText(site.file(), script)).stream()
-                    .map(command -> new ShellCommand(command.words(), site)));
+        .reduce((earlier, later) -> later)
+        .stream()
+        .flatMap(part -> ShellCommand.in(script, part.site()).stream());
+  }
+
+  /** What {@code sh -c} or {@code ssh} get in quotes is a script again. */
+  private static Stream<ShellCommand> unquoted(ShellCommand command) {
+    return RUNNING.contains(command.program())
+        ? ShellCommand.in(String.join(" ", command.words()), command.site()).stream()
+        : Stream.of(command);
   }
 
   private static Optional<TransactionVersion> last(List<ShellCommand> commands) {
     return commands.stream()
-        .filter(command -> setsFeatures(command.words()))
+        .flatMap(FeatureCommands::unquoted)
+        .filter(FeatureCommands::setsFeatures)
         .flatMap(FeatureCommands::levels)
         .reduce((earlier, later) -> later);
   }
 
-  private static boolean setsFeatures(List<String> words) {
-    return words.stream().anyMatch(TOOL.asMatchPredicate())
+  private static boolean setsFeatures(ShellCommand command) {
+    List<String> words = command.words();
+    List<String> programs =
+        RUNNING.contains(command.program()) ? words : List.of(command.program());
+    return programs.stream().anyMatch(TOOL.asMatchPredicate())
         && !Collections.disjoint(words, SETTING)
         && Collections.disjoint(words, WITHOUT_EFFECT);
   }
 
   private static Stream<TransactionVersion> levels(ShellCommand command) {
+    if (command.words().contains("upgrade")
+        && command.words().stream().anyMatch(word -> word.startsWith("--release-version"))) {
+      return Stream.of(new TransactionVersion("", command.site()));
+    }
     String unnamed = command.words().contains("disable") ? "0" : "";
     return command.words().stream()
         .map(LEVEL::matcher)
