@@ -26,13 +26,6 @@
     <dependency>
       <groupId>dev.eoslint</groupId>
       <artifactId>eoslint-reports</artifactId>
-      <exclusions>
-        <!-- Only the report for terminals needs it. -->
-        <exclusion>
-          <groupId>info.picocli</groupId>
-          <artifactId>picocli</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.eoslint</groupId>
