@@ -89,6 +89,8 @@ public final class ApplicationReader {
           "Bean",
           "Transactional",
           "processing.guarantee",
+          "PROCESSING_GUARANTEE_CONFIG",
+          "getContainerProperties",
           "ProducerRecord",
           "ConsumerRecords",
           "initTransactions",
@@ -231,6 +233,7 @@ public final class ApplicationReader {
     notices.addAll(configurations.notices());
     notices.addAll(interpreter.faults());
     notices.addAll(LargeRoots.notices(interpreter.exhaustedRoots()));
+    LargeRoots.ofDetours(interpreter.longDetours()).ifPresent(notices::add);
     return notices.stream().distinct().sorted().toList();
   }
 

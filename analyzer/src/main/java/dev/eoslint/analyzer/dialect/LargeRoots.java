@@ -1,8 +1,10 @@
 package dev.eoslint.analyzer.dialect;
 
 import dev.eoslint.analyzer.java.reach.MethodSymbol;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.List;
+import java.util.Optional;
 
 /** Tells of methods that lead to more code than is followed. */
 final class LargeRoots {
@@ -17,6 +19,16 @@ final class LargeRoots {
     return roots.size() <= MOST_LISTED
         ? roots.stream().map(LargeRoots::notice).toList()
         : List.of(notice(roots));
+  }
+
+  /** Returns one notice for all long detours, at the first one. */
+  static Optional<Notice> ofDetours(List<Site> detours) {
+    String message =
+        "This code is long and seems to lead to no Kafka client, so that it was not followed";
+    String count = detours.size() > 1 ? " (the first of " + detours.size() + " such places)." : ".";
+    return detours.stream()
+        .findFirst()
+        .map(site -> new Notice(Notice.Level.NOTE, site, message + count));
   }
 
   private static Notice notice(MethodSymbol root) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.eoslint.analyzer.java.parse.JavaFileParser;
 import dev.eoslint.analyzer.java.reach.JavaProject;
 import dev.eoslint.analyzer.java.reach.MethodSymbol;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -62,5 +63,16 @@ final class LargeRootsTest {
                       .map(method -> new MethodSymbol(type, method)))
           .toList();
     }
+  }
+
+  @Test
+  void longDetoursShareOneNote() {
+    Site first = Site.startOf("A.java");
+
+    assertThat(LargeRoots.ofDetours(List.of())).isEmpty();
+    assertThat(LargeRoots.ofDetours(List.of(first)).orElseThrow().message()).endsWith("followed.");
+    Notice notice = LargeRoots.ofDetours(List.of(first, Site.startOf("B.java"))).orElseThrow();
+    assertThat(notice.site()).isEqualTo(first);
+    assertThat(notice.message()).endsWith("(the first of 2 such places).");
   }
 }

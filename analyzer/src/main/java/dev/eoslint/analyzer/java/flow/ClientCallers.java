@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 /**
  * The methods that seem to lead to a client: they name one, or use a method or field that does.
  *
- * <p>Only names and declared types are looked at. A caller that is missed costs context and no
- * more: what it calls is then executed on its own.
+ * <p>Only names and declared types are looked at. What a caller that is missed would have called is
+ * executed on its own; lost is what only that caller does or tells.
  */
 final class ClientCallers {
 
@@ -73,6 +73,7 @@ final class ClientCallers {
 
   private void addMembers(TypeSymbol type) {
     boolean isClient = words.describe(type);
+    add(new Member(type, Method.CONSTRUCTOR), Mentions.inInitialisers(type));
     for (Variable field : type.declaration().fields()) {
       Mentions mentions = Mentions.in(field, type);
       add(new Member(type, field.name()), mentions);

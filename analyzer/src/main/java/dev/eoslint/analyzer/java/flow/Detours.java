@@ -6,7 +6,8 @@ import dev.eoslint.analyzer.java.reach.TypeSymbol;
 import dev.eoslint.analyzer.java.value.AbstractValue;
 import dev.eoslint.analyzer.java.value.State;
 import dev.eoslint.analyzer.model.Site;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -32,7 +33,7 @@ final class Detours {
 
   private final Budget budget;
   private final Supplier<ClientCallers> callers;
-  private final Set<Site> givenUp = new HashSet<>();
+  private final Set<Site> givenUp = new LinkedHashSet<>();
   private int length = LONGEST;
 
   Detours(Budget budget, Supplier<ClientCallers> callers) {
@@ -41,10 +42,27 @@ final class Detours {
   }
 
   /** Runs the body of {@code method}; returns nothing, and changes nothing, if that is given up. */
-  Optional<AbstractValue> call(MethodSymbol method, Position at, Supplier<AbstractValue> body) {
-    boolean wanted = budget.isPlenty() || callers.get().contains(method);
+  Optional<AbstractValue> call(
+      MethodSymbol method,
+      List<AbstractValue> arguments,
+      Position at,
+      Supplier<AbstractValue> body) {
+    boolean wanted =
+        budget.isPlenty()
+            || callers.get().contains(method)
+            || (!budget.isOnDetour() && holdCodeOrClient(arguments, at.state()));
 
     return run(method.declaration().nameSite(), wanted, at, body);
+  }
+
+  private static boolean holdCodeOrClient(List<AbstractValue> arguments, State state) {
+    return arguments.stream().anyMatch(argument -> LibraryCalls.isTask(argument, state))
+        || AbstractValue.referencesOf(arguments).stream()
+            .anyMatch(id -> !state.statuses(id).isEmpty());
+  }
+
+  List<Site> givenUp() {
+    return List.copyOf(givenUp);
   }
 
   /** Runs the construction of an object from outside; changes nothing if that is given up. */

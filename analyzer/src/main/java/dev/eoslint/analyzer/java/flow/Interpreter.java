@@ -48,13 +48,14 @@ public final class Interpreter {
   private final CallTargets callTargets;
   private final Dispatch dispatch = new Dispatch(this);
   private final LibraryCalls libraryCalls = new LibraryCalls(this);
-  private final MethodRuns methodRuns = new MethodRuns(this);
+  private final FieldChanges fieldChanges = new FieldChanges();
+  private final MethodRuns methodRuns = new MethodRuns(this, new UnseenChanges(fieldChanges));
   private final Branching branching = new Branching(this);
   private final Closures closures = new Closures(this);
   private final ExceptionTypes exceptionTypes = new ExceptionTypes(this);
   private final TypeQuestions typeQuestions = new TypeQuestions(this);
   private final Construction construction = new Construction(this);
-  private final FieldChanges fieldChanges = new FieldChanges();
+
   private final LaterChanges laterChanges;
   private final OutsideObjects outsideObjects = new OutsideObjects(this, fieldChanges);
   private final EnumConstants enumConstants = new EnumConstants(this);
@@ -179,6 +180,11 @@ public final class Interpreter {
   /** Returns the roots that were given up because they cause too much work. */
   public List<MethodSymbol> exhaustedRoots() {
     return List.copyOf(exhausted);
+  }
+
+  /** Returns the names of the methods and classes that were given up as long detours, in order. */
+  public List<Site> longDetours() {
+    return detours.givenUp();
   }
 
   /** Returns where the engine itself failed. */

@@ -197,7 +197,7 @@ final class LibraryCalls {
   /** A call into the unknown may run closures later and change the maps that it is given. */
   AbstractValue unknownResult(Optional<AbstractValue> receiver, EvaluatedCall call, Position at) {
     for (AbstractValue argument : call.arguments()) {
-      if (isTask(argument, at)) {
+      if (isTask(argument, at.state())) {
         interpreter.closures().run(argument, List.of(), at, Timing.ELSEWHERE);
       } else if (call.name().equals("invokeAll")) {
         invokeAll(argument, call.site(), at);
@@ -223,15 +223,15 @@ final class LibraryCalls {
     Position several = at.with(at.frame().inLoop(site));
     for (Sequence sequence : at.state().objects(tasks, Sequence.class)) {
       sequence.elements().stream()
-          .filter(task -> isTask(task, at))
+          .filter(task -> isTask(task, at.state()))
           .forEach(task -> interpreter.closures().run(task, List.of(), several, Timing.ELSEWHERE));
     }
   }
 
   /** A closure, or an object of a project class that something runs on another thread. */
-  private static boolean isTask(AbstractValue argument, Position at) {
-    return at.state().object(argument, Closure.class).isPresent()
-        || at.state()
+  static boolean isTask(AbstractValue argument, State state) {
+    return state.object(argument, Closure.class).isPresent()
+        || state
             .object(argument, Instance.class)
             .filter(instance -> instance.type().superTypeNames().stream().anyMatch(TASKS::contains))
             .isPresent();

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.java.reach.JavaType;
 import dev.eoslint.analyzer.java.reach.MethodSymbol;
 import dev.eoslint.analyzer.java.reach.TypeSymbol;
 import dev.eoslint.analyzer.java.tree.Expression;
+import dev.eoslint.analyzer.java.tree.JavaFile;
 import dev.eoslint.analyzer.java.tree.Method;
 import dev.eoslint.analyzer.java.tree.Statement;
 import dev.eoslint.analyzer.java.tree.TypeName;
@@ -59,6 +60,13 @@ final class Mentions {
     Mentions mentions = new Mentions(owner);
     mentions.type(field.type());
     field.initialiser().ifPresent(mentions.walk::visit);
+    return mentions;
+  }
+
+  /** Returns what the initialiser blocks of a type mention. */
+  static Mentions inInitialisers(TypeSymbol owner) {
+    Mentions mentions = new Mentions(owner);
+    owner.declaration().initialisers().forEach(block -> mentions.walk.visit(block.body()));
     return mentions;
   }
 
@@ -130,6 +138,11 @@ final class Mentions {
 
   private void ownMember(String name) {
     words.add(name);
+    for (JavaFile.Import declared : owner.file().imports()) {
+      if (declared.mayImportMember(name)) {
+        callees.add(new Callee(declared.memberOwner(), name));
+      }
+    }
     for (Optional<TypeSymbol> type = Optional.of(owner);
         type.isPresent();
         type = type.get().outer()) {

@@ -30,8 +30,10 @@ final class MethodRuns {
   private static final int DEEPEST_CAUSE = 3;
 
   private final Interpreter interpreter;
+  private final UnseenChanges unseenChanges;
 
-  MethodRuns(Interpreter interpreter) {
+  MethodRuns(Interpreter interpreter, UnseenChanges unseenChanges) {
+    this.unseenChanges = unseenChanges;
     this.interpreter = interpreter;
   }
 
@@ -55,11 +57,13 @@ final class MethodRuns {
 
     boolean tooDeep = at.frame().entered().size() >= DEEPEST;
     Optional<AbstractValue> result =
-        tooDeep
+        tooDeep || method.declaration().isUnreadable()
             ? Optional.empty()
-            : interpreter.detours().call(method, at, () -> run(method, self, arguments, site, at));
+            : interpreter
+                .detours()
+                .call(method, arguments, at, () -> run(method, self, arguments, site, at));
     if (result.isEmpty()) {
-      UnseenChanges.assume(method, self, arguments, at.state());
+      unseenChanges.assume(method, self, arguments, at.state());
     }
     return result.orElseGet(() -> leaveOut(method, arguments, at));
   }

@@ -157,7 +157,7 @@ public final class Roots {
       }
       MethodSymbol method = next.get();
       waiting.remove(method);
-      if (!interpreter.budget().isPlenty() && !callers().contains(method)) {
+      if (!interpreter.budget().isPlenty() && !isNearClient(method)) {
         continue;
       }
       if (method.declaration().isConstructor()) {
@@ -166,6 +166,13 @@ public final class Roots {
         run.accept(method);
       }
     }
+  }
+
+  /** What a class with clients closes can be one of them, whatever its declared type. */
+  private boolean isNearClient(MethodSymbol method) {
+    return callers().contains(method)
+        || (methods.getOrDefault(method, Set.of()).contains("close")
+            && callers().containsMemberOf(method.owner()));
   }
 
   /** Returns the methods that seem to lead to a client; small applications never ask. */

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.java.tree.Expression;
 import dev.eoslint.analyzer.java.tree.Statement;
 import dev.eoslint.analyzer.java.tree.TypeDeclaration;
 import dev.eoslint.analyzer.java.value.AbstractValue;
+import dev.eoslint.analyzer.java.value.ConfigMap;
 import dev.eoslint.analyzer.java.value.Frame;
 import dev.eoslint.analyzer.java.value.HeapObject.Instance;
 import dev.eoslint.analyzer.java.value.Locals;
@@ -21,6 +22,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * state of the program, where one object holds those of each type.
  */
 final class StaticFields {
+
+  private static final String EXPOSED = "static fields exposed";
 
   private final Interpreter interpreter;
   private final Map<FieldSymbol, AbstractValue> constants = new HashMap<>();
@@ -48,12 +51,35 @@ final class StaticFields {
         Scalars.seenAt(
             interpreter.fields().read(holder(field, at), field, at), field.declaration().site());
     if (!(value instanceof AbstractValue.Scalar)) {
+      doubtIfExposed(value, at.state());
       return value;
     } else if (field.declaration().isFinal() || isOfInterface(field)) {
       constants.put(field, value);
       return value;
     }
     return isReassigned(field) ? AbstractValue.opaque() : value;
+  }
+
+  /**
+   * Says that code of {@code type} runs unseen, which can fill any static map, also one that was
+   * not read so far.
+   *
+   * @return the object that holds the static fields of the type
+   */
+  static AbstractValue expose(TypeSymbol type, State state) {
+    AbstractValue holder = emptyHolder(type, state);
+    if (state.singleton(EXPOSED).isEmpty()) {
+      holder.references().forEach(id -> state.rememberSingleton(EXPOSED, id));
+    }
+    return holder;
+  }
+
+  private static void doubtIfExposed(AbstractValue value, State state) {
+    if (state.singleton(EXPOSED).isPresent()) {
+      for (int id : value.references()) {
+        state.object(id, ConfigMap.class).ifPresent(map -> state.update(id, map.incomplete()));
+      }
+    }
   }
 
   void write(FieldSymbol field, AbstractValue value, Position at) {

@@ -1,78 +1,89 @@
 package dev.eoslint.analyzer.java.flow;
 
 import dev.eoslint.analyzer.java.reach.MethodSymbol;
+import dev.eoslint.analyzer.java.reach.TypeSymbol.FieldSymbol;
 import dev.eoslint.analyzer.java.tree.Variable;
 import dev.eoslint.analyzer.java.value.AbstractValue;
 import dev.eoslint.analyzer.java.value.ConfigMap;
+import dev.eoslint.analyzer.java.value.HeapObject.Closure;
 import dev.eoslint.analyzer.java.value.HeapObject.Instance;
 import dev.eoslint.analyzer.java.value.HeapObject.Sequence;
 import dev.eoslint.analyzer.java.value.Sources;
 import dev.eoslint.analyzer.java.value.State;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** What a method of the project may have done that is not followed: anything, to what it gets. */
 final class UnseenChanges {
 
-  private final State state;
-  private final Set<Integer> constructed;
+  private final FieldChanges fieldChanges;
 
-  private UnseenChanges(State state, Set<Integer> constructed) {
-    this.state = state;
-    this.constructed = constructed;
+  UnseenChanges(FieldChanges fieldChanges) {
+    this.fieldChanges = fieldChanges;
   }
 
-  /** Forgets what can change in {@code self}, the arguments and the static fields beside it. */
-  static void assume(
-      MethodSymbol method, AbstractValue self, List<AbstractValue> arguments, State state) {
+  /** Forgets what can change in {@code self}, in the arguments and in static fields. */
+  void assume(MethodSymbol method, AbstractValue self, List<AbstractValue> arguments, State state) {
     List<AbstractValue> given = new ArrayList<>(arguments);
     given.add(self);
-    StaticFields.knownHolder(method.owner(), state)
-        .map(AbstractValue.Reference::new)
-        .ifPresent(given::add);
+    given.add(StaticFields.expose(method.owner(), state));
+    for (int id : AbstractValue.referencesOf(arguments)) {
+      state
+          .object(id, Closure.class)
+          .ifPresent(
+              closure -> {
+                given.addAll(closure.captured().values());
+                given.add(closure.self());
+              });
+    }
     Set<Integer> reached = new TreeSet<>();
     given.forEach(value -> reached.addAll(Sources.reachable(value, state)));
-    boolean constructs = method.declaration().isConstructor();
-    reached.forEach(
-        new UnseenChanges(state, constructs ? Set.copyOf(self.references()) : Set.of())::forget);
+    for (int id : reached) {
+      forgetElements(id, state);
+      forgetFields(
+          id, method.declaration().isConstructor() && self.references().contains(id), state);
+    }
   }
 
-  private void forget(int id) {
+  private static void forgetElements(int id, State state) {
     state.object(id, ConfigMap.class).ifPresent(map -> state.update(id, map.overwritten()));
     state
         .object(id, Sequence.class)
         .filter(sequence -> sequence.complete() && !sequence.fixed())
-        .ifPresent(
-            sequence ->
-                state.update(id, new Sequence(sequence.elements(), false, sequence.elementType())));
-    state.object(id, Instance.class).ifPresent(instance -> forgetFields(id, instance));
+        .map(sequence -> new Sequence(sequence.elements(), false, sequence.elementType()))
+        .ifPresent(open -> state.update(id, open));
   }
 
-  private void forgetFields(int id, Instance instance) {
-    instance
-        .fields()
-        .forEach(
-            (name, value) -> {
-              boolean known =
-                  value instanceof AbstractValue.Scalar || value instanceof AbstractValue.Null;
-              if (known
-                  && instance
-                      .type()
-                      .field(name)
-                      .filter(field -> canChange(field.declaration(), id))
-                      .isPresent()) {
-                Fields.write(
-                    new AbstractValue.Reference(id),
-                    name,
-                    AbstractValue.derivedFrom(value.sources()),
-                    state);
-              }
-            });
+  private void forgetFields(int id, boolean constructed, State state) {
+    AbstractValue object = new AbstractValue.Reference(id);
+    for (Instance instance : state.objects(object, Instance.class)) {
+      instance
+          .fields()
+          .forEach(
+              (name, value) -> {
+                Optional<FieldSymbol> field = instance.type().field(name);
+                if (field.isPresent() && canChange(field.get(), value, constructed, state)) {
+                  Fields.write(object, name, AbstractValue.derivedFrom(value.sources()), state);
+                }
+              });
+    }
   }
 
-  private boolean canChange(Variable field, int id) {
-    return !field.isFinal() || (constructed.contains(id) && field.initialiser().isEmpty());
+  /** A client stays the one it is; what was done with it is a matter of its protocol state. */
+  private boolean canChange(
+      FieldSymbol field, AbstractValue value, boolean constructed, State state) {
+    Variable declared = field.declaration();
+    if (value instanceof AbstractValue.Opaque) {
+      return false;
+    } else if (declared.isFinal()) {
+      return constructed && declared.initialiser().isEmpty();
+    }
+    List<Integer> objects = value.references();
+    return objects.isEmpty()
+        || (objects.stream().allMatch(id -> state.statuses(id).isEmpty())
+            && (constructed || declared.isStatic() || fieldChanges.isAssignedLater(field)));
   }
 }

@@ -77,23 +77,23 @@ final class FileParsing {
   }
 
   /** After one body has missed the deadline, the others do not get it anew. */
-  private List<Statement> body(Span span, List<JavaFile.Import> imports) {
+  private Optional<List<Statement>> body(Span span, List<JavaFile.Import> imports) {
     if (givenUp) {
-      return List.of();
+      return Optional.empty();
     }
-
     Excerpt excerpt = Excerpt.of(Tokens.of(text, span), 0, List.of());
-    JavaSyntax.Body body = lanes.run(() -> JavaSyntax.body(excerpt, imports), this::noBody);
-    if (body.broken() && !toldOfError) {
+    Optional<List<Statement>> body =
+        lanes.run(() -> JavaSyntax.body(excerpt, imports), this::noBody);
+    if (body.isEmpty() && !givenUp && !toldOfError) {
       toldOfError = true;
       lanes.run(this::verbatim, this::nothing).notices().forEach(later);
     }
-    return body.statements();
+    return body;
   }
 
-  private JavaSyntax.Body noBody(String reason) {
+  private Optional<List<Statement>> noBody(String reason) {
     nothing(reason).notices().forEach(later);
-    return new JavaSyntax.Body(List.of(), false);
+    return Optional.empty();
   }
 
   private ParsedJava nothing(String reason) {

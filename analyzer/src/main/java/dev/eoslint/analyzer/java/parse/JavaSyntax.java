@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.source.Notice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Turns the text of a Java file into its tree with the parser library. */
 final class JavaSyntax {
@@ -37,21 +38,13 @@ final class JavaSyntax {
         result.getProblems().stream().limit(1).map(problem -> notice(problem, excerpt)).toList());
   }
 
-  /**
-   * The statements of a body.
-   *
-   * @param statements what was understood
-   * @param broken whether it has a syntax error
-   */
-  record Body(List<Statement> statements, boolean broken) {}
-
-  /** Returns what a block says, in a file with these imports. */
-  static Body body(Excerpt excerpt, List<JavaFile.Import> imports) {
+  /** Returns what a block says, in a file with these imports; nothing if it has a syntax error. */
+  static Optional<List<Statement>> body(Excerpt excerpt, List<JavaFile.Import> imports) {
     ParseResult<BlockStmt> result = new JavaParser(configuration()).parseBlock(excerpt.text());
-    BlockStmt block = result.getResult().orElseGet(BlockStmt::new);
-    return new Body(
-        new Conversion(excerpt, imports, Map.of()).body(block).statements(),
-        !result.isSuccessful());
+    return result
+        .getResult()
+        .filter(block -> result.isSuccessful())
+        .map(block -> new Conversion(excerpt, imports, Map.of()).body(block).statements());
   }
 
   private static ParserConfiguration configuration() {

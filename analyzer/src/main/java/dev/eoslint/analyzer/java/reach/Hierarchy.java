@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,10 +48,12 @@ final class Hierarchy {
 
   private List<Candidate> findDescendants(String name) {
     Set<Candidate> found = new LinkedHashSet<>();
-    Deque<String> open = new ArrayDeque<>(List.of(name));
+    Set<String> names = new HashSet<>(Set.of(name));
+    Deque<String> open = new ArrayDeque<>(names);
     while (!open.isEmpty()) {
       for (Candidate child : children.computeIfAbsent(open.remove(), this::findChildren)) {
-        if (found.add(child)) {
+        found.add(child);
+        if (names.add(child.name())) {
           open.add(child.name());
         }
       }

@@ -164,7 +164,7 @@ public final class JavaProject {
   }
 
   /** Returns what {@code file} shows without being parsed. */
-  public Outline outline(SourceFile file) {
+  Outline outline(SourceFile file) {
     return outlines.computeIfAbsent(file, unread -> Outline.of(Tokens.of(sources.text(file))));
   }
 

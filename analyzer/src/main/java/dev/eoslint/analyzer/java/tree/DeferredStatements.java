@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.java.tree;
 import java.util.AbstractList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -10,18 +11,23 @@ import org.jspecify.annotations.Nullable;
 public final class DeferredStatements extends AbstractList<Statement> {
 
   private final String text;
-  private final Supplier<List<Statement>> parser;
+  private final Supplier<Optional<List<Statement>>> parser;
   private @Nullable List<Statement> parsed;
+  private boolean unreadable;
 
   /**
    * Creates the list.
    *
    * @param text the body as it is written
-   * @param parser parses it; it is asked at most once
+   * @param parser parses it, and gives nothing if it cannot; it is asked at most once
    */
-  public DeferredStatements(String text, Supplier<List<Statement>> parser) {
+  public DeferredStatements(String text, Supplier<Optional<List<Statement>>> parser) {
     this.text = text;
     this.parser = parser;
+  }
+
+  boolean isUnreadable() {
+    return statements().isEmpty() && unreadable;
   }
 
   boolean mayMention(String name) {
@@ -45,7 +51,9 @@ public final class DeferredStatements extends AbstractList<Statement> {
 
   private List<Statement> statements() {
     if (parsed == null) {
-      parsed = parser.get();
+      Optional<List<Statement>> result = parser.get();
+      unreadable = result.isEmpty();
+      parsed = result.orElse(List.of());
     }
     return parsed;
   }

@@ -61,4 +61,11 @@ public record Method(
         && (!(body.get().statements() instanceof DeferredStatements deferred)
             || deferred.mayMention(identifier));
   }
+
+  /** Returns whether its body only seems to be empty, because it could not be parsed. */
+  public boolean isUnreadable() {
+    return body.isPresent()
+        && body.get().statements() instanceof DeferredStatements deferred
+        && deferred.isUnreadable();
+  }
 }

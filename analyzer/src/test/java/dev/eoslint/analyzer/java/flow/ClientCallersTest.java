@@ -13,6 +13,7 @@ final class ClientCallersTest {
 
   private static final String CODE =
       """
+      import static Bell.knock;
       import gate.Gate;
       import java.util.function.Consumer;
 
@@ -33,8 +34,10 @@ final class ClientCallersTest {
         public void work() { gate.open(); }
         public void run() { work(); }
       }
+      class Bell { static void knock() { see(2); } }
       class Cook { void work() {} }
       class Lodge { final Object gate = new Gate(); }
+      class Hut { { new Gate(); } }
       class Wicket extends Gate { void swing() {} }
       """;
 
@@ -64,6 +67,8 @@ final class ClientCallersTest {
         "unknown().gate.open();",
         "porters.forEach(pool::submit);",
         "new Lodge();",
+        "new Hut();",
+        "knock();",
         "later(Lodge::new);",
         "new Wicket().swing();",
         "put(\"gate.width\", 2);"

@@ -15,6 +15,12 @@ final class DetoursTest {
       package sample;
 
       class Helpers {
+        enum Mode { OLD, NEW }
+        static final java.util.Map<String, String> SHARED = new java.util.HashMap<>();
+        Mode mode = Mode.OLD;
+        void load() { lengthy(); mode = Mode.NEW; SHARED.put("a", "new"); }
+        Runnable hook;
+        String fire() { hook.run(); %s return "fired"; }
         static String brief() { return "brief"; }
         static String lengthy() { %s return "lengthy"; }
         static void fill(java.util.Map<String, String> map) { map.put("a", "new"); lengthy(); }
@@ -22,7 +28,11 @@ final class DetoursTest {
         static void spend() { %s }
       }
       """
-          .formatted(steps(Detours.LONGEST), steps(Detours.LONGEST), steps(Budget.PLENTY));
+          .formatted(
+              steps(Detours.LONGEST),
+              steps(Detours.LONGEST),
+              steps(Detours.LONGEST),
+              steps(Budget.PLENTY));
 
   @TempDir private Path root;
 
@@ -73,10 +83,29 @@ final class DetoursTest {
 
         class Main {
           static void use() { see("used"); }
-          public static void main(String[] args) { Helpers.spend(); see(Helpers.around(Main::use)); }
+          public static void main(String[] args) {
+            Helpers.spend();
+            Helpers helpers = new Helpers();
+            helpers.hook = Main::use;
+            see(helpers.fire());
+          }
         }
         """;
 
-    assertThat(ProbedCode.seen(root, HELPERS, main)).containsExactly("used", "around");
+    assertThat(ProbedCode.seen(root, HELPERS, main)).containsExactly("used", "fired");
+  }
+
+  @Test
+  void aCallThatGetsCodeIsNoDetour() {
+    assertThat(seenWhenScarce("see(Helpers.around(() -> {})); Helpers.around(() -> see(1));"))
+        .containsExactly("around", "1");
+  }
+
+  @Test
+  void fieldsAndStaticMapsAreNotKnownAfterADetourIsGivenUp() {
+    String code = "var all = new Helpers(); all.load(); see(all.mode.name()); see(Helpers.SHARED);";
+
+    assertThat(seen(code)).containsExactly("NEW", "{a=new}");
+    assertThat(seenWhenScarce(code)).containsExactly("?", "{...}");
   }
 }

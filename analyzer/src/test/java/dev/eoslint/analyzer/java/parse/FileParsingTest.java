@@ -92,7 +92,7 @@ final class FileParsingTest {
     assertThat(parsed.notices()).isEmpty();
     assertThat(later).isEmpty();
 
-    assertThat(parsed.file()).isEqualTo(verbatim(BROKEN).file());
+    assertThat(methods).extracting(Method::isUnreadable).containsExactly(false, true, true);
 
     assertThat(later).hasSize(1).isEqualTo(verbatim(BROKEN).notices());
   }
