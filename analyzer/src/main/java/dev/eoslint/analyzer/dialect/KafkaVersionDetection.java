@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +22,10 @@ import java.util.stream.Stream;
  */
 final class KafkaVersionDetection {
 
-  private final BuildFiles buildFiles;
+  private final Map<String, MavenProjectFile> projects = new HashMap<>();
 
   private KafkaVersionDetection(BuildFiles buildFiles) {
-    this.buildFiles = buildFiles;
+    buildFiles.maven().values().forEach(each -> projects.putIfAbsent(each.artifactId(), each));
   }
 
   /**
@@ -109,8 +110,6 @@ final class KafkaVersionDetection {
   }
 
   private Optional<MavenProjectFile> project(MavenArtifact artifact) {
-    return buildFiles.maven().values().stream()
-        .filter(each -> each.artifactId().equals(artifact.artifactId()))
-        .findFirst();
+    return Optional.ofNullable(projects.get(artifact.artifactId()));
   }
 }

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.java.parse.JavaFileParser;
+import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -26,7 +27,9 @@ final class SuppressionReader {
    */
   List<Suppression> read(Collection<String> alsoIn) {
     try (JavaFileParser parser = new JavaFileParser()) {
+      // JSON has no comments, and its files can be large.
       return sources.files().stream()
+          .filter(file -> file.kind() != FileKind.JSON)
           .filter(file -> file.matters() || alsoIn.contains(file.path()))
           .flatMap(file -> read(file, parser).stream())
           .sorted(Comparator.comparing(Suppression::site))

@@ -84,6 +84,9 @@ final class Dispatch {
    * all of them hold is the same whichever is called.
    */
   private static void forgetWhichOne(List<AbstractValue> receivers, State state) {
+    if (receivers.size() < 2) {
+      return;
+    }
     Set<Integer> some = new TreeSet<>();
     List<Set<Integer>> held =
         receivers.stream().map(receiver -> Sources.reachable(receiver, state)).toList();

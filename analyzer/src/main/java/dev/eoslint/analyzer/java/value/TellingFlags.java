@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.java.value.HeapObject.Instance;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -61,16 +62,17 @@ final class TellingFlags {
       this(path, assumed, new LinkedHashMap<>(path.protocol().assumptions()));
     }
 
+    /**
+     * An object that only this path has keeps its values behind the meeting, and needs no flags.
+     */
     Map<Flag, Boolean> beside(State other) {
       add(path.variables(), other.variables(), path::localFlag);
       path.objectsBeside(other)
           .forEach(
               (id, object) -> {
-                if (object instanceof Instance instance) {
-                  add(
-                      instance.fields(),
-                      other.object(id, Instance.class).map(Instance::fields).orElse(Map.of()),
-                      name -> new Flag(id, false, name));
+                Optional<Instance> there = other.object(id, Instance.class);
+                if (object instanceof Instance here && there.isPresent()) {
+                  add(here.fields(), there.get().fields(), name -> new Flag(id, false, name));
                 }
               });
       return flags;
