@@ -104,7 +104,7 @@ final class CatalogueCall {
   }
 
   private AbstractValue instance(String className) {
-    return AbstractValue.ofType(invocation.frame().type().project().named(className));
+    return AbstractValue.ofType(invocation.frame().type().named(className));
   }
 
   private Optional<AbstractValue> json(AbstractValue object) {

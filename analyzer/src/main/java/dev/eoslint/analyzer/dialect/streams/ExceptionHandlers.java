@@ -136,7 +136,7 @@ final class ExceptionHandlers {
         setting
             .value()
             .text()
-            .flatMap(project::type)
+            .flatMap(name -> project.type(name, invocation.frame().type().file()))
             .filter(type -> drops(type, invocation))
             .ifPresent(
                 type ->

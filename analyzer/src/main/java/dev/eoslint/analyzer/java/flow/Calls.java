@@ -96,7 +96,8 @@ final class Calls {
       if (!declared.mayImportMember(call.name())) {
         continue;
       }
-      Optional<TypeSymbol> symbol = interpreter.project().type(declared.memberOwner());
+      Optional<TypeSymbol> symbol =
+          interpreter.project().type(declared.memberOwner(), at.frame().type().file());
       if (symbol.isPresent()) {
         Optional<MethodSymbol> method = choose(symbol.get(), call, at);
         if (method.isPresent()) {

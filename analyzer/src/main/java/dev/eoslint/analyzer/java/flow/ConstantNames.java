@@ -62,7 +62,7 @@ final class ConstantNames {
     return in.file().imports().stream()
         .filter(each -> each.mayImportMember(name))
         .map(JavaFile.Import::memberOwner)
-        .flatMap(owner -> in.project().type(owner).stream())
+        .flatMap(owner -> in.project().type(owner, in.file()).stream())
         .flatMap(type -> of(type, name).stream())
         .findFirst();
   }

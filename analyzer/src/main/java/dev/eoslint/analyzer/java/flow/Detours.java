@@ -51,7 +51,6 @@ final class Detours {
         budget.isPlenty()
             || callers.get().contains(method)
             || (!budget.isOnDetour() && holdCodeOrClient(arguments, at.state()));
-
     return run(method.declaration().nameSite(), wanted, at, body);
   }
 

@@ -138,7 +138,7 @@ final class Names {
     for (JavaFile.Import declared : at.frame().type().file().imports()) {
       if (declared.mayImportMember(name.identifier())) {
         String owner = declared.memberOwner();
-        JavaType type = interpreter.project().named(owner);
+        JavaType type = at.frame().type().named(owner);
         Optional<AbstractValue> value = staticField(type, name.identifier(), name.site(), at);
         boolean guessed =
             declared.onDemand()

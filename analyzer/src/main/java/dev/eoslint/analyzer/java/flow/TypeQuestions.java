@@ -45,6 +45,6 @@ final class TypeQuestions {
             name ->
                 interpreter
                     .exceptionTypes()
-                    .test(arguments.get(0), interpreter.project().named(name), call.site(), at));
+                    .test(arguments.get(0), at.frame().type().named(name), call.site(), at));
   }
 }

@@ -11,6 +11,8 @@ import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -33,7 +35,7 @@ public final class JavaProject {
   private final TypeNames names = new TypeNames(this);
   private final Map<SourceFile, JavaFile> files = new LinkedHashMap<>();
   private final IdentityHashMap<TypeDeclaration, TypeSymbol> symbols = new IdentityHashMap<>();
-  private final Map<String, Optional<TypeSymbol>> typesByName = new HashMap<>();
+  private final Map<Reference, Optional<TypeSymbol>> typesByName = new HashMap<>();
   private final Map<SourceFile, Outline> outlines = new HashMap<>();
   private final Hierarchy hierarchy = new Hierarchy(this);
   private final List<Notice> notices = new ArrayList<>();
@@ -104,26 +106,54 @@ public final class JavaProject {
     type.declaration().memberTypes().forEach(member -> collect(member(type, member), found));
   }
 
-  /** Returns the type with this canonical name: that of the project, or else one of a library. */
-  public JavaType named(String qualifiedName) {
-    return JavaType.named(qualifiedName, this);
+  /** Returns the type that a canonical name means in a file: of the project, or of a library. */
+  JavaType named(String qualifiedName, JavaFile in) {
+    return JavaType.named(qualifiedName, () -> type(qualifiedName, in));
   }
 
-  /** Returns the project type with this canonical name. */
+  /** Returns the project type with this canonical name; of several, the first in path order. */
   public Optional<TypeSymbol> type(String qualifiedName) {
-    Optional<TypeSymbol> known = typesByName.get(qualifiedName);
+    return type(new Reference(qualifiedName, ""));
+  }
+
+  /**
+   * Returns the project type that a canonical name means in a file. Where several modules declare
+   * it, that is the one with most folders in common.
+   */
+  public Optional<TypeSymbol> type(String qualifiedName, JavaFile in) {
+    return type(new Reference(qualifiedName, in.path()));
+  }
+
+  private Optional<TypeSymbol> type(Reference reference) {
+    Optional<TypeSymbol> known = typesByName.get(reference);
     if (known == null) {
-      known = find(qualifiedName);
-      typesByName.put(qualifiedName, known);
+      known = find(reference);
+      typesByName.put(reference, known);
     }
     return known;
   }
 
-  private Optional<TypeSymbol> find(String qualifiedName) {
+  /** A canonical name, and the path of the file that uses it. */
+  private record Reference(String name, String path) {
+
+    List<SourceFile> nearestFirst(List<SourceFile> files) {
+      return files.size() < 2
+          ? files
+          : files.stream().sorted(Comparator.comparingInt(this::nearness).reversed()).toList();
+    }
+
+    private int nearness(SourceFile file) {
+      int parting = Arrays.mismatch(path.split("/"), file.path().split("/"));
+      return parting < 0 ? Integer.MAX_VALUE : parting;
+    }
+  }
+
+  private Optional<TypeSymbol> find(Reference reference) {
+    String qualifiedName = reference.name();
     int dot = qualifiedName.lastIndexOf('.');
     String simpleName = qualifiedName.substring(dot + 1);
     String packageName = dot < 0 ? "" : qualifiedName.substring(0, dot);
-    for (SourceFile file : sources.javaFilesNamed(simpleName)) {
+    for (SourceFile file : reference.nearestFirst(sources.javaFilesNamed(simpleName))) {
       if (packageOf(file).equals(packageName)) {
         JavaFile parsed = parsed(file);
         for (TypeDeclaration type : parsed.types()) {
@@ -135,7 +165,8 @@ public final class JavaProject {
     }
     boolean couldBeMember = dot > 0 && startsUpperCase(lastPart(packageName));
     return couldBeMember
-        ? type(packageName).flatMap(outer -> outer.memberType(simpleName))
+        ? type(new Reference(packageName, reference.path()))
+            .flatMap(outer -> outer.memberType(simpleName))
         : Optional.empty();
   }
 

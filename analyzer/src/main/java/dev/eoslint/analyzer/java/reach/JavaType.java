@@ -35,9 +35,9 @@ public final class JavaType {
     return new JavaType(symbol.qualifiedName(), List.of(), 0, () -> Optional.of(symbol));
   }
 
-  /** Returns the type of {@code project} that has this name, or else that of a library. */
-  static JavaType named(String qualifiedName, JavaProject project) {
-    return new JavaType(qualifiedName, List.of(), 0, () -> project.type(qualifiedName));
+  /** Returns the type of this name, whose declaration, if there is one, {@code symbol} finds. */
+  static JavaType named(String qualifiedName, Supplier<Optional<TypeSymbol>> symbol) {
+    return new JavaType(qualifiedName, List.of(), 0, symbol);
   }
 
   /** Returns this type with other type arguments. */

@@ -103,7 +103,7 @@ final class TypeNames {
     }
     return resolveSimple(written.substring(0, dot), from)
         .flatMap(first -> nested(first, written.substring(dot + 1)))
-        .or(() -> qualified(written));
+        .or(() -> qualified(written, from.file()));
   }
 
   private Optional<JavaType> resolveSimple(String name, TypeSymbol from) {
@@ -145,7 +145,7 @@ final class TypeNames {
     if (dot >= 0) {
       return resolveInFile(written.substring(0, dot), file)
           .flatMap(first -> nested(first, written.substring(dot + 1)))
-          .or(() -> qualified(written));
+          .or(() -> qualified(written, file));
     }
     for (TypeDeclaration type : file.types()) {
       if (type.name().equals(written)) {
@@ -153,14 +153,14 @@ final class TypeNames {
       }
     }
     return imported(written, file)
-        .or(() -> inPackage(file.packageName(), written))
+        .or(() -> inPackage(written, file))
         .or(() -> importedOnDemand(written, file))
         .or(() -> javaLang(written));
   }
 
-  private Optional<JavaType> inPackage(String packageName, String name) {
-    return project.hasFileOf(packageName, name)
-        ? Optional.of(project.named(qualify(packageName, name)))
+  private Optional<JavaType> inPackage(String name, JavaFile file) {
+    return project.hasFileOf(file.packageName(), name)
+        ? Optional.of(project.named(qualify(file.packageName(), name), file))
         : Optional.empty();
   }
 
@@ -168,9 +168,9 @@ final class TypeNames {
     for (JavaFile.Import declared : file.imports()) {
       if (!declared.onDemand() && declared.endsIn(name)) {
         if (declared.isStatic()) {
-          return projectType(declared.name());
+          return projectType(declared.name(), file);
         }
-        return Optional.of(project.named(declared.name()));
+        return Optional.of(project.named(declared.name(), file));
       }
     }
     return Optional.empty();
@@ -180,7 +180,7 @@ final class TypeNames {
     for (JavaFile.Import declared : file.imports()) {
       if (declared.onDemand()) {
         String qualified = declared.name() + "." + name;
-        Optional<JavaType> found = qualified(qualified);
+        Optional<JavaType> found = qualified(qualified, file);
         if (found.isPresent()
             && (found.get().symbol().isPresent() || project.isKnownLibraryType(qualified))) {
           return found;
@@ -201,8 +201,8 @@ final class TypeNames {
   }
 
   /** A dotted name whose first part is no type is a qualified name. */
-  private Optional<JavaType> qualified(String name) {
-    Optional<JavaType> declared = projectType(name);
+  private Optional<JavaType> qualified(String name, JavaFile file) {
+    Optional<JavaType> declared = projectType(name, file);
     if (declared.isPresent()) {
       return declared;
     }
@@ -210,8 +210,8 @@ final class TypeNames {
     return looksQualified ? Optional.of(JavaType.library(name)) : Optional.empty();
   }
 
-  private Optional<JavaType> projectType(String qualifiedName) {
-    return project.type(qualifiedName).map(JavaType::of);
+  private Optional<JavaType> projectType(String qualifiedName, JavaFile file) {
+    return project.type(qualifiedName, file).map(JavaType::of);
   }
 
   private static Optional<JavaType> javaLang(String name) {

@@ -102,6 +102,11 @@ public final class TypeSymbol {
     return known;
   }
 
+  /** Returns the type that a canonical name means in here: of the project, or of a library. */
+  public JavaType named(String canonicalName) {
+    return project.named(canonicalName, file);
+  }
+
   /** Returns the declared super types, library types included. */
   public List<JavaType> superTypes() {
     if (superTypes.isEmpty()) {

@@ -1,0 +1,14 @@
+package com.acme.quarry;
+
+import java.util.HashMap;
+import java.util.Map;
+
+final class Settings {
+
+  static Map<String, Object> ofProducer() {
+    Map<String, Object> settings = new HashMap<>();
+    settings.put("bootstrap.servers", System.getenv("BROKERS"));
+    settings.put("transactional.id", "archive-" + System.getenv("POD_NAME"));
+    return settings;
+  }
+}
