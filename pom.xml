@@ -21,7 +21,6 @@
 
   <modules>
     <module>key-table</module>
-    <module>prelinker</module>
     <module>analyzer</module>
     <module>rules</module>
     <module>reports</module>
@@ -41,7 +40,6 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-    <version.asm>9.11.1</version.asm>
     <version.broker-proofs.kafka>4.4.0</version.broker-proofs.kafka>
     <version.error-prone>2.42.0</version.error-prone>
     <version.key-table.kafka-2.8>2.8.2</version.key-table.kafka-2.8>
@@ -220,21 +218,6 @@
         <version>1.0.1</version>
       </dependency>
       <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm</artifactId>
-        <version>${version.asm}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm-commons</artifactId>
-        <version>${version.asm}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm-tree</artifactId>
-        <version>${version.asm}</version>
-      </dependency>
-      <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>2.0.17</version>
@@ -379,35 +362,10 @@
             <argLine>-Dfile.encoding=UTF-8</argLine>
           </configuration>
         </plugin>
-        <!-- A module that names this plugin gets its classes linked: see the module prelinker. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.4</version>
-          <dependencies>
-            <dependency>
-              <groupId>dev.eoslint</groupId>
-              <artifactId>eoslint-prelinker</artifactId>
-              <version>${project.version}</version>
-            </dependency>
-          </dependencies>
-          <executions>
-            <execution>
-              <id>prelink</id>
-              <goals>
-                <goal>java</goal>
-              </goals>
-              <phase>process-classes</phase>
-              <configuration>
-                <mainClass>dev.eoslint.prelinker.Prelinker</mainClass>
-                <arguments>
-                  <argument>${project.build.outputDirectory}</argument>
-                </arguments>
-                <includePluginDependencies>true</includePluginDependencies>
-                <includeProjectDependencies>false</includeProjectDependencies>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
