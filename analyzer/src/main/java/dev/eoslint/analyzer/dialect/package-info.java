@@ -1,6 +1,6 @@
 /**
  * From language facts to the model: one reader for each framework, and {@link
- * dev.eoslint.analyzer.dialect.ApplicationReader} that brings them together.
+ * dev.eoslint.analyzer.analysis.ApplicationReader} that brings them together.
  */
 @NullMarked
 package dev.eoslint.analyzer.dialect;

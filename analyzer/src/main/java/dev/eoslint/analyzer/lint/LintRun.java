@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
-import dev.eoslint.analyzer.dialect.ReadApplication;
+import dev.eoslint.analyzer.analysis.ReadApplication;
+import dev.eoslint.analyzer.lint.suppression.SuppressionReader;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.lint;
 
-import dev.eoslint.analyzer.dialect.ApplicationReader;
-import dev.eoslint.analyzer.dialect.KnownLibraries;
-import dev.eoslint.analyzer.dialect.ReadApplication;
+import dev.eoslint.analyzer.analysis.ApplicationReader;
+import dev.eoslint.analyzer.analysis.ReadApplication;
+import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.RuleInfo;

@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.lint.suppression.RuleName;
+import dev.eoslint.analyzer.lint.suppression.Suppression;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.source.index.FileBytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;

@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.source.ignore.GitIgnores;
+import dev.eoslint.analyzer.source.ignore.TreePath;
 import java.nio.file.Path;
 
 /**

@@ -1,5 +1,11 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.source.ignore.Excludes;
+import dev.eoslint.analyzer.source.ignore.GitIgnore;
+import dev.eoslint.analyzer.source.ignore.GitIgnores;
+import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.index.FileBuffer;
+import dev.eoslint.analyzer.source.index.FileBytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.source.index.WordFilter;
+
 /**
  * A file after the one time that all files are read.
  *

@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.source.index.FileBuffer;
+import dev.eoslint.analyzer.source.index.FileBytes;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;

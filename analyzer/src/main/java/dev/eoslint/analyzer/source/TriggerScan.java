@@ -1,5 +1,9 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.source.index.FileBuffer;
+import dev.eoslint.analyzer.source.index.FileBytes;
+import dev.eoslint.analyzer.source.index.WordFilter;
+import dev.eoslint.analyzer.source.index.WordMatcher;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.source.index.WordMatcher;
 import java.util.List;
 
 /**

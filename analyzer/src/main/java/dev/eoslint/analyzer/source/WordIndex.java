@@ -1,6 +1,9 @@
 package dev.eoslint.analyzer.source;
 
-import dev.eoslint.analyzer.source.WordFilter.SoughtText;
+import dev.eoslint.analyzer.source.index.FileBuffer;
+import dev.eoslint.analyzer.source.index.FileBytes;
+import dev.eoslint.analyzer.source.index.WordFilter;
+import dev.eoslint.analyzer.source.index.WordFilter.SoughtText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,10 +1,9 @@
 package dev.eoslint.analyzer.lint;
 
-import dev.eoslint.analyzer.dialect.ApplicationReader;
-import dev.eoslint.analyzer.dialect.KnownLibraries;
-import dev.eoslint.analyzer.dialect.ReadApplication;
-import dev.eoslint.analyzer.java.parse.JavaFileParser;
-import dev.eoslint.analyzer.java.reach.JavaProject;
+import dev.eoslint.analyzer.analysis.ApplicationReader;
+import dev.eoslint.analyzer.analysis.ReadApplication;
+import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
+import dev.eoslint.analyzer.frontend.java.parse.JavaFileParser;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.rule.PageText;
 import dev.eoslint.analyzer.rule.Problem;
@@ -16,6 +15,7 @@ import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.TriggerWords;
+import dev.eoslint.analyzer.symbols.JavaProject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,17 +29,17 @@ import java.util.Set;
  * A project in which the word {@code firstProblem} is a problem of {@code first-rule}, and {@code
  * secondProblem} one of {@code second-rule}, wherever they stand.
  */
-final class SampleProject {
+public final class SampleProject {
 
   private final Path root;
   private final Reading reading = new Reading();
 
-  SampleProject(Path root) {
+  public SampleProject(Path root) {
     this.root = root;
   }
 
   /** Writes a file. */
-  SampleProject with(String path, String content) {
+  public SampleProject with(String path, String content) {
     try {
       Path file = root.resolve(path);
       Files.createDirectories(file.getParent());
@@ -51,7 +51,7 @@ final class SampleProject {
   }
 
   /** Lints with the defaults. */
-  LintResult lint() {
+  public LintResult lint() {
     return lint(LintSettings.defaults());
   }
 

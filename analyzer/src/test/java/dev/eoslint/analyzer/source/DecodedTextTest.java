@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.source.index.FileBytes;
 import java.nio.charset.Charset;
 import org.junit.jupiter.api.Test;
 

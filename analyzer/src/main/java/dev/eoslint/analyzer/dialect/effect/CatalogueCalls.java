@@ -1,15 +1,18 @@
 package dev.eoslint.analyzer.dialect.effect;
 
+import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.catalogue.CallRule;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
 import dev.eoslint.analyzer.dialect.effect.catalogue.TypeRules;
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.LibrarySemantics;
+import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
+import dev.eoslint.analyzer.dialect.effect.persistence.SqlJudgement;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Locale;
 import java.util.Optional;
 

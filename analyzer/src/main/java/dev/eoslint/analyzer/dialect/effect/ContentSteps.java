@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.dialect.effect;
 
+import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
+import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
-import dev.eoslint.analyzer.java.value.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,21 +1,30 @@
 package dev.eoslint.analyzer.dialect.effect;
 
+import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.call.EffectSink;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
+import dev.eoslint.analyzer.dialect.effect.http.InterfaceClients;
+import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
 import dev.eoslint.analyzer.dialect.effect.mapper.MapperFiles;
-import dev.eoslint.analyzer.java.reach.JavaProject;
-import dev.eoslint.analyzer.java.reach.TypeSymbol;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.FirstAnswer;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.LibrarySemantics;
+import dev.eoslint.analyzer.dialect.effect.persistence.DatabaseTransactions;
+import dev.eoslint.analyzer.dialect.effect.persistence.EntityWrites;
+import dev.eoslint.analyzer.dialect.effect.persistence.MapperStatements;
+import dev.eoslint.analyzer.dialect.effect.persistence.SessionStatements;
+import dev.eoslint.analyzer.dialect.effect.persistence.StatementExecutions;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.CompositeSemantics;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
 
 /** What libraries do outside of Kafka: requests, database writes, mails, key-value stores. */
 public final class EffectSemantics implements LibrarySemantics {
 
-  private final FirstAnswer parts;
+  private final CompositeSemantics parts;
 
   /**
    * Creates the semantics.
@@ -30,7 +39,7 @@ public final class EffectSemantics implements LibrarySemantics {
     StatementExecutions executions = new StatementExecutions(reporter);
     MapperFiles files = new MapperFiles(project);
     this.parts =
-        new FirstAnswer(
+        new CompositeSemantics(
             List.of(
                 new DatabaseTransactions(catalogue, reporter),
                 new SessionStatements(executions, files),

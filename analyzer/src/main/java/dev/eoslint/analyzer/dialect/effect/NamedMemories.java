@@ -1,10 +1,13 @@
 package dev.eoslint.analyzer.dialect.effect;
 
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.tree.TypeDeclaration;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.LibrarySemantics;
+import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.idempotency.DeduplicationStore;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +32,7 @@ final class NamedMemories implements LibrarySemantics {
       return Optional.empty();
     }
     return Optional.of(
-        HandledMemory.asked(
+        DeduplicationStore.asked(
             invocation.derivedResult(),
             "'%s' asks".formatted(EffectReporter.callOf(invocation)),
             true,

@@ -4,9 +4,9 @@ import dev.eoslint.analyzer.config.ClientFileRole;
 import dev.eoslint.analyzer.config.ClientFileRoles;
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigFile;
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.dialect.facts.ClientSighting;
-import dev.eoslint.analyzer.dialect.facts.ConfigView;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.ConfigView;
+import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
@@ -26,7 +26,7 @@ public final class ClientFiles {
   private ClientFiles() {}
 
   /** Adds the clients that {@code file} describes. */
-  public static void read(SourceFile file, ConfigFile content, ApplicationFacts facts) {
+  public static void read(SourceFile file, ConfigFile content, FactCollector facts) {
     for (ConfigDocument document : content.documents()) {
       Set<ClientFileRole> roles = ClientFileRoles.rolesOf(document, file.name());
       if (roles.contains(ClientFileRole.PRODUCER)) {
@@ -34,14 +34,13 @@ public final class ClientFiles {
       }
       if (roles.contains(ClientFileRole.CONSUMER)) {
         facts.addConsumer(
-            sighting(document, ClientRole.CONSUMER, content.complete() && roles.size() == 1));
+            fact(document, ClientRole.CONSUMER, content.complete() && roles.size() == 1));
       }
     }
   }
 
-  private static void addProducer(
-      ConfigDocument document, boolean complete, ApplicationFacts facts) {
-    ClientSighting producer = sighting(document, ClientRole.PRODUCER, complete);
+  private static void addProducer(ConfigDocument document, boolean complete, FactCollector facts) {
+    ClientFact producer = fact(document, ClientRole.PRODUCER, complete);
     producer.configs().stream()
         .flatMap(config -> config.lastSetting(TRANSACTIONAL_ID).stream())
         .forEach(
@@ -51,11 +50,10 @@ public final class ClientFiles {
     facts.addProducer(producer);
   }
 
-  private static ClientSighting sighting(
-      ConfigDocument document, ClientRole role, boolean complete) {
+  private static ClientFact fact(ConfigDocument document, ClientRole role, boolean complete) {
     List<Setting> settings = document.entries().stream().map(ConfigView::setting).toList();
     Site creation = settings.isEmpty() ? Site.startOf(document.path()) : settings.get(0).site();
-    return new ClientSighting(
+    return new ClientFact(
         creation,
         Framework.KAFKA_CLIENTS,
         List.of(),

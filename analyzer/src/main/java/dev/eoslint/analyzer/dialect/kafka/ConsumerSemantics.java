@@ -1,17 +1,31 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.dialect.facts.ClientSighting;
-import dev.eoslint.analyzer.dialect.facts.ConfigView;
-import dev.eoslint.analyzer.dialect.facts.GroupCallSighting;
-import dev.eoslint.analyzer.dialect.kafka.ConsumerStatus.Subscription;
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.HeapObject.Sequence;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.State;
-import dev.eoslint.analyzer.java.value.Status;
+import dev.eoslint.analyzer.dialect.kafka.api.GroupMetadata;
+import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
+import dev.eoslint.analyzer.dialect.kafka.consumer.PipelineJoining;
+import dev.eoslint.analyzer.dialect.kafka.consumer.PlainLoops;
+import dev.eoslint.analyzer.dialect.kafka.consumer.RebalanceCommits;
+import dev.eoslint.analyzer.dialect.kafka.consumer.RebalanceListeners;
+import dev.eoslint.analyzer.dialect.kafka.consumer.Rounds;
+import dev.eoslint.analyzer.dialect.kafka.consumer.StaticMembers;
+import dev.eoslint.analyzer.dialect.kafka.consumer.Subscriptions;
+import dev.eoslint.analyzer.dialect.kafka.offsets.BatchEnds;
+import dev.eoslint.analyzer.dialect.kafka.offsets.ConsumerCommits;
+import dev.eoslint.analyzer.dialect.kafka.transaction.CountedBatches;
+import dev.eoslint.analyzer.dialect.kafka.typestate.ConsumerTypestate;
+import dev.eoslint.analyzer.dialect.kafka.typestate.ConsumerTypestate.Subscription;
+import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
+import dev.eoslint.analyzer.dialect.kafka.typestate.Round;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.ConfigView;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.GroupCallFact;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
@@ -19,6 +33,7 @@ import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,14 +47,14 @@ final class ConsumerSemantics {
   private static final Set<String> GROUP_CALLS =
       Set.of("subscribe", "groupMetadata", "commitSync", "commitAsync");
 
-  private final ApplicationFacts facts;
+  private final FactCollector facts;
   private final Subscriptions subscriptions;
   private final PlainLoops loops;
   private final RebalanceCommits rebalances;
   private final RebalanceListeners listeners;
   private final ConsumerCommits commits;
 
-  ConsumerSemantics(ApplicationFacts facts) {
+  ConsumerSemantics(FactCollector facts) {
     this.facts = facts;
     this.subscriptions = new Subscriptions(facts);
     this.loops = new PlainLoops(facts);
@@ -88,23 +103,23 @@ final class ConsumerSemantics {
             invocation.argument(0).orElseGet(AbstractValue::opaque),
             state,
             List.of());
-    ClientSighting sighting =
-        new ClientSighting(
+    ClientFact fact =
+        new ClientFact(
             invocation.site(),
             Framework.KAFKA_CLIENTS,
             invocation.frame().path(),
             facts.program(),
             List.of(config));
     Map<String, AbstractValue> attributes = StaticMembers.attributes(config);
-    sighting.setCopies(StaticMembers.copies(attributes, invocation));
+    fact.setCopies(StaticMembers.copies(attributes, invocation));
     int object =
         state.allocate(
             new LibraryObject(
                 JavaType.library(KafkaTypes.KAFKA_CONSUMER),
                 Optional.of(invocation.site()),
                 attributes));
-    state.setStatus(object, new ConsumerStatus.Idle(Subscription.UNSEEN));
-    facts.addConsumer(object, sighting);
+    state.setStatus(object, new ConsumerTypestate.Idle(Subscription.UNSEEN));
+    facts.addConsumer(object, fact);
     return new AbstractValue.Reference(object);
   }
 
@@ -114,7 +129,7 @@ final class ConsumerSemantics {
     switch (invocation.method()) {
       case "subscribe" -> {
         addTopics(consumer, invocation);
-        facts.client(consumer).ifPresent(ClientSighting::markSubscribing);
+        facts.client(consumer).ifPresent(ClientFact::markSubscribing);
         subscribe(consumer, Subscription.GROUP, state);
         Subscriptions.remember(consumer, invocation);
         RebalanceCommits.forget(consumer, state);
@@ -130,7 +145,7 @@ final class ConsumerSemantics {
       case "seek", "seekToBeginning", "seekToEnd" -> {
         setsPosition(consumer, state);
         invocation.givenObjects().stream()
-            .forEach(offset -> state.changeStatuses(offset, Status::afterUnseenUse));
+            .forEach(offset -> state.changeStatuses(offset, Typestate::afterUnseenUse));
       }
       case "unsubscribe" -> {
         rebalances.mayRevoke(consumer, invocation);
@@ -158,7 +173,7 @@ final class ConsumerSemantics {
                   facts
                       .consuming()
                       .addGroupCall(
-                          new GroupCallSighting(invocation.site(), invocation.method(), client)));
+                          new GroupCallFact(invocation.site(), invocation.method(), client)));
     }
   }
 
@@ -170,7 +185,7 @@ final class ConsumerSemantics {
   private static void subscribe(int consumer, Subscription subscription, State state) {
     boolean polled = !PipelineJoining.polls(consumer, state).isEmpty();
     if (!polled) {
-      state.setStatus(consumer, new ConsumerStatus.Idle(subscription));
+      state.setStatus(consumer, new ConsumerTypestate.Idle(subscription));
     }
   }
 
@@ -179,10 +194,10 @@ final class ConsumerSemantics {
         state.statuses(consumer).stream()
             .map(
                 status -> {
-                  if (status instanceof ConsumerStatus.Idle idle) {
+                  if (status instanceof ConsumerTypestate.Idle idle) {
                     return idle.subscription();
                   }
-                  return status instanceof ConsumerStatus.Polled polled
+                  return status instanceof ConsumerTypestate.Polled polled
                       ? polled.subscription()
                       : Subscription.UNSEEN;
                 })
@@ -192,7 +207,7 @@ final class ConsumerSemantics {
 
   private void addTopics(int consumer, Invocation invocation) {
     topics(invocation)
-        .forEach(topic -> facts.client(consumer).ifPresent(sighting -> sighting.addTopic(topic)));
+        .forEach(topic -> facts.client(consumer).ifPresent(fact -> fact.addTopic(topic)));
   }
 
   /** Setting a consumer back after an abort is no way of keeping positions. */
@@ -202,7 +217,7 @@ final class ConsumerSemantics {
             .anyMatch(
                 poll -> poll.round().aborted().isPresent() || poll.round().rewound().isPresent());
     if (!afterAbort && !isAborted(state)) {
-      facts.client(consumer).ifPresent(ClientSighting::markKeepingPositions);
+      facts.client(consumer).ifPresent(ClientFact::markKeepingPositions);
     }
     loops.setsPosition(consumer);
     setBack(consumer, state);
@@ -214,7 +229,7 @@ final class ConsumerSemantics {
         .flatMap(object -> state.statuses(object).stream())
         .anyMatch(
             status ->
-                status instanceof ProducerStatus.Ready ready
+                status instanceof ProducerTypestate.Ready ready
                     && ready.by() == ProducerCall.Kind.ABORT);
   }
 
@@ -227,13 +242,13 @@ final class ConsumerSemantics {
         .state()
         .setStatus(
             consumer,
-            new ConsumerStatus.Polled(
+            new ConsumerTypestate.Polled(
                 invocation.site(),
                 invocation.frame().loops(),
                 invocation.frame().detachments(),
                 subscriptionOf(consumer, invocation.state()),
                 Round.fresh()));
-    facts.client(consumer).ifPresent(ClientSighting::markReading);
+    facts.client(consumer).ifPresent(ClientFact::markReading);
   }
 
   private static void ageMetadata(int consumer, State state) {
@@ -253,7 +268,7 @@ final class ConsumerSemantics {
   private void notePollAfterAbort(int consumer, Invocation invocation) {
     List<Round> rounds =
         PipelineJoining.polls(consumer, invocation.state()).stream()
-            .map(ConsumerStatus.Polled::round)
+            .map(ConsumerTypestate.Polled::round)
             .toList();
     Set<Site> rewound =
         rounds.stream().flatMap(round -> round.rewound().stream()).collect(Collectors.toSet());

@@ -1,26 +1,45 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
-import dev.eoslint.analyzer.dialect.container.Handlers;
-import dev.eoslint.analyzer.dialect.container.SingletonBeans;
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.reach.MethodSymbol;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.Engine;
-import dev.eoslint.analyzer.java.value.Failure;
-import dev.eoslint.analyzer.java.value.Frame;
-import dev.eoslint.analyzer.java.value.HeapObject;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.LibrarySemantics;
-import dev.eoslint.analyzer.java.value.Sources;
-import dev.eoslint.analyzer.java.value.State;
-import dev.eoslint.analyzer.java.value.Status;
-import dev.eoslint.analyzer.java.value.jdk.ProcessExits;
+import dev.eoslint.analyzer.dialect.inject.Handlers;
+import dev.eoslint.analyzer.dialect.inject.SingletonBeans;
+import dev.eoslint.analyzer.dialect.kafka.api.KafkaExceptions;
+import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
+import dev.eoslint.analyzer.dialect.kafka.consumer.Batches;
+import dev.eoslint.analyzer.dialect.kafka.consumer.PlainLoops;
+import dev.eoslint.analyzer.dialect.kafka.consumer.ShareConsumers;
+import dev.eoslint.analyzer.dialect.kafka.consumer.StaticMembers;
+import dev.eoslint.analyzer.dialect.kafka.consumer.StopSignals;
+import dev.eoslint.analyzer.dialect.kafka.offsets.BatchEnds;
+import dev.eoslint.analyzer.dialect.kafka.offsets.NextOffsets;
+import dev.eoslint.analyzer.dialect.kafka.offsets.OffsetSemantics;
+import dev.eoslint.analyzer.dialect.kafka.producer.BeanMethods;
+import dev.eoslint.analyzer.dialect.kafka.producer.ClosingMethods;
+import dev.eoslint.analyzer.dialect.kafka.producer.HeldRecords;
+import dev.eoslint.analyzer.dialect.kafka.producer.ProducerFailures;
+import dev.eoslint.analyzer.dialect.kafka.producer.Resends;
+import dev.eoslint.analyzer.dialect.kafka.transaction.Abandonment;
+import dev.eoslint.analyzer.dialect.kafka.transaction.ExecutionEnds;
+import dev.eoslint.analyzer.dialect.kafka.transaction.RedundantWaits;
+import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.jdk.ProcessExits;
+import dev.eoslint.analyzer.engine.spi.Engine;
+import dev.eoslint.analyzer.engine.spi.Failure;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.Sources;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ConfigConstants;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +57,7 @@ public final class KafkaClientSemantics implements LibrarySemantics {
   private static final String CLIENTS = "org.apache.kafka.clients.";
 
   private final ConfigConstants constants;
-  private final ApplicationFacts facts;
+  private final FactCollector facts;
   private final ProducerSemantics producers;
   private final ConsumerSemantics consumers;
   private final ShareConsumers shareConsumers;
@@ -51,7 +70,7 @@ public final class KafkaClientSemantics implements LibrarySemantics {
   private final HeldRecords held;
 
   /** Creates semantics that tell {@code facts} what they see. */
-  public KafkaClientSemantics(ConfigConstants constants, ApplicationFacts facts) {
+  public KafkaClientSemantics(ConfigConstants constants, FactCollector facts) {
     this.constants = constants;
     this.facts = facts;
     this.waits = new RedundantWaits(facts);
@@ -86,9 +105,9 @@ public final class KafkaClientSemantics implements LibrarySemantics {
 
   /** Without it, a path that does not call the producer would seem to agree with all others. */
   @Override
-  public Optional<Status> statusFromOutside(JavaType type) {
+  public Optional<Typestate> statusFromOutside(JavaType type) {
     return KafkaTypes.isProducer(Optional.of(type))
-        ? Optional.of(new ProducerStatus.Unseen())
+        ? Optional.of(new ProducerTypestate.Unseen())
         : Optional.empty();
   }
 
@@ -153,7 +172,7 @@ public final class KafkaClientSemantics implements LibrarySemantics {
     State state = invocation.state();
     invocation.receiver().map(AbstractValue::references).orElseGet(List::of).stream()
         .filter(producer -> state.statuses(producer).isEmpty())
-        .forEach(producer -> state.setStatus(producer, new ProducerStatus.Unseen()));
+        .forEach(producer -> state.setStatus(producer, new ProducerTypestate.Unseen()));
   }
 
   @Override
@@ -181,8 +200,8 @@ public final class KafkaClientSemantics implements LibrarySemantics {
   }
 
   @Override
-  public void handedOut(AbstractValue value, State state, Frame frame, Engine engine) {
-    producers.handedOut(value);
+  public void onEscape(AbstractValue value, State state, Frame frame, Engine engine) {
+    producers.onEscape(value);
   }
 
   @Override

@@ -1,20 +1,29 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.dialect.facts.ClientSighting;
-import dev.eoslint.analyzer.dialect.facts.SendingFacts;
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.reach.MethodSymbol;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.Failure;
-import dev.eoslint.analyzer.java.value.Frame;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.State;
-import dev.eoslint.analyzer.java.value.Status;
+import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
+import dev.eoslint.analyzer.dialect.kafka.producer.CallbackAttention;
+import dev.eoslint.analyzer.dialect.kafka.producer.HeldRecords;
+import dev.eoslint.analyzer.dialect.kafka.producer.SendResults;
+import dev.eoslint.analyzer.dialect.kafka.transaction.RedundantWaits;
+import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
+import dev.eoslint.analyzer.dialect.kafka.typestate.OpenTransactions;
+import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
+import dev.eoslint.analyzer.dialect.kafka.typestate.SendTypestate;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.spi.Failure;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.SendingFacts;
 import dev.eoslint.analyzer.model.RedundantWait;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -41,13 +50,13 @@ final class PlainSendResults {
   private static final String INTERRUPTED = "java.lang.InterruptedException";
   private static final String TOO_LATE = "java.util.concurrent.TimeoutException";
 
-  private final ApplicationFacts facts;
+  private final FactCollector facts;
   private final RedundantWaits waits;
   private final Map<Integer, Sent> futures = new HashMap<>();
   private final Map<Integer, Sent> metadata = new HashMap<>();
   private int execution;
 
-  PlainSendResults(ApplicationFacts facts, RedundantWaits waits) {
+  PlainSendResults(FactCollector facts, RedundantWaits waits) {
     this.facts = facts;
     this.waits = waits;
   }
@@ -65,7 +74,7 @@ final class PlainSendResults {
   private record Sent(
       Site call,
       int producer,
-      Optional<ClientSighting> client,
+      Optional<ClientFact> client,
       OptionalInt record,
       Value topic,
       CallbackAttention.Attention callback) {}
@@ -74,7 +83,7 @@ final class PlainSendResults {
   AbstractValue send(int producer, Invocation invocation) {
     forgetOtherExecutions();
     State state = invocation.state();
-    Optional<ClientSighting> plain = plainClient(producer, state);
+    Optional<ClientFact> plain = plainClient(producer, state);
     boolean inTransaction = !OpenTransactions.of(producer, state).isEmpty();
     if (plain.isEmpty() && !inTransaction) {
       return AbstractValue.opaque();
@@ -93,7 +102,7 @@ final class PlainSendResults {
     noteRepetition(sent.record(), producer, invocation.site(), state, invocation.frame());
     int future = state.allocate(SendResults.future(producer, invocation));
     if (plain.isPresent()) {
-      state.setStatus(future, new SendStatus.Pending());
+      state.setStatus(future, new SendTypestate.Pending());
     }
     futures.put(future, sent);
     return new AbstractValue.Reference(future);
@@ -108,15 +117,15 @@ final class PlainSendResults {
     }
   }
 
-  private Optional<ClientSighting> plainClient(int producer, State state) {
+  private Optional<ClientFact> plainClient(int producer, State state) {
     boolean transactional =
         state.statuses(producer).stream()
             .anyMatch(
                 status ->
                     status instanceof InTransaction
-                        || status instanceof ProducerStatus.Ready
-                        || status instanceof ProducerStatus.Initialised
-                        || status instanceof ProducerStatus.Unanswered);
+                        || status instanceof ProducerTypestate.Ready
+                        || status instanceof ProducerTypestate.Initialised
+                        || status instanceof ProducerTypestate.Unanswered);
     return facts
         .client(producer)
         .filter(client -> !transactional && client.identities().isEmpty())
@@ -131,7 +140,7 @@ final class PlainSendResults {
       return Optional.empty();
     }
     State failed = state.fork();
-    failed.setStatus(one.id(), new SendStatus.Failed(callback));
+    failed.setStatus(one.id(), new SendTypestate.Failed(callback));
     return Optional.of(failed);
   }
 
@@ -189,7 +198,7 @@ final class PlainSendResults {
     }
     State state = invocation.state();
     Sent sent = Objects.requireNonNull(futures.get(future.get()));
-    state.setStatus(future.get(), new SendStatus.Written());
+    state.setStatus(future.get(), new SendTypestate.Written());
     HeldRecords.waitedFor(sent.producer(), state);
     int result =
         state.allocate(
@@ -211,7 +220,7 @@ final class PlainSendResults {
         invocation.arguments().isEmpty()
             ? List.of(EXECUTION_FAILED, INTERRUPTED)
             : List.of(EXECUTION_FAILED, INTERRUPTED, TOO_LATE);
-    Status failed = new SendStatus.Failed(invocation.site());
+    Typestate failed = new SendTypestate.Failed(invocation.site());
     return Optional.of(
         exceptions.stream()
             .map(exception -> new Failure(exception, status -> Optional.of(failed)))
@@ -276,7 +285,7 @@ final class PlainSendResults {
     failedSends(record, Optional.of(producer), state).forEach(sent -> note(sent, site, frame));
   }
 
-  private void note(Map.Entry<Sent, SendStatus.Failed> failed, Site again, Frame frame) {
+  private void note(Map.Entry<Sent, SendTypestate.Failed> failed, Site again, Frame frame) {
     failed
         .getKey()
         .client()
@@ -294,7 +303,7 @@ final class PlainSendResults {
   }
 
   /** Returns the sends of {@code record} that failed for certain, with what showed it. */
-  private List<Map.Entry<Sent, SendStatus.Failed>> failedSends(
+  private List<Map.Entry<Sent, SendTypestate.Failed>> failedSends(
       OptionalInt record, Optional<Integer> producer, State state) {
     return futures.entrySet().stream()
         .filter(entry -> record.isPresent() && entry.getValue().record().equals(record))
@@ -306,12 +315,12 @@ final class PlainSendResults {
         .toList();
   }
 
-  private static Optional<SendStatus.Failed> certainFailure(Set<Status> statuses) {
-    boolean certain = statuses.stream().allMatch(SendStatus.Failed.class::isInstance);
+  private static Optional<SendTypestate.Failed> certainFailure(Set<Typestate> statuses) {
+    boolean certain = statuses.stream().allMatch(SendTypestate.Failed.class::isInstance);
     return certain
         ? statuses.stream()
-            .map(SendStatus.Failed.class::cast)
-            .min(Comparator.comparing(SendStatus.Failed::shown))
+            .map(SendTypestate.Failed.class::cast)
+            .min(Comparator.comparing(SendTypestate.Failed::shown))
         : Optional.empty();
   }
 }

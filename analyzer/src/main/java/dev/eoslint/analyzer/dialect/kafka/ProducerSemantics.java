@@ -1,11 +1,24 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.dialect.facts.ClientSighting;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.State;
-import dev.eoslint.analyzer.java.value.Status;
+import dev.eoslint.analyzer.dialect.kafka.offsets.OffsetTransfers;
+import dev.eoslint.analyzer.dialect.kafka.producer.Callbacks;
+import dev.eoslint.analyzer.dialect.kafka.producer.HeldRecords;
+import dev.eoslint.analyzer.dialect.kafka.producer.ProducerCreation;
+import dev.eoslint.analyzer.dialect.kafka.producer.SendResults;
+import dev.eoslint.analyzer.dialect.kafka.producer.UnclosedProducers;
+import dev.eoslint.analyzer.dialect.kafka.transaction.Abandonment;
+import dev.eoslint.analyzer.dialect.kafka.transaction.ProtocolRecord;
+import dev.eoslint.analyzer.dialect.kafka.transaction.RedundantWaits;
+import dev.eoslint.analyzer.dialect.kafka.transaction.TransactionCalls;
+import dev.eoslint.analyzer.dialect.kafka.typestate.FatalError;
+import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
+import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.RedundantWait;
 import dev.eoslint.analyzer.model.Site;
@@ -16,7 +29,7 @@ import java.util.Optional;
 /** {@code KafkaProducer}: creation, the calls of the protocol, sends. */
 final class ProducerSemantics {
 
-  private final ApplicationFacts facts;
+  private final FactCollector facts;
   private final ProducerCreation creation;
   private final ProtocolRecord record;
   private final TransactionCalls transactions;
@@ -30,10 +43,7 @@ final class ProducerSemantics {
   private final HeldRecords held;
 
   ProducerSemantics(
-      ApplicationFacts facts,
-      PlainSendResults plainResults,
-      RedundantWaits waits,
-      HeldRecords held) {
+      FactCollector facts, PlainSendResults plainResults, RedundantWaits waits, HeldRecords held) {
     this.waits = waits;
     this.held = held;
     this.facts = facts;
@@ -81,8 +91,8 @@ final class ProducerSemantics {
   }
 
   /** Code out of view gets {@code value}. */
-  void handedOut(AbstractValue value) {
-    unclosed.handedOut(value);
+  void onEscape(AbstractValue value) {
+    unclosed.onEscape(value);
   }
 
   private void apply(int producer, Invocation invocation, List<AbstractValue> futures) {
@@ -136,7 +146,7 @@ final class ProducerSemantics {
         .state()
         .setStatus(
             producer,
-            new ProducerStatus.Ready(
+            new ProducerTypestate.Ready(
                 invocation.site(), ProducerCall.Kind.INITIALISE, Optional.empty()));
   }
 
@@ -147,19 +157,19 @@ final class ProducerSemantics {
             .state()
             .moveStatuses(
                 producer,
-                status -> Optional.of(status).filter(any -> !(any instanceof FailedForGood)));
+                status -> Optional.of(status).filter(any -> !(any instanceof FatalError)));
     if (!possible) {
       invocation.state().markUnreachable();
     }
   }
 
-  private static ProducerStatus.Closed closed(Status before) {
-    if (before instanceof ProducerStatus.Closed closed) {
+  private static ProducerTypestate.Closed closed(Typestate before) {
+    if (before instanceof ProducerTypestate.Closed closed) {
       return closed;
-    } else if (before instanceof FailedForGood failed) {
-      return new ProducerStatus.Closed(failed.caught());
+    } else if (before instanceof FatalError failed) {
+      return new ProducerTypestate.Closed(failed.caught());
     }
-    return ProducerStatus.Closed.normally();
+    return ProducerTypestate.Closed.normally();
   }
 
   private void close(int producer, Invocation invocation) {
@@ -167,21 +177,21 @@ final class ProducerSemantics {
     abandonment.closes(producer, invocation);
     unclosed.closes(producer, invocation);
     held.closes(producer, invocation);
-    for (Status status : invocation.state().statuses(producer)) {
+    for (Typestate status : invocation.state().statuses(producer)) {
       if (status instanceof InTransaction open) {
         transactions.closes(open, site, invocation.state());
       }
     }
     if (invocation.state().statuses(producer).isEmpty()) {
-      invocation.state().setStatus(producer, ProducerStatus.Closed.normally());
+      invocation.state().setStatus(producer, ProducerTypestate.Closed.normally());
     }
     invocation.state().changeStatuses(producer, ProducerSemantics::closed);
     if (ProducerCreation.isBeforeThread(producer, invocation)) {
-      facts.client(producer).ifPresent(ClientSighting::markClosedByAnotherThread);
+      facts.client(producer).ifPresent(ClientFact::markClosedByAnotherThread);
     }
     facts
         .client(producer)
-        .filter(sighting -> sighting.path().equals(invocation.frame().path()))
-        .ifPresent(ClientSighting::markShortLived);
+        .filter(fact -> fact.path().equals(invocation.frame().path()))
+        .ifPresent(ClientFact::markShortLived);
   }
 }

@@ -1,19 +1,26 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.Engine.Timing;
-import dev.eoslint.analyzer.java.value.HeapObject.Closure;
-import dev.eoslint.analyzer.java.value.HeapObject.Instance;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.Sources;
-import dev.eoslint.analyzer.java.value.State;
+import dev.eoslint.analyzer.dialect.kafka.consumer.PipelineJoining;
+import dev.eoslint.analyzer.dialect.kafka.consumer.ShareConsumers;
+import dev.eoslint.analyzer.dialect.kafka.producer.Callbacks;
+import dev.eoslint.analyzer.dialect.kafka.producer.HeldRecords;
+import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
+import dev.eoslint.analyzer.dialect.kafka.typestate.OpenTransactions;
+import dev.eoslint.analyzer.dialect.kafka.typestate.TransactionClock;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Engine.Timing;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.Sources;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.ShareUse;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,13 +32,13 @@ final class Sends {
   private static final String EXCEPTION = "java.lang.Exception";
   private static final String TRANSACTIONAL_ID = "transactional.id";
 
-  private final ApplicationFacts facts;
+  private final FactCollector facts;
   private final PipelineJoining pipelines;
   private final Callbacks callbacks;
   private final ShareConsumers shareConsumers;
   private final PlainSendResults results;
 
-  Sends(ApplicationFacts facts, Callbacks callbacks, PlainSendResults results) {
+  Sends(FactCollector facts, Callbacks callbacks, PlainSendResults results) {
     this.facts = facts;
     this.callbacks = callbacks;
     this.results = results;
@@ -175,8 +182,8 @@ final class Sends {
     return facts
         .client(producer)
         .filter(
-            sighting ->
-                sighting.configs().stream()
+            fact ->
+                fact.configs().stream()
                     .allMatch(config -> config.complete() && !config.mentions(TRANSACTIONAL_ID)))
         .isPresent();
   }

@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.dialect.spring;
 
-import dev.eoslint.analyzer.dialect.facts.Actions;
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.LibrarySemantics;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.facts.Actions;
+import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.model.Action;
 import java.util.Optional;
 
@@ -15,9 +15,9 @@ import java.util.Optional;
  */
 final class AcknowledgmentSemantics implements LibrarySemantics {
 
-  private final ApplicationFacts facts;
+  private final FactCollector facts;
 
-  AcknowledgmentSemantics(ApplicationFacts facts) {
+  AcknowledgmentSemantics(FactCollector facts) {
     this.facts = facts;
   }
 

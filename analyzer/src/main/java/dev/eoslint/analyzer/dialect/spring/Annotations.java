@@ -1,9 +1,9 @@
 package dev.eoslint.analyzer.dialect.spring;
 
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.reach.TypeSymbol;
-import dev.eoslint.analyzer.java.tree.Annotation;
-import dev.eoslint.analyzer.java.tree.Expression;
+import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -3,15 +3,15 @@ package dev.eoslint.analyzer.dialect.spring;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.config.spring.SpringProperties;
 import dev.eoslint.analyzer.config.spring.SpringProperty;
-import dev.eoslint.analyzer.dialect.Configurations;
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.ConfigMap;
-import dev.eoslint.analyzer.java.value.ConfigMap.Entry;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.LibrarySemantics;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.ConfigMap.Entry;
+import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -57,7 +57,7 @@ final class BootPropertiesSemantics implements LibrarySemantics {
       return invocation
           .state()
           .reference(
-              SpringSurroundings.provided(
+              SpringFrameworkModel.provided(
                   JavaType.library(holder.name() + "." + property), Map.of()));
     }
     String name = ROOT + groupOf(holder) + "." + property;

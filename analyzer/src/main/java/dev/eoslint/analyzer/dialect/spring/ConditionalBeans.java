@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.dialect.spring;
 
-import dev.eoslint.analyzer.java.reach.MethodSymbol;
-import dev.eoslint.analyzer.java.tree.Annotation;
-import dev.eoslint.analyzer.java.value.Frame;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.stream.Stream;
 
 /** Beans that exist under a condition: a profile, a property, a missing other bean. */

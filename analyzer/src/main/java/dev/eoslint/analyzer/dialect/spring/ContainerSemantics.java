@@ -1,13 +1,13 @@
 package dev.eoslint.analyzer.dialect.spring;
 
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.ConfigMap;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.LibrarySemantics;
-import dev.eoslint.analyzer.java.value.Status;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,9 +39,9 @@ final class ContainerSemantics implements LibrarySemantics {
 
   private static final String OWNER = "container factory";
 
-  private final ApplicationFacts facts;
+  private final FactCollector facts;
 
-  ContainerSemantics(ApplicationFacts facts) {
+  ContainerSemantics(FactCollector facts) {
     this.facts = facts;
   }
 
@@ -143,7 +143,7 @@ final class ContainerSemantics implements LibrarySemantics {
   private static void doubt(AbstractValue factory, Invocation invocation) {
     factory
         .references()
-        .forEach(id -> invocation.state().changeStatuses(id, Status::afterUnseenUse));
+        .forEach(id -> invocation.state().changeStatuses(id, Typestate::afterUnseenUse));
   }
 
   private static AbstractValue lostProperties(AbstractValue owner, Invocation invocation) {

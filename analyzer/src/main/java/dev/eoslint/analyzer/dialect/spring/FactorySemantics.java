@@ -1,19 +1,19 @@
 package dev.eoslint.analyzer.dialect.spring;
 
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.dialect.facts.ClientSighting;
-import dev.eoslint.analyzer.dialect.facts.ConfigView;
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.reach.MethodSymbol;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.LibrarySemantics;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.ConfigView;
+import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,9 +27,9 @@ final class FactorySemantics implements LibrarySemantics {
   /** Setters of the configuration that the constructor has got. */
   private static final Set<String> CHANGES = Set.of("updateConfigs", "removeConfig");
 
-  private final ApplicationFacts facts;
+  private final FactCollector facts;
 
-  FactorySemantics(ApplicationFacts facts) {
+  FactorySemantics(FactCollector facts) {
     this.facts = facts;
   }
 
@@ -64,24 +64,23 @@ final class FactorySemantics implements LibrarySemantics {
   }
 
   private AbstractValue createProducerFactory(Invocation invocation) {
-    ClientSighting sighting = sighting(ClientRole.PRODUCER, invocation);
+    ClientFact fact = fact(ClientRole.PRODUCER, invocation);
     // The factory takes a transactional.id in its map as the prefix and removes it from the map.
-    sighting.configs().stream()
+    fact.configs().stream()
         .flatMap(config -> config.lastSetting(TRANSACTIONAL_ID).stream())
         .forEach(
             setting ->
-                sighting.addIdentity(
-                    new TransactionalIdentity(setting.value(), setting.site(), true)));
+                fact.addIdentity(new TransactionalIdentity(setting.value(), setting.site(), true)));
     if (ConditionalBeans.isAround(invocation.frame())) {
       // It may exclude the others.
-      sighting.setCopies(new Copies.Unclear());
+      fact.setCopies(new Copies.Unclear());
     }
     invocation.frame().entered().stream()
         .filter(FactorySemantics::isBean)
         .reduce((outer, inner) -> inner)
-        .ifPresent(method -> sighting.belongsToBean(method.declaration().name()));
+        .ifPresent(method -> fact.belongsToBean(method.declaration().name()));
     int object = allocate(SpringTypes.DEFAULT_PRODUCER_FACTORY, invocation);
-    facts.addProducer(object, sighting);
+    facts.addProducer(object, fact);
     return new AbstractValue.Reference(object);
   }
 
@@ -92,18 +91,18 @@ final class FactorySemantics implements LibrarySemantics {
 
   private AbstractValue createConsumerFactory(Invocation invocation) {
     int object = allocate(SpringTypes.DEFAULT_CONSUMER_FACTORY, invocation);
-    facts.attach(object, sighting(ClientRole.CONSUMER, invocation));
+    facts.attach(object, fact(ClientRole.CONSUMER, invocation));
     return new AbstractValue.Reference(object);
   }
 
-  private ClientSighting sighting(ClientRole role, Invocation invocation) {
+  private ClientFact fact(ClientRole role, Invocation invocation) {
     ClientConfig config =
         ConfigView.of(
             role,
             invocation.argument(0).orElseGet(AbstractValue::opaque),
             invocation.state(),
             role == ClientRole.CONSUMER ? List.of(BootSettings.CONTAINER_AUTO_COMMIT) : List.of());
-    return new ClientSighting(
+    return new ClientFact(
         invocation.site(),
         Framework.SPRING_KAFKA,
         invocation.frame().path(),

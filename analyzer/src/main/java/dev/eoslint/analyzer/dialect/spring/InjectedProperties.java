@@ -1,13 +1,13 @@
 package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
-import dev.eoslint.analyzer.dialect.Configurations;
-import dev.eoslint.analyzer.java.reach.TypeSymbol;
-import dev.eoslint.analyzer.java.tree.Annotation;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.Engine;
-import dev.eoslint.analyzer.java.value.Frame;
-import dev.eoslint.analyzer.java.value.State;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.spi.Engine;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.dialect.spring;
 
-import dev.eoslint.analyzer.dialect.Configurations;
-import dev.eoslint.analyzer.dialect.Modules;
-import dev.eoslint.analyzer.java.reach.JavaProject;
+import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
-import dev.eoslint.analyzer.dialect.Configurations;
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.dialect.facts.ClientSighting;
-import dev.eoslint.analyzer.dialect.facts.ContainerSighting;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.ConfigMap;
-import dev.eoslint.analyzer.java.value.Engine;
-import dev.eoslint.analyzer.java.value.Frame;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.State;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.spi.Engine;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.ContainerFact;
+import dev.eoslint.analyzer.facts.FactCollector;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,10 +30,9 @@ final class ListenerContainers {
 
   private final SpringApplication spring;
   private final Configurations configurations;
-  private final ApplicationFacts facts;
+  private final FactCollector facts;
 
-  ListenerContainers(
-      SpringApplication spring, Configurations configurations, ApplicationFacts facts) {
+  ListenerContainers(SpringApplication spring, Configurations configurations, FactCollector facts) {
     this.spring = spring;
     this.configurations = configurations;
     this.facts = facts;
@@ -50,11 +49,11 @@ final class ListenerContainers {
    * @param lost consumer properties that never reach the container
    */
   record Container(
-      Optional<ClientSighting> consumers,
+      Optional<ClientFact> consumers,
       boolean ownFactory,
       boolean transactional,
       boolean batches,
-      Optional<ContainerSighting> unmanaged,
+      Optional<ContainerFact> unmanaged,
       Optional<ConfigMap> lost) {}
 
   /** Returns the container that drives {@code listener}. */
@@ -112,7 +111,7 @@ final class ListenerContainers {
             .filter(known -> unmanaged)
             .map(
                 known ->
-                    new ContainerSighting(
+                    new ContainerFact(
                         Optional.of(bean.method().declaration().nameSite()), known.creation())),
         factory
             .flatMap(known -> known.attribute(ContainerSemantics.LOST_PROPERTIES))
@@ -141,7 +140,7 @@ final class ListenerContainers {
     return factory.flatMap(known -> known.attribute(ContainerSemantics.BOOT)).isPresent();
   }
 
-  private Optional<ClientSighting> consumers(Optional<LibraryObject> factory) {
+  private Optional<ClientFact> consumers(Optional<LibraryObject> factory) {
     return factory
         .flatMap(known -> known.attribute(ContainerSemantics.CONSUMERS))
         .map(AbstractValue::references)
@@ -184,8 +183,7 @@ final class ListenerContainers {
   }
 
   /** Boot's container factory takes the consumer factory of the application if there is one. */
-  private Optional<ClientSighting> ownConsumers(
-      String file, State state, Frame frame, Engine engine) {
+  private Optional<ClientFact> ownConsumers(String file, State state, Frame frame, Engine engine) {
     List<SpringBeans.Bean> factories =
         spring.beans().ofType(SpringTypes.declaredAs(SpringTypes.CONSUMER_FACTORY), file);
     if (factories.size() != 1) {

@@ -1,13 +1,13 @@
 package dev.eoslint.analyzer.dialect.spring;
 
-import dev.eoslint.analyzer.java.value.Status;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
 
 /** Whether a container factory, or the container properties in it, can have got a manager. */
-enum Management implements Status {
+enum Management implements Typestate {
   /** All that was done to it is seen, and nothing of it set a transaction manager. */
   NONE {
     @Override
-    public Status afterUnseenUse() {
+    public Typestate afterUnseenUse() {
       return PERHAPS;
     }
   },

@@ -1,26 +1,26 @@
 package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
-import dev.eoslint.analyzer.dialect.Configurations;
-import dev.eoslint.analyzer.dialect.Modules;
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.dialect.facts.ClientSighting;
-import dev.eoslint.analyzer.java.flow.Roots;
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.reach.TypeSymbol;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.Engine;
-import dev.eoslint.analyzer.java.value.Frame;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.LibrarySemantics;
-import dev.eoslint.analyzer.java.value.State;
-import dev.eoslint.analyzer.java.value.Surroundings;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.entry.EntryPoints;
+import dev.eoslint.analyzer.engine.spi.Engine;
+import dev.eoslint.analyzer.engine.spi.FrameworkModel;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
+import dev.eoslint.analyzer.project.Modules;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,15 +32,15 @@ public final class SpringApplication {
 
   private final Configurations configurations;
   private final Modules modules;
-  private final ApplicationFacts facts;
+  private final FactCollector facts;
   private final SpringBeans beans;
   private final KafkaManagers managers;
   private final SpringListeners listeners;
-  private final Map<ApplicationModule, ClientSighting> bootProducers = new HashMap<>();
+  private final Map<ApplicationModule, ClientFact> bootProducers = new HashMap<>();
 
   /** Finds the beans and listeners of the code that can matter. */
   public SpringApplication(
-      Roots roots, Configurations configurations, Modules modules, ApplicationFacts facts) {
+      EntryPoints roots, Configurations configurations, Modules modules, FactCollector facts) {
     this.configurations = configurations;
     this.modules = modules;
     this.facts = facts;
@@ -54,12 +54,12 @@ public final class SpringApplication {
   }
 
   /** Returns what Spring does around the code. */
-  public Surroundings surroundings() {
-    return new SpringSurroundings(this, configurations, facts);
+  public FrameworkModel framework() {
+    return new SpringFrameworkModel(this, configurations, facts);
   }
 
   /** Returns what Spring's classes do; names that are imported on demand need it to be found. */
-  public static LibrarySemantics semantics(Configurations configurations, ApplicationFacts facts) {
+  public static LibrarySemantics semantics(Configurations configurations, FactCollector facts) {
     return new SpringKafkaSemantics(configurations, facts);
   }
 
@@ -131,7 +131,7 @@ public final class SpringApplication {
   private Optional<LibraryObject> provide(
       JavaType type, Set<String> asked, String file, State state) {
     if (SpringTypes.isTemplate(type.name()) || asked.contains(SpringTypes.MANAGER)) {
-      return Optional.of(SpringSurroundings.provided(type, factoryAttribute(file, state)));
+      return Optional.of(SpringFrameworkModel.provided(type, factoryAttribute(file, state)));
     }
     boolean plain =
         asked.contains(SpringTypes.PRODUCER_FACTORY)
@@ -139,7 +139,7 @@ public final class SpringApplication {
             || SpringTypes.isBootProperties(type.name())
             || SpringTypes.isBootConfigurer(type.name())
             || type.name().equals(SpringTypes.ENVIRONMENT);
-    return plain ? Optional.of(SpringSurroundings.provided(type, Map.of())) : Optional.empty();
+    return plain ? Optional.of(SpringFrameworkModel.provided(type, Map.of())) : Optional.empty();
   }
 
   /** Templates and managers of Boot use the factory of the application, or else Boot's. */
@@ -151,9 +151,9 @@ public final class SpringApplication {
   }
 
   /** Returns the producer that Boot's own factory makes, if Boot makes one. */
-  Optional<ClientSighting> bootProducer(String file) {
+  Optional<ClientFact> bootProducer(String file) {
     ApplicationModule module = modules.owning(file);
-    ClientSighting known = bootProducers.get(module);
+    ClientFact known = bootProducers.get(module);
     if (known != null) {
       return Optional.of(known);
     }
@@ -165,8 +165,8 @@ public final class SpringApplication {
       return Optional.empty();
     }
     Site creation = identities.get(0).site();
-    ClientSighting producer =
-        new ClientSighting(
+    ClientFact producer =
+        new ClientFact(
             creation,
             Framework.SPRING_KAFKA,
             List.of(),
@@ -197,8 +197,8 @@ public final class SpringApplication {
     List<TransactionalIdentity> identities =
         BootSettings.identitiesOfBinder(configurations.springEnvironment(file));
     if (!identities.isEmpty()) {
-      ClientSighting producer =
-          new ClientSighting(
+      ClientFact producer =
+          new ClientFact(
               identities.get(0).site(),
               Framework.SPRING_KAFKA,
               List.of(),
@@ -225,7 +225,7 @@ public final class SpringApplication {
         .findFirst()
         .map(
             setting ->
-                new ClientSighting(
+                new ClientFact(
                     setting.site(), Framework.SPRING_KAFKA, List.of(), Optional.empty(), configs))
         .ifPresent(facts.streams()::addApplication);
   }
@@ -240,7 +240,7 @@ public final class SpringApplication {
       BootSettings.producerSite(environment)
           .map(
               site ->
-                  new ClientSighting(
+                  new ClientFact(
                       site,
                       Framework.SPRING_KAFKA,
                       List.of(),

@@ -1,13 +1,13 @@
 package dev.eoslint.analyzer.dialect.spring;
 
-import dev.eoslint.analyzer.dialect.Modules;
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.reach.MethodSymbol;
-import dev.eoslint.analyzer.java.reach.TypeSymbol;
-import dev.eoslint.analyzer.java.tree.Annotation;
-import dev.eoslint.analyzer.java.tree.Expression;
-import dev.eoslint.analyzer.java.tree.Method;
-import dev.eoslint.analyzer.java.tree.Variable;
+import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.project.Modules;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.config.spring.SpringProperties;
-import dev.eoslint.analyzer.dialect.Configurations;
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.LibrarySemantics;
-import dev.eoslint.analyzer.java.value.jdk.ExternalValues;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.jdk.ExternalValues;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.facts.FactCollector;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,7 +20,7 @@ final class SpringKafkaSemantics implements LibrarySemantics {
   private final ContainerSemantics containers;
   private final List<LibrarySemantics> parts;
 
-  SpringKafkaSemantics(Configurations configurations, ApplicationFacts facts) {
+  SpringKafkaSemantics(Configurations configurations, FactCollector facts) {
     this.configurations = configurations;
     this.containers = new ContainerSemantics(facts);
     this.parts =

@@ -2,27 +2,24 @@ package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.config.spring.SpringProperties;
-import dev.eoslint.analyzer.dialect.Configurations;
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.dialect.facts.ClientSighting;
-import dev.eoslint.analyzer.dialect.facts.ConfigView;
-import dev.eoslint.analyzer.dialect.facts.PipelineSighting;
-import dev.eoslint.analyzer.dialect.facts.ScopeSighting;
 import dev.eoslint.analyzer.dialect.spring.ListenerContainers.Container;
-import dev.eoslint.analyzer.java.flow.Interpreter;
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.reach.MethodSymbol;
-import dev.eoslint.analyzer.java.reach.TypeSymbol;
-import dev.eoslint.analyzer.java.tree.Annotation;
-import dev.eoslint.analyzer.java.tree.Expression;
-import dev.eoslint.analyzer.java.tree.Method;
-import dev.eoslint.analyzer.java.tree.Variable;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.ConfigMap;
-import dev.eoslint.analyzer.java.value.Engine;
-import dev.eoslint.analyzer.java.value.Frame;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.State;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.interpreter.Interpreter;
+import dev.eoslint.analyzer.engine.spi.Engine;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.ConfigView;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.PipelineFact;
+import dev.eoslint.analyzer.facts.ScopeFact;
+import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
@@ -31,6 +28,9 @@ import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -44,7 +44,7 @@ public final class SpringListeners {
 
   private final SpringApplication spring;
   private final Configurations configurations;
-  private final ApplicationFacts facts;
+  private final FactCollector facts;
   private final ListenerContainers containers;
   private final List<Listener> listeners = new ArrayList<>();
   private final Set<Variable> parameters = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -53,7 +53,7 @@ public final class SpringListeners {
       List<TypeSymbol> types,
       SpringApplication spring,
       Configurations configurations,
-      ApplicationFacts facts) {
+      FactCollector facts) {
     this.spring = spring;
     this.configurations = configurations;
     this.facts = facts;
@@ -101,11 +101,11 @@ public final class SpringListeners {
   List<AbstractValue> beanParameters(
       SpringBeans.Bean bean, State state, Frame frame, Engine engine) {
     List<AbstractValue> arguments = new ArrayList<>();
-    SpringSurroundings surroundings = new SpringSurroundings(spring, configurations, facts);
+    SpringFrameworkModel framework = new SpringFrameworkModel(spring, configurations, facts);
     for (Variable parameter : bean.method().declaration().parameters()) {
       TypeSymbol owner = bean.method().owner();
       arguments.add(
-          surroundings
+          framework
               .inject(parameter, owner, state, frame, engine)
               .orElseGet(
                   () ->
@@ -123,24 +123,23 @@ public final class SpringListeners {
       Frame frame =
           Frame.root(listener.method().owner(), Optional.empty(), new AbstractValue.Null());
       Container container = containers.container(listener, state, frame, interpreter.engine());
-      ClientSighting consumer = consumer(listener, container, state, frame, interpreter.engine());
+      ClientFact consumer = consumer(listener, container, state, frame, interpreter.engine());
       facts.addConsumer(consumer);
       facts.startExecution(Optional.empty());
       interpreter.runRoot(listener.method(), List.of(scope(listener, container, consumer)));
     }
   }
 
-  private Frame.EnclosingScope scope(
-      Listener listener, Container container, ClientSighting consumer) {
+  private Frame.EnclosingScope scope(Listener listener, Container container, ClientFact consumer) {
     Site entry = listener.annotation().site();
-    PipelineSighting pipeline = new PipelineSighting(entry, Optional.of(consumer), List.of());
+    PipelineFact pipeline = new PipelineFact(entry, Optional.of(consumer), List.of());
     facts.addPipeline(pipeline);
     if (!container.transactional()) {
       container.unmanaged().ifPresent(pipeline::drivenBy);
       return pipeline;
     }
-    ScopeSighting transaction =
-        new ScopeSighting(
+    ScopeFact transaction =
+        new ScopeFact(
             entry,
             TransactionScope.Kind.LISTENER_CONTAINER,
             List.of(),
@@ -150,7 +149,7 @@ public final class SpringListeners {
     return transaction;
   }
 
-  private ClientSighting consumer(
+  private ClientFact consumer(
       Listener listener, Container container, State state, Frame frame, Engine engine) {
     String file = listener.file();
     SpringEnvironment environment = configurations.springEnvironment(file);
@@ -171,11 +170,11 @@ public final class SpringListeners {
     if (container.consumers().isPresent()) {
       ignored.addAll(BootSettings.isolationOutOfReach(environment));
     }
-    ClientSighting consumer =
-        new ClientSighting(
+    ClientFact consumer =
+        new ClientFact(
             container
                 .consumers()
-                .map(ClientSighting::creation)
+                .map(ClientFact::creation)
                 .orElseGet(() -> listener.annotation().site()),
             Framework.SPRING_KAFKA,
             List.of(),

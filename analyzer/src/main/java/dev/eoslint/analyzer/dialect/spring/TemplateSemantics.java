@@ -1,18 +1,17 @@
 package dev.eoslint.analyzer.dialect.spring;
 
-import dev.eoslint.analyzer.dialect.effect.DatabaseTransactions;
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.dialect.facts.ClientSighting;
-import dev.eoslint.analyzer.dialect.facts.ScopeSighting;
+import dev.eoslint.analyzer.dialect.effect.persistence.DatabaseTransactions;
 import dev.eoslint.analyzer.dialect.kafka.KafkaClientSemantics;
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.ConfigMap;
-import dev.eoslint.analyzer.java.value.Engine.Timing;
-import dev.eoslint.analyzer.java.value.Frame;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.LibrarySemantics;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.spi.Engine.Timing;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.ClientConfig;
@@ -20,6 +19,7 @@ import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +30,9 @@ final class TemplateSemantics implements LibrarySemantics {
 
   private static final String MANAGER = DatabaseTransactions.MANAGER;
 
-  private final ApplicationFacts facts;
+  private final FactCollector facts;
 
-  TemplateSemantics(ApplicationFacts facts) {
+  TemplateSemantics(FactCollector facts) {
     this.facts = facts;
   }
 
@@ -94,7 +94,7 @@ final class TemplateSemantics implements LibrarySemantics {
             new LibraryObject(JavaType.library(type), Optional.of(invocation.site()), attributes));
   }
 
-  private Optional<ClientSighting> factoryOf(AbstractValue holder, Invocation invocation) {
+  private Optional<ClientFact> factoryOf(AbstractValue holder, Invocation invocation) {
     return invocation
         .state()
         .object(holder, LibraryObject.class)
@@ -107,7 +107,7 @@ final class TemplateSemantics implements LibrarySemantics {
   private AbstractValue send(Invocation invocation) {
     Action.Send send =
         new Action.Send(invocation.site(), topic(invocation), false, invocation.frame().path());
-    Optional<ClientSighting> factory =
+    Optional<ClientFact> factory =
         invocation.receiver().flatMap(receiver -> factoryOf(receiver, invocation));
     boolean plain =
         factory.isPresent()
@@ -163,8 +163,8 @@ final class TemplateSemantics implements LibrarySemantics {
   }
 
   private AbstractValue executeInTransaction(Invocation invocation) {
-    ScopeSighting scope =
-        new ScopeSighting(
+    ScopeFact scope =
+        new ScopeFact(
             invocation.site(),
             TransactionScope.Kind.EXECUTE_IN_TRANSACTION,
             invocation.frame().path(),
@@ -174,7 +174,7 @@ final class TemplateSemantics implements LibrarySemantics {
   }
 
   private static AbstractValue runIn(
-      ScopeSighting scope, Invocation invocation, List<AbstractValue> arguments) {
+      ScopeFact scope, Invocation invocation, List<AbstractValue> arguments) {
     return invocation
         .argument(0)
         .map(
@@ -191,8 +191,8 @@ final class TemplateSemantics implements LibrarySemantics {
   }
 
   private AbstractValue setPrefix(Invocation invocation) {
-    ClientSighting template =
-        new ClientSighting(
+    ClientFact template =
+        new ClientFact(
             invocation.site(),
             Framework.SPRING_KAFKA,
             invocation.frame().path(),
@@ -218,8 +218,8 @@ final class TemplateSemantics implements LibrarySemantics {
     } else if (!invocation.method().startsWith("execute") || !hasKafkaManager(invocation)) {
       return Optional.empty();
     }
-    ScopeSighting scope =
-        new ScopeSighting(
+    ScopeFact scope =
+        new ScopeFact(
             invocation.site(),
             TransactionScope.Kind.TRANSACTION_TEMPLATE,
             invocation.frame().path(),

@@ -1,14 +1,14 @@
 package dev.eoslint.analyzer.dialect.streams;
 
-import dev.eoslint.analyzer.dialect.facts.Actions;
-import dev.eoslint.analyzer.dialect.facts.PipelineSighting;
-import dev.eoslint.analyzer.dialect.facts.StreamsFacts;
 import dev.eoslint.analyzer.dialect.kafka.KafkaClientSemantics;
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.Invocation;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.facts.Actions;
+import dev.eoslint.analyzer.facts.PipelineFact;
+import dev.eoslint.analyzer.facts.StreamsFacts;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Optional;
 import java.util.Set;
 
@@ -34,8 +34,7 @@ final class ForeignSends {
     boolean sends =
         (byDefault || invocation.method().equals("send"))
             && invocation.type().map(JavaType::name).filter(SENDERS::contains).isPresent();
-    Optional<PipelineSighting> step =
-        sends ? facts.stepAround(invocation.frame()) : Optional.empty();
+    Optional<PipelineFact> step = sends ? facts.stepAround(invocation.frame()) : Optional.empty();
     if (step.isPresent()) {
       Value topic =
           byDefault

@@ -3,9 +3,9 @@ package dev.eoslint.analyzer.dialect.streams;
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.dialect.facts.ClientSighting;
-import dev.eoslint.analyzer.dialect.facts.ConfigView;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.ConfigView;
+import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
@@ -50,7 +50,7 @@ public final class QuarkusStreams {
   private QuarkusStreams() {}
 
   /** Adds the application that {@code file} describes, if Quarkus reads it. */
-  public static void read(SourceFile file, ConfigFile content, ApplicationFacts facts) {
+  public static void read(SourceFile file, ConfigFile content, FactCollector facts) {
     if (FILES.contains(file.name())) {
       for (ConfigDocument document : content.documents()) {
         application(document).ifPresent(facts.streams()::addApplication);
@@ -58,7 +58,7 @@ public final class QuarkusStreams {
     }
   }
 
-  private static Optional<ClientSighting> application(ConfigDocument document) {
+  private static Optional<ClientFact> application(ConfigDocument document) {
     Map<String, List<Setting>> byProfile = new TreeMap<>();
     boolean withExtension = false;
     for (ConfigEntry entry : document.entries()) {
@@ -76,14 +76,14 @@ public final class QuarkusStreams {
     return withExtension ? application(byProfile) : Optional.empty();
   }
 
-  private static Optional<ClientSighting> application(Map<String, List<Setting>> byProfile) {
+  private static Optional<ClientFact> application(Map<String, List<Setting>> byProfile) {
     return byProfile.values().stream()
         .flatMap(List::stream)
         .map(Setting::site)
         .min(Comparator.naturalOrder())
         .map(
             first ->
-                new ClientSighting(
+                new ClientFact(
                     first,
                     Framework.KAFKA_CLIENTS,
                     List.of(),

@@ -1,17 +1,17 @@
 package dev.eoslint.analyzer.dialect.streams;
 
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.dialect.facts.ClientSighting;
-import dev.eoslint.analyzer.dialect.facts.ConfigView;
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.ConfigMap;
-import dev.eoslint.analyzer.java.value.ConfigMap.Entry;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.Invocation;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.ConfigMap.Entry;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.ConfigView;
+import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,10 +23,10 @@ final class StreamsCreation {
   private static final String GUARANTEE = "processing.guarantee";
   private static final Set<String> WRITING = Set.of("put", "setProperty", "putIfAbsent");
 
-  private final ApplicationFacts facts;
+  private final FactCollector facts;
   private final ExceptionHandlers handlers;
 
-  StreamsCreation(ApplicationFacts facts, ExceptionHandlers handlers) {
+  StreamsCreation(FactCollector facts, ExceptionHandlers handlers) {
     this.facts = facts;
     this.handlers = handlers;
   }
@@ -95,7 +95,7 @@ final class StreamsCreation {
     facts
         .streams()
         .addApplication(
-            new ClientSighting(
+            new ClientFact(
                 invocation.site(),
                 framework,
                 invocation.frame().path(),

@@ -4,9 +4,9 @@ import dev.eoslint.analyzer.config.ClientFileRole;
 import dev.eoslint.analyzer.config.ClientFileRoles;
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigFile;
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.dialect.facts.ClientSighting;
-import dev.eoslint.analyzer.dialect.facts.ConfigView;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.ConfigView;
+import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
@@ -21,7 +21,7 @@ public final class StreamsFiles {
   private StreamsFiles() {}
 
   /** Adds the applications that {@code file} describes. */
-  public static void read(SourceFile file, ConfigFile content, ApplicationFacts facts) {
+  public static void read(SourceFile file, ConfigFile content, FactCollector facts) {
     for (ConfigDocument document : content.documents()) {
       if (ClientFileRoles.rolesOf(document, file.name()).contains(ClientFileRole.STREAMS)) {
         facts.streams().addApplication(application(document, content.complete()));
@@ -29,9 +29,9 @@ public final class StreamsFiles {
     }
   }
 
-  private static ClientSighting application(ConfigDocument document, boolean complete) {
+  private static ClientFact application(ConfigDocument document, boolean complete) {
     List<Setting> settings = document.entries().stream().map(ConfigView::setting).toList();
-    return new ClientSighting(
+    return new ClientFact(
         settings.get(0).site(),
         Framework.KAFKA_CLIENTS,
         List.of(),

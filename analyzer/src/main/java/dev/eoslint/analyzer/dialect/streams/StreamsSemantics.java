@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.dialect.streams;
 
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.java.reach.JavaProject;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.LibrarySemantics;
-import dev.eoslint.analyzer.java.value.Scalars;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Scalars;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public final class StreamsSemantics implements LibrarySemantics {
   private final ForeignSends sends;
 
   /** Creates semantics that tell {@code facts} what they see. */
-  public StreamsSemantics(ApplicationFacts facts, JavaProject project) {
+  public StreamsSemantics(FactCollector facts, JavaProject project) {
     this.creations = new StreamsCreation(facts, new ExceptionHandlers(facts.streams(), project));
     this.topologies = new TopologyCode(facts.streams());
     this.sends = new ForeignSends(facts.streams());

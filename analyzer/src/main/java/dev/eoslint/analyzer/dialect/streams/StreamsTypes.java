@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.streams;
 
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.value.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

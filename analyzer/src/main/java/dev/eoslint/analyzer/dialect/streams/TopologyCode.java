@@ -1,18 +1,18 @@
 package dev.eoslint.analyzer.dialect.streams;
 
-import dev.eoslint.analyzer.dialect.facts.PipelineSighting;
-import dev.eoslint.analyzer.dialect.facts.StreamsFacts;
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.reach.MethodSymbol;
-import dev.eoslint.analyzer.java.tree.Expression;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.Engine.Timing;
-import dev.eoslint.analyzer.java.value.Frame;
-import dev.eoslint.analyzer.java.value.HeapObject.Closure;
-import dev.eoslint.analyzer.java.value.HeapObject.Instance;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.State;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.spi.Engine.Timing;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.facts.PipelineFact;
+import dev.eoslint.analyzer.facts.StreamsFacts;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -114,8 +114,8 @@ final class TopologyCode {
   }
 
   private void run(AbstractValue code, String operator, Invocation invocation) {
-    PipelineSighting processing =
-        new PipelineSighting(invocation.site(), Optional.empty(), invocation.frame().path());
+    PipelineFact processing =
+        new PipelineFact(invocation.site(), Optional.empty(), invocation.frame().path());
     facts.addStep(operator, processing);
     Place place =
         new Place(

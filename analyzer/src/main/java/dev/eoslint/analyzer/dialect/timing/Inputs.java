@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.dialect.timing;
 
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.State;
-import dev.eoslint.analyzer.java.value.Status;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class Inputs {
   private Inputs() {}
 
   /** The state of an input while a loop takes its parts. */
-  record Taken(Site loop) implements Status {}
+  record Taken(Site loop) implements Typestate {}
 
   /** Returns the result of a query of all rows of a table, if the call asks for it. */
   static Optional<AbstractValue> query(Invocation invocation) {

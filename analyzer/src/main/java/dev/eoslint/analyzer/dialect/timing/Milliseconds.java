@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.dialect.timing;
 
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.State;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.State;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

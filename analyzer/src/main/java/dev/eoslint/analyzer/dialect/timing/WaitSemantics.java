@@ -1,14 +1,14 @@
 package dev.eoslint.analyzer.dialect.timing;
 
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.dialect.facts.ScopeSighting;
-import dev.eoslint.analyzer.dialect.kafka.InTransaction;
-import dev.eoslint.analyzer.dialect.kafka.OpenTransactions;
-import dev.eoslint.analyzer.dialect.kafka.TransactionClock;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.Frame;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.LibrarySemantics;
+import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
+import dev.eoslint.analyzer.dialect.kafka.typestate.OpenTransactions;
+import dev.eoslint.analyzer.dialect.kafka.typestate.TransactionClock;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Wait;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class WaitSemantics implements LibrarySemantics {
   private final WholeInputs inputs;
 
   /** Creates semantics that tell {@code facts} what they see. */
-  public WaitSemantics(ApplicationFacts facts) {
+  public WaitSemantics(FactCollector facts) {
     this.latches = new Latches(facts);
     this.inputs = new WholeInputs(facts);
   }
@@ -59,7 +59,7 @@ public final class WaitSemantics implements LibrarySemantics {
     }
     List<Frame.EnclosingScope> scopes = frame.scopes();
     for (int index = scopes.size() - 1; index >= 0; index--) {
-      if (scopes.get(index) instanceof ScopeSighting scope) {
+      if (scopes.get(index) instanceof ScopeFact scope) {
         List<Frame.Iteration> inside = Frame.Iteration.among(scopes.subList(index, scopes.size()));
         add(waiting, scope, inside, List.of(), invocation);
         return;
@@ -82,7 +82,7 @@ public final class WaitSemantics implements LibrarySemantics {
 
   private static void add(
       WaitingCalls.Waiting waiting,
-      ScopeSighting transaction,
+      ScopeFact transaction,
       List<Frame.Iteration> inside,
       List<Site> before,
       Invocation invocation) {

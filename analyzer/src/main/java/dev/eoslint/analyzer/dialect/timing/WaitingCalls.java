@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.dialect.timing;
 
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.Invocation;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.model.Wait.Length;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.dialect.timing;
 
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.dialect.facts.ScopeSighting;
-import dev.eoslint.analyzer.dialect.kafka.InTransaction;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.State;
-import dev.eoslint.analyzer.java.value.Status;
+import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.WholeInput;
 import java.util.ArrayList;
@@ -22,9 +22,9 @@ final class WholeInputs {
           "org.apache.kafka.clients.producer.KafkaProducer",
           "org.apache.kafka.clients.producer.Producer");
 
-  private final ApplicationFacts facts;
+  private final FactCollector facts;
 
-  WholeInputs(ApplicationFacts facts) {
+  WholeInputs(FactCollector facts) {
     this.facts = facts;
   }
 
@@ -44,7 +44,7 @@ final class WholeInputs {
   }
 
   private void send(int producer, Invocation invocation) {
-    for (Status status : invocation.state().statuses(producer)) {
+    for (Typestate status : invocation.state().statuses(producer)) {
       if (status instanceof InTransaction transaction) {
         for (Loop loop : loops(invocation)) {
           if (!transaction.loops().contains(loop.site())) {
@@ -55,7 +55,7 @@ final class WholeInputs {
     }
   }
 
-  private void note(Loop loop, ScopeSighting transaction, Invocation invocation) {
+  private void note(Loop loop, ScopeFact transaction, Invocation invocation) {
     transaction.add(
         new WholeInput(
             loop.site(),
@@ -72,7 +72,7 @@ final class WholeInputs {
     List<Loop> loops = new ArrayList<>();
     for (int object : state.objectsWithStatus()) {
       Optional<String> input = Inputs.input(object, state);
-      for (Status status : state.statuses(object)) {
+      for (Typestate status : state.statuses(object)) {
         if (status instanceof Inputs.Taken taken
             && input.isPresent()
             && invocation.frame().loops().contains(taken.loop())) {

@@ -1,13 +1,13 @@
 package dev.eoslint.analyzer.dialect.topic;
 
-import dev.eoslint.analyzer.java.reach.JavaType;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.ConfigMap;
-import dev.eoslint.analyzer.java.value.ConfigMap.Entry;
-import dev.eoslint.analyzer.java.value.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.java.value.HeapObject.Sequence;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.State;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.ConfigMap.Entry;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

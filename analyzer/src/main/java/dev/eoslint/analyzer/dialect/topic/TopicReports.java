@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.dialect.topic;
 
-import dev.eoslint.analyzer.dialect.facts.ConfigView;
-import dev.eoslint.analyzer.dialect.facts.TopicFacts;
 import dev.eoslint.analyzer.dialect.spring.ConditionalBeans;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.ConfigMap;
-import dev.eoslint.analyzer.java.value.ConfigMap.Entry;
-import dev.eoslint.analyzer.java.value.Invocation;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.ConfigMap.Entry;
+import dev.eoslint.analyzer.facts.ConfigView;
+import dev.eoslint.analyzer.facts.TopicFacts;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import java.util.List;

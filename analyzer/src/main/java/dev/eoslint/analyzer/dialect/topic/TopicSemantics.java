@@ -1,9 +1,9 @@
 package dev.eoslint.analyzer.dialect.topic;
 
-import dev.eoslint.analyzer.dialect.facts.ApplicationFacts;
-import dev.eoslint.analyzer.java.value.AbstractValue;
-import dev.eoslint.analyzer.java.value.Invocation;
-import dev.eoslint.analyzer.java.value.LibrarySemantics;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Optional;
 
@@ -15,7 +15,7 @@ public final class TopicSemantics implements LibrarySemantics {
   private final ConfigChanges changed;
 
   /** Creates semantics that tell {@code facts} what they see. */
-  public TopicSemantics(ApplicationFacts facts) {
+  public TopicSemantics(FactCollector facts) {
     TopicReports reports = new TopicReports(facts.topics());
     this.created = new NewTopics(reports);
     this.built = new TopicBuilders(reports);

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.dialect.effect;
 
-import dev.eoslint.analyzer.dialect.ApplicationReader;
-import dev.eoslint.analyzer.dialect.KnownLibraries;
+import dev.eoslint.analyzer.analysis.ApplicationReader;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
+import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.source.SourceRequest;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A project with one listener, whose effects a test looks at. */
-final class ListenerProject {
+public final class ListenerProject {
 
   private static final String LISTENER =
       """
@@ -59,12 +59,12 @@ final class ListenerProject {
   private String imports = "";
   private List<DeclaredClient> clients = List.of();
 
-  ListenerProject(Path folder) {
+  public ListenerProject(Path folder) {
     this.folder = folder;
   }
 
   /** Adds a file of the package {@code com.acme}. */
-  ListenerProject with(String type, String source) {
+  public ListenerProject with(String type, String source) {
     files.put(type, "package com.acme;\n" + source);
     return this;
   }
@@ -87,7 +87,7 @@ final class ListenerProject {
    * @param members fields and methods of its class
    * @param body the statements of the listener method
    */
-  List<Effect> effects(String members, String body) throws IOException {
+  public List<Effect> effects(String members, String body) throws IOException {
     files.put("Listener", LISTENER.formatted(imports, members, body));
     for (Map.Entry<String, String> file : files.entrySet()) {
       Files.writeString(folder.resolve(file.getKey() + ".java"), file.getValue());

@@ -1,8 +1,7 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
-import dev.eoslint.analyzer.dialect.ApplicationReader;
-import dev.eoslint.analyzer.dialect.KnownLibraries;
-import dev.eoslint.analyzer.dialect.TreeOnDisk;
+import dev.eoslint.analyzer.analysis.ApplicationReader;
+import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.ProducerCall;
@@ -11,6 +10,7 @@ import dev.eoslint.analyzer.model.ProducerState.Caught;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionEnd;
 import dev.eoslint.analyzer.model.TransactionProtocol;
+import dev.eoslint.analyzer.project.TreeOnDisk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A class that uses kafka-clients, and what the model says of it in short words. */
-final class KafkaCode {
+public final class KafkaCode {
 
   private static final Pattern CALL = Pattern.compile("(\\w+)\\(");
   private static final String FILE = "src/main/java/com/acme/Relay.java";
@@ -68,13 +68,13 @@ final class KafkaCode {
   }
 
   /** Returns a class with {@code members}, which can call {@code producer()} and so on. */
-  static KafkaCode ofClass(Path folder, String members) {
+  public static KafkaCode ofClass(Path folder, String members) {
     return new KafkaCode(
         folder, HEAD + "class Relay {\n" + CLIENTS.indent(2) + "\n" + members.indent(2) + "}\n");
   }
 
   /** Returns a main method that makes a {@code producer} and executes {@code statements}. */
-  static KafkaCode ofMain(Path folder, String statements) {
+  public static KafkaCode ofMain(Path folder, String statements) {
     return ofClass(
         folder,
         "public static void main(String[] args) throws Exception {\n"
@@ -84,18 +84,18 @@ final class KafkaCode {
   }
 
   /** The same, where the producer is initialised and there is a {@code consumer}. */
-  static KafkaCode ofRelay(Path folder, String statements) {
+  public static KafkaCode ofRelay(Path folder, String statements) {
     return ofMain(
         folder,
         "KafkaConsumer<String, String> consumer = consumer();\nproducer.initTransactions();\n"
             + statements);
   }
 
-  KafkaApplication application() {
+  public KafkaApplication application() {
     return application;
   }
 
-  TransactionProtocol protocol() {
+  public TransactionProtocol protocol() {
     return application.protocol();
   }
 
@@ -127,12 +127,12 @@ final class KafkaCode {
   /**
    * Returns what poll loops do wrong, for example {@code polls on after abort: abort(), poll()}.
    */
-  List<String> pollingFaults() {
+  public List<String> pollingFaults() {
     return protocol().pollingFaults().stream().map(this::describe).distinct().toList();
   }
 
   /** Returns the line of {@code site} without the space around it. */
-  String line(Site site) {
+  public String line(Site site) {
     return lines.get(site.startLine() - 1).strip();
   }
 

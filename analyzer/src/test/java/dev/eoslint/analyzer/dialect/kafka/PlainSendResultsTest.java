@@ -2,13 +2,13 @@ package dev.eoslint.analyzer.dialect.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.dialect.ApplicationReader;
-import dev.eoslint.analyzer.dialect.KnownLibraries;
-import dev.eoslint.analyzer.dialect.TreeOnDisk;
+import dev.eoslint.analyzer.analysis.ApplicationReader;
+import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Sending;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.project.TreeOnDisk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -131,15 +131,15 @@ final class PlainSendResultsTest {
   void aRecordThatMayHaveBeenWrittenIsNot() {
     assertThat(
             main("""
-                 ProducerRecord<String, String> record = fresh();
-                 while (true) {
-                   try {
-                     producer.send(record).get();
-                   } catch (ExecutionException e) {
-                     System.out.println(e);
-                   }
-                 }
-                 """)
+            ProducerRecord<String, String> record = fresh();
+            while (true) {
+              try {
+                producer.send(record).get();
+              } catch (ExecutionException e) {
+                System.out.println(e);
+              }
+            }
+            """)
                 .repeated())
         .isEmpty();
   }

@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.dialect.timing;
 
-import dev.eoslint.analyzer.dialect.ApplicationReader;
-import dev.eoslint.analyzer.dialect.KnownLibraries;
-import dev.eoslint.analyzer.dialect.TreeOnDisk;
+import dev.eoslint.analyzer.analysis.ApplicationReader;
+import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Wait;
+import dev.eoslint.analyzer.project.TreeOnDisk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.dialect.effect.mapper;
 
-import dev.eoslint.analyzer.java.reach.JavaProject;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,0 +1,161 @@
+package dev.eoslint.analyzer.dialect.effect.call;
+
+import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Engine.Timing;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
+import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a library call is given, and the code among it that runs. */
+public final class CallObjects {
+
+  private static final Set<String> KEY_HOLDERS =
+      Set.of(
+          "org.springframework.jdbc.support.KeyHolder",
+          "org.springframework.jdbc.support.GeneratedKeyHolder");
+
+  private final Invocation invocation;
+  private final Set<AbstractValue> closuresRun = new HashSet<>();
+
+  public CallObjects(Invocation invocation) {
+    this.invocation = invocation;
+  }
+
+  public Invocation invocation() {
+    return invocation;
+  }
+
+  /** Returns the argument that {@code step} names at the place {@code operand}. */
+  public Optional<AbstractValue> argument(Step step, int operand) {
+    return operand < step.operands().size()
+        ? invocation.argument(step.operands().get(operand).index())
+        : Optional.empty();
+  }
+
+  /** Returns a value that a catalogue or a name gives. */
+  public static AbstractValue constant(String text) {
+    return AbstractValue.of(Value.known(text));
+  }
+
+  /** Returns what was said of the object that {@code value} is, if it is one. */
+  public Optional<Draft> draftOf(AbstractValue value) {
+    return invocation
+        .state()
+        .object(value, LibraryObject.class)
+        .filter(object -> !KEY_HOLDERS.contains(object.type().name()))
+        .map(Draft::of);
+  }
+
+  public Optional<ConfigMap> mapOf(AbstractValue value) {
+    return invocation.state().object(value, ConfigMap.class);
+  }
+
+  /** Returns the elements of {@code value}, if it is a list. */
+  public Optional<List<AbstractValue>> elementsOf(AbstractValue value) {
+    return invocation.state().object(value, Sequence.class).map(Sequence::elements);
+  }
+
+  /** Returns the qualified name of the type of {@code value}, if it is known. */
+  public Optional<String> typeOf(AbstractValue value) {
+    if (value instanceof AbstractValue.Opaque opaque) {
+      return opaque.type().map(JavaType::name);
+    }
+    return invocation
+        .state()
+        .object(value, LibraryObject.class)
+        .map(object -> object.type().name())
+        .or(
+            () ->
+                invocation
+                    .state()
+                    .object(value, Instance.class)
+                    .map(instance -> instance.type().qualifiedName()));
+  }
+
+  /** Returns whether {@code value} takes the key that a database makes. */
+  public boolean isKeyHolder(AbstractValue value) {
+    return typeOf(value).filter(KEY_HOLDERS::contains).isPresent();
+  }
+
+  public boolean isClosure(AbstractValue value) {
+    return invocation.state().object(value, Closure.class).isPresent();
+  }
+
+  public boolean isGivenClosure() {
+    return invocation.arguments().stream().anyMatch(this::isClosure);
+  }
+
+  /** Returns a new object of the library type {@code type} of which {@code draft} tells. */
+  public AbstractValue created(String type, Draft draft) {
+    return created(type, draft.attributes());
+  }
+
+  /** Returns a new object of the library type {@code type} of which nothing has been said. */
+  public AbstractValue emptyObject(String type) {
+    return created(type, Map.of());
+  }
+
+  private AbstractValue created(String type, Map<String, AbstractValue> attributes) {
+    return invocation
+        .state()
+        .reference(
+            new LibraryObject(JavaType.library(type), Optional.of(invocation.site()), attributes));
+  }
+
+  /** Lets the receiver remember what {@code draft} tells. */
+  public void storeInReceiver(Draft draft) {
+    invocation
+        .receiverAs(LibraryObject.class)
+        .ifPresent(
+            object ->
+                invocation
+                    .receiver()
+                    .orElseThrow()
+                    .references()
+                    .forEach(
+                        id ->
+                            invocation
+                                .state()
+                                .update(
+                                    id,
+                                    new LibraryObject(
+                                        object.type(), object.creation(), draft.attributes()))));
+  }
+
+  /** Runs {@code closure} in place and returns what it returns. */
+  public AbstractValue run(AbstractValue closure, AbstractValue argument) {
+    return run(closure, List.of(argument), Timing.IN_PLACE);
+  }
+
+  /** Runs {@code closure} in place on a new object of the type {@code parameterType}. */
+  public AbstractValue runOnNew(AbstractValue closure, String parameterType) {
+    return run(closure, emptyObject(parameterType));
+  }
+
+  /** Runs the closures that no step has run. */
+  public void runOthers(Timing timing) {
+    for (AbstractValue argument : invocation.arguments()) {
+      if (isClosure(argument) && !closuresRun.contains(argument)) {
+        run(argument, List.of(), timing);
+      }
+    }
+  }
+
+  private AbstractValue run(AbstractValue closure, List<AbstractValue> arguments, Timing timing) {
+    closuresRun.add(closure);
+    return invocation
+        .engine()
+        .run(closure, arguments, invocation.state(), invocation.frame(), timing);
+  }
+}

@@ -1,0 +1,153 @@
+package dev.eoslint.analyzer.dialect.kafka.consumer;
+
+import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
+import dev.eoslint.analyzer.dialect.kafka.typestate.Batch;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.Sources;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The objects that stand for the records of one poll each. */
+public final class Batches {
+
+  private static final String TYPE = "records of a poll";
+
+  /** What records say of themselves besides their content. */
+  private static final Set<String> ABOUT_RECORDS =
+      Set.of(
+          "offset",
+          "partition",
+          "partitions",
+          "topic",
+          "timestamp",
+          "timestampType",
+          "leaderEpoch",
+          "serializedKeySize",
+          "serializedValueSize",
+          "count",
+          "isEmpty",
+          "size",
+          "nextOffsets");
+
+  private Batches() {}
+
+  static HeapObject object(Site poll) {
+    return new LibraryObject(JavaType.library(TYPE), Optional.of(poll), Map.of());
+  }
+
+  private static boolean isBatch(int id, State state) {
+    return state
+        .object(id)
+        .filter(LibraryObject.class::isInstance)
+        .filter(object -> ((LibraryObject) object).type().is(TYPE))
+        .isPresent();
+  }
+
+  /** Returns all batches. */
+  static Set<Integer> all(State state) {
+    return state.protocol().idsOf(Batch.class::isInstance);
+  }
+
+  /** Returns the batches that were polled last. */
+  static Set<Integer> current(State state) {
+    Set<Integer> found = new TreeSet<>();
+    for (int id : state.objectsWithStatus()) {
+      for (Typestate status : state.statuses(id)) {
+        if (status instanceof Batch batch && batch.stage() == Batch.Stage.CURRENT) {
+          found.add(id);
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Returns the batches of one consumer. */
+  static Set<Integer> all(int consumer, State state) {
+    return state
+        .protocol()
+        .idsOf(status -> status instanceof Batch batch && batch.consumer() == consumer);
+  }
+
+  /** Returns the batches whose content flows into {@code values}. */
+  static Set<Integer> among(Collection<AbstractValue> values, State state) {
+    Set<Integer> found = Sources.ofAll(values, state);
+    found.removeIf(source -> !isBatch(source, state));
+    return found;
+  }
+
+  /** Returns {@code sources} without batches. */
+  public static Set<Integer> without(Set<Integer> sources, State state) {
+    Set<Integer> left = new TreeSet<>(sources);
+    left.removeIf(source -> isBatch(source, state));
+    return left;
+  }
+
+  /** Returns what a call on records yields that says nothing of their content. */
+  public static Optional<AbstractValue> call(Invocation invocation) {
+    if (invocation.calls(KafkaTypes.CONSUMER_RECORDS, "records")) {
+      return Optional.of(collection("java.util.List", invocation));
+    } else if (invocation.calls(KafkaTypes.CONSUMER_RECORDS, "iterator")) {
+      return Optional.of(collection("java.util.Iterator", invocation));
+    } else if (invocation.calls(KafkaTypes.CONSUMER_RECORDS, "spliterator")) {
+      return Optional.of(collection("java.util.Spliterator", invocation));
+    }
+    boolean known =
+        invocation
+            .type()
+            .filter(
+                type -> type.is(KafkaTypes.CONSUMER_RECORDS) || type.is(KafkaTypes.CONSUMER_RECORD))
+            .isPresent();
+    boolean about =
+        (known || invocation.type().isEmpty())
+            && invocation.arguments().isEmpty()
+            && ABOUT_RECORDS.contains(invocation.method());
+    if (!about || invocation.receiver().isEmpty()) {
+      return Optional.empty();
+    }
+    Set<Integer> sources = Sources.of(invocation.receiver().get(), invocation.state());
+    return sources.stream().anyMatch(source -> isBatch(source, invocation.state()))
+        ? Optional.of(AbstractValue.derivedFrom(without(sources, invocation.state())))
+        : Optional.empty();
+  }
+
+  private static AbstractValue collection(String type, Invocation invocation) {
+    return new Opaque(
+        Optional.of(
+            JavaType.library(type)
+                .withArguments(List.of(JavaType.library(KafkaTypes.CONSUMER_RECORD)))),
+        Sources.ofAll(invocation.receiver().map(List::of).orElseGet(List::of), invocation.state()));
+  }
+
+  /** Returns whether the only argument of a commit is no map of offsets. */
+  static boolean isTimeLimitOrCallback(AbstractValue value, State state) {
+    if (value instanceof AbstractValue.Scalar
+        || state.object(value, Closure.class).isPresent()
+        || state.object(value, Instance.class).isPresent()) {
+      return true;
+    }
+    Optional<JavaType> type =
+        state
+            .object(value, LibraryObject.class)
+            .map(LibraryObject::type)
+            .or(() -> value instanceof Opaque opaque ? opaque.type() : Optional.empty());
+    return type.filter(
+            known ->
+                known.is("java.time.Duration")
+                    || known.is(KafkaTypes.CONSUMERS + "OffsetCommitCallback"))
+        .isPresent();
+  }
+}

@@ -1,0 +1,107 @@
+package dev.eoslint.analyzer.dialect.kafka.consumer;
+
+import dev.eoslint.analyzer.dialect.kafka.typestate.ConsumerTypestate;
+import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.SpanningTransaction;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Who learns of a rebalance, and the transactions that one would meet. */
+public final class Subscriptions {
+
+  /** Attribute of a consumer: the call that subscribes it without a rebalance listener. */
+  private static final String UNHEARD = "subscribed without listener";
+
+  private static final String NO_LISTENER = "none";
+
+  private final FactCollector facts;
+
+  public Subscriptions(FactCollector facts) {
+    this.facts = facts;
+  }
+
+  /** Remembers whether a rebalance listener comes with a subscription. */
+  public static void remember(int consumer, Invocation invocation) {
+    State state = invocation.state();
+    state
+        .object(consumer, LibraryObject.class)
+        .ifPresent(
+            object ->
+                state.update(
+                    consumer,
+                    object.with(
+                        UNHEARD,
+                        isHeard(invocation)
+                            ? AbstractValue.opaque()
+                            : AbstractValue.known(NO_LISTENER, invocation.site()))));
+  }
+
+  /** A listener that does nothing when partitions are revoked is none. */
+  private static boolean isHeard(Invocation invocation) {
+    Optional<AbstractValue> listener = invocation.argument(1);
+    if (listener.isEmpty()) {
+      return false;
+    }
+    Optional<Instance> instance = invocation.state().object(listener.get(), Instance.class);
+    if (instance.isEmpty()) {
+      return true;
+    }
+    List<MethodSymbol> revoked = instance.get().type().methods("onPartitionsRevoked", 1);
+    return revoked.isEmpty() || !revoked.stream().allMatch(Subscriptions::isEmpty);
+  }
+
+  private static boolean isEmpty(MethodSymbol method) {
+    return method.declaration().body().filter(body -> body.statements().isEmpty()).isPresent();
+  }
+
+  /** Notes a transaction with earlier records of {@code consumer} that is open when it polls. */
+  public void polls(int consumer, Invocation invocation) {
+    Optional<Site> unheard = unheard(consumer, invocation.state());
+    if (unheard.isEmpty() || !isInGroup(consumer, invocation.state())) {
+      return;
+    }
+    State state = invocation.state();
+    for (int object : new TreeSet<>(state.objectsWithStatus())) {
+
+      for (Typestate status : state.statuses(object)) {
+        if (status instanceof InTransaction open
+            && open.caught().isEmpty()
+            && open.failed().isEmpty()
+            && open.scope().endsAtThreshold()
+            && open.detachments() == invocation.frame().detachments()
+            && open.scope().possibleConsumers().contains(consumer)) {
+          facts
+              .consuming()
+              .addSpanningTransaction(
+                  new SpanningTransaction(unheard.get(), invocation.site(), open.scope().begin()));
+        }
+      }
+    }
+  }
+
+  private static Optional<Site> unheard(int consumer, State state) {
+    return state
+        .object(consumer)
+        .filter(LibraryObject.class::isInstance)
+        .flatMap(object -> ((LibraryObject) object).attribute(UNHEARD))
+        .filter(how -> how.text().filter(NO_LISTENER::equals).isPresent())
+        .flatMap(how -> how.asValue().innermostOrigin());
+  }
+
+  private static boolean isInGroup(int consumer, State state) {
+    List<ConsumerTypestate.Polled> polls = PipelineJoining.polls(consumer, state);
+    return !polls.isEmpty()
+        && polls.stream()
+            .allMatch(poll -> poll.subscription() == ConsumerTypestate.Subscription.GROUP);
+  }
+}

@@ -1,0 +1,127 @@
+package dev.eoslint.analyzer.dialect.kafka.transaction;
+
+import dev.eoslint.analyzer.dialect.kafka.api.KafkaExceptions;
+import dev.eoslint.analyzer.dialect.kafka.typestate.FatalError;
+import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
+import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.ProducerCallFact;
+import dev.eoslint.analyzer.model.ProducerCall;
+import dev.eoslint.analyzer.model.ProducerState;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.SwallowedFencing;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Notes the calls of producers with the protocol states that they are made in. */
+public final class ProtocolRecord {
+
+  private final FactCollector facts;
+
+  public ProtocolRecord(FactCollector facts) {
+    this.facts = facts;
+  }
+
+  public void call(int producer, ProducerCall.Kind kind, Invocation invocation) {
+    Set<Typestate> statuses = invocation.state().statuses(producer);
+    if (kind != ProducerCall.Kind.ABORT) {
+      noteSwallowedFencing(statuses, Optional.of(invocation.site()), facts);
+    }
+    List<ProducerState> before =
+        statuses.isEmpty()
+            ? List.of(new ProducerState.Unseen())
+            : statuses.stream().map(ProtocolRecord::stateOf).distinct().toList();
+    facts
+        .protocol()
+        .addCall(
+            new ProducerCallFact(
+                invocation.site(),
+                kind,
+                before,
+                facts.client(producer),
+                invocation.frame().isConditionalInLoop(),
+                invocation.frame().handlesException(),
+                invocation.frame().path()));
+    if (ends(kind) && !endsOwn(before, invocation.frame())) {
+      facts
+          .protocol()
+          .addCompleting(invocation.frame().type().qualifiedName(), methodName(invocation.frame()));
+    }
+  }
+
+  private static boolean ends(ProducerCall.Kind kind) {
+    return kind == ProducerCall.Kind.COMMIT || kind == ProducerCall.Kind.ABORT;
+  }
+
+  /** A transaction that a method begins and ends itself says nothing of those of others. */
+  private static boolean endsOwn(List<ProducerState> before, Frame frame) {
+    Optional<Site> method = frame.method().map(each -> each.declaration().site());
+    return before.stream()
+        .allMatch(
+            state ->
+                state instanceof ProducerState.InTransaction open
+                    && method.filter(site -> site.contains(open.begin())).isPresent());
+  }
+
+  private static String methodName(Frame frame) {
+    return frame.method().map(each -> each.declaration().name()).orElse("");
+  }
+
+  /**
+   * Notes aborts that failed because of fencing, which a handler of everything swallowed.
+   *
+   * @param next the next call on the producer; absent when an execution ends
+   */
+  static void noteSwallowedFencing(
+      Set<Typestate> statuses, Optional<Site> next, FactCollector facts) {
+    for (Typestate status : statuses) {
+      if (status instanceof FatalError failed && failed.fallback().isPresent()) {
+        failed
+            .caught()
+            .filter(caught -> KafkaExceptions.isCatchAll(caught.exception()))
+            .ifPresent(
+                caught ->
+                    facts
+                        .protocol()
+                        .faults()
+                        .addSwallowedFencing(
+                            new SwallowedFencing(
+                                failed.call(), failed.fallback().get().handler(), caught, next)));
+      }
+    }
+  }
+
+  private static ProducerState stateOf(Typestate status) {
+    if (status instanceof ProducerTypestate.Created created) {
+      return new ProducerState.Created(created.site(), created.perhapsUsed());
+    } else if (status instanceof ProducerTypestate.Ready ready) {
+      return new ProducerState.Ready(ready.since(), ready.by(), ready.caught());
+    } else if (status instanceof ProducerTypestate.Initialised initialised) {
+      return new ProducerState.Initialised(initialised.since());
+    } else if (status instanceof InTransaction open) {
+      return new ProducerState.InTransaction(
+          open.scope().begin(),
+          open.scope().path(),
+          open.conditional(),
+          open.failed(),
+          open.caught());
+    } else if (status instanceof ProducerTypestate.Unanswered unanswered) {
+      return new ProducerState.Unanswered(
+          unanswered.call(), unanswered.kind(), unanswered.repeated(), unanswered.caught());
+    } else if (status instanceof FatalError failed) {
+      return stateOf(failed);
+    } else if (status instanceof ProducerTypestate.Closed closed) {
+      return new ProducerState.Closed(closed.after());
+    }
+    return new ProducerState.Unseen();
+  }
+
+  static ProducerState.Failed stateOf(FatalError failed) {
+    return new ProducerState.Failed(
+        failed.call(), failed.caught(), failed.abort(), failed.swallowed());
+  }
+}

@@ -1,0 +1,132 @@
+package dev.eoslint.analyzer.dialect.kafka.typestate;
+
+import dev.eoslint.analyzer.dialect.kafka.api.KafkaExceptions;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.facts.ScopeFact;
+import dev.eoslint.analyzer.model.ProducerState;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A producer in a transaction ({@code TransactionManager.State.IN_TRANSACTION}).
+ *
+ * @param scope the transaction
+ * @param loops the loops around its begin
+ * @param detachments on which thread it was begun
+ * @param conditional whether a condition inside the innermost of the loops decides on the begin
+ * @param locks the locks that were held at the begin
+ * @param failed the call that failed on the way here
+ * @param caught the handler that the failure came to
+ * @param behindFenced whether that handler stands behind one of {@code ProducerFencedException},
+ *     and no handler before it names another fatal error
+ */
+public record InTransaction(
+    ScopeFact scope,
+    List<Site> loops,
+    int detachments,
+    boolean conditional,
+    List<Frame.Lock> locks,
+    Optional<Site> failed,
+    Optional<ProducerState.Caught> caught,
+    boolean behindFenced)
+    implements ProducerTypestate {
+  public InTransaction {
+    locks = List.copyOf(locks);
+    loops = List.copyOf(loops);
+  }
+
+  public InTransaction whenFailed(Site call) {
+    return new InTransaction(
+        scope, loops, detachments, conditional, locks, Optional.of(call), caught, behindFenced);
+  }
+
+  public InTransaction recovered() {
+    return new InTransaction(
+        scope, loops, detachments, conditional, locks, Optional.empty(), Optional.empty(), false);
+  }
+
+  /**
+   * Returns whether the transaction is left open where the producer can be in any of {@code
+   * possible}: on all ways, on one that nothing decides on, or on the way out of a handler and not
+   * also on one without a failure, of which analysis does not know whether it completes it later.
+   */
+  public boolean isLeftIn(Set<Typestate> possible) {
+    return isCertain(possible) || !conditional || isOnlyAfterFailureIn(possible);
+  }
+
+  /** Returns whether a transaction is open in all of {@code possible}. */
+  public static boolean isCertain(Set<Typestate> possible) {
+    return possible.stream().allMatch(InTransaction.class::isInstance);
+  }
+
+  /** Returns whether it is only open behind a handler, of all ways that {@code possible} tells. */
+  public boolean isOnlyAfterFailureIn(Set<Typestate> possible) {
+    return caught.isPresent()
+        && possible.stream()
+            .noneMatch(
+                other ->
+                    other instanceof InTransaction open
+                        && open.caught.isEmpty()
+                        && open.scope.begin().equals(scope.begin()));
+  }
+
+  @Override
+  public boolean isUnfinished() {
+    return true;
+  }
+
+  @Override
+  public Typestate whenCaught(Handler handler) {
+    if (KafkaExceptions.isFatal(handler.exception())) {
+      return new FatalError(
+          failed.orElse(handler.site()),
+          Optional.of(ProducerTypestate.wayInto(handler)),
+          Optional.empty(),
+          false,
+          Optional.empty());
+    }
+    return new InTransaction(
+        scope,
+        loops,
+        detachments,
+        conditional,
+        locks,
+        failed,
+        Optional.of(ProducerTypestate.wayInto(handler)),
+        KafkaExceptions.isFallbackOfFencing(handler));
+  }
+
+  /** A failure that the code looks at may be handled as it should. */
+  @Override
+  public Typestate whenPerhapsToldApart() {
+    return caught.isPresent()
+        ? new InTransaction(
+            scope, loops, detachments, true, locks, Optional.empty(), Optional.empty(), false)
+        : this;
+  }
+
+  @Override
+  public Typestate whenTypeTested() {
+    return behindFenced
+        ? new InTransaction(scope, loops, detachments, conditional, locks, failed, caught, false)
+        : this;
+  }
+
+  @Override
+  public Typestate whenPerhapsCaught(Handler handler) {
+    return KafkaExceptions.isFatal(handler.exception()) ? whenCaught(handler) : afterUnseenUse();
+  }
+
+  @Override
+  public Typestate afterUnseenUse() {
+    return new ProducerTypestate.Unseen();
+  }
+
+  @Override
+  public Typestate afterOtherMethods() {
+    return new ProducerTypestate.Unseen();
+  }
+}

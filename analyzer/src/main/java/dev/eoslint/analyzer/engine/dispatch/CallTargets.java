@@ -1,0 +1,120 @@
+package dev.eoslint.analyzer.engine.dispatch;
+
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the methods of the project that a call means. */
+public final class CallTargets {
+
+  /** An interface with more implementations than this is not followed. */
+  private static final int MOST_IMPLEMENTATIONS = 4;
+
+  private static final String PRIMARY = "Primary";
+
+  /** A file that names it can have methods that it does not name. */
+  private static final String LOMBOK = "lombok";
+
+  private final JavaProject project;
+  private final List<LibrarySemantics> semantics;
+  private final Map<Question, List<TypeSymbol>> running = new HashMap<>();
+
+  public CallTargets(JavaProject project, List<LibrarySemantics> semantics) {
+    this.project = project;
+    this.semantics = semantics;
+  }
+
+  /** Returns the method of {@code type} that {@code call} means: the overload that fits best. */
+  public Optional<MethodSymbol> choose(TypeSymbol type, EvaluatedCall call, State state) {
+    List<MethodSymbol> candidates = type.methods(call.name(), call.arguments().size());
+    if (candidates.size() == 1) {
+      return Optional.of(candidates.get(0));
+    }
+    MethodSymbol best = null;
+    int bestScore = Integer.MIN_VALUE;
+    for (MethodSymbol candidate : candidates) {
+      int score = Overloads.score(candidate, call.arguments(), state);
+      if (score > bestScore) {
+        best = candidate;
+        bestScore = score;
+      }
+    }
+    return Optional.ofNullable(best);
+  }
+
+  /** Returns the types whose code runs when {@code call} is made on some {@code type}. */
+  public List<TypeSymbol> runningTypes(TypeSymbol type, EvaluatedCall call, State state) {
+    return running.computeIfAbsent(
+        new Question(type, choose(type, call, state), call.name(), call.arguments().size()),
+        question -> findRunningTypes(type, call, state));
+  }
+
+  /** A method of a type; no declaration of it is in view where it comes from a library. */
+  private record Question(
+      TypeSymbol type, Optional<MethodSymbol> declared, String name, int arguments) {}
+
+  private List<TypeSymbol> findRunningTypes(TypeSymbol type, EvaluatedCall call, State state) {
+    if (!isProvided(type)) {
+      return implementations(type, call, state);
+    }
+    Optional<MethodSymbol> method = choose(type, call, state);
+    if (hasBody(method)) {
+      return List.of(type);
+    }
+    // A part of it that the library leaves to the project is declared in an interface of its own.
+    return method
+        .map(MethodSymbol::owner)
+        .filter(owner -> !isProvided(owner))
+        .map(owner -> implementations(owner, call, state))
+        .orElseGet(List::of);
+  }
+
+  private boolean isProvided(TypeSymbol type) {
+    return semantics.stream().anyMatch(each -> each.provides(type));
+  }
+
+  private List<TypeSymbol> implementations(TypeSymbol type, EvaluatedCall call, State state) {
+    Predicate<TypeSymbol> runs = each -> isConcrete(each) && hasBody(choose(each, call, state));
+    Optional<TypeSymbol> first =
+        hasBody(choose(type, call, state))
+            ? Optional.of(type)
+            : project.subtypesOf(type).filter(runs).findFirst();
+    if (first.isEmpty()) {
+      return List.of();
+    }
+    Predicate<TypeSymbol> overrides =
+        runs.and(each -> choose(each, call, state).orElseThrow().owner().equals(each));
+    List<TypeSymbol> primary =
+        with(first.get(), project.subtypesMentioning(type, PRIMARY).filter(overrides))
+            .filter(each -> each.declaration().annotation(PRIMARY).isPresent())
+            .toList();
+    if (!primary.isEmpty()) {
+      return primary;
+    }
+    List<TypeSymbol> found =
+        with(first.get(), project.subtypesMentioning(type, call.name(), LOMBOK).filter(overrides))
+            .limit(MOST_IMPLEMENTATIONS + 1)
+            .toList();
+    return found.size() > MOST_IMPLEMENTATIONS ? List.of() : found;
+  }
+
+  private static Stream<TypeSymbol> with(TypeSymbol first, Stream<TypeSymbol> others) {
+    return Stream.concat(Stream.of(first), others).distinct();
+  }
+
+  private static boolean isConcrete(TypeSymbol type) {
+    return !type.declaration().modifiers().contains("abstract");
+  }
+
+  private static boolean hasBody(Optional<MethodSymbol> method) {
+    return method.flatMap(declared -> declared.declaration().body()).isPresent();
+  }
+}

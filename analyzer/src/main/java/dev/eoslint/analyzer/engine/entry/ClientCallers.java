@@ -1,0 +1,129 @@
+package dev.eoslint.analyzer.engine.entry;
+
+import dev.eoslint.analyzer.engine.entry.Mentions.Callee;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The methods that seem to lead to a client: they name one, or use a method or field that does.
+ *
+ * <p>Only names and declared types are looked at. What a caller that is missed would have called is
+ * executed on its own; lost is what only that caller does or tells.
+ */
+public final class ClientCallers {
+
+  private final RelevanceFilter words;
+  private final Map<Callee, List<Member>> users = new HashMap<>();
+  private final Map<TypeSymbol, Set<TypeSymbol>> relatives = new HashMap<>();
+  private final Set<Member> leading = new HashSet<>();
+  private final Set<TypeSymbol> owners = new HashSet<>();
+  private final Deque<Member> open = new ArrayDeque<>();
+
+  /** The field and all methods of one name. */
+  private record Member(TypeSymbol owner, String name) {}
+
+  /** Finds them among the methods of {@code types}. */
+  ClientCallers(List<TypeSymbol> types, RelevanceFilter words) {
+    this.words = words;
+    types.forEach(this::addRelatives);
+    types.forEach(this::addMembers);
+    while (!open.isEmpty()) {
+      passOn(open.remove());
+    }
+  }
+
+  public boolean contains(MethodSymbol method) {
+    return leading.contains(new Member(method.owner(), method.declaration().name()));
+  }
+
+  public boolean containsMemberOf(TypeSymbol type) {
+    return !Collections.disjoint(owners, type.lineage());
+  }
+
+  public boolean isClient(JavaType type) {
+    return words.name(type);
+  }
+
+  /** A method is called by the names of the types above and below its own. */
+  private void addRelatives(TypeSymbol type) {
+    for (TypeSymbol above : type.lineage()) {
+      relativesOf(type).add(above);
+      relativesOf(above).add(type);
+    }
+  }
+
+  private Set<TypeSymbol> relativesOf(TypeSymbol type) {
+    return relatives.computeIfAbsent(type, first -> new HashSet<>());
+  }
+
+  private void addMembers(TypeSymbol type) {
+    boolean isClient = words.describe(type);
+    add(new Member(type, Method.CONSTRUCTOR), Mentions.inInitialisers(type));
+    for (Variable field : type.declaration().fields()) {
+      Mentions mentions = Mentions.in(field, type);
+      add(new Member(type, field.name()), mentions);
+      if (field.initialiser().isPresent()) {
+        add(new Member(type, Method.CONSTRUCTOR), mentions);
+      }
+    }
+    for (Method method : type.declaration().methods()) {
+      Member member = new Member(type, method.name());
+      add(member, Mentions.in(new MethodSymbol(type, method)));
+      if (isClient) {
+        lead(member);
+      }
+    }
+  }
+
+  private void add(Member member, Mentions mentions) {
+    if (words.areAmong(mentions.words(), member.owner())) {
+
+      lead(member);
+    } else {
+      mentions
+          .callees()
+          .forEach(callee -> users.computeIfAbsent(callee, first -> new ArrayList<>()).add(member));
+    }
+  }
+
+  /** Where no declaration tells the type of a receiver, it is taken for one that the file names. */
+  private void passOn(Member member) {
+
+    Set<TypeSymbol> types = relativesOf(member.owner());
+    types.forEach(type -> usersOf(type.qualifiedName(), member).forEach(this::lead));
+    SourceTree sources = member.owner().project().sources();
+    Predicate<SourceFile> namesOne =
+        sources.perhapsContaining(types.stream().map(TypeSymbol::displayName).toList());
+    for (Member user : usersOf(Mentions.ANY_TYPE, member)) {
+      if (sources.file(user.owner().file().path()).filter(namesOne).isPresent()) {
+        lead(user);
+      }
+    }
+  }
+
+  private List<Member> usersOf(String type, Member member) {
+    return users.getOrDefault(new Callee(type, member.name()), List.of());
+  }
+
+  private void lead(Member member) {
+    if (leading.add(member)) {
+      open.add(member);
+      owners.add(member.owner());
+    }
+  }
+}

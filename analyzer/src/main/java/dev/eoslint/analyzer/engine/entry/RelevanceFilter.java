@@ -1,0 +1,74 @@
+package dev.eoslint.analyzer.engine.entry;
+
+import dev.eoslint.analyzer.frontend.java.scan.Preamble;
+import dev.eoslint.analyzer.frontend.java.scan.Tokens;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The words by which code shows that it is worth executing.
+ *
+ * @param ofFiles simple names of the types and methods with which a file drives a client
+ * @param ofMethods further names and texts that make a method of such a file, or of one that uses
+ *     it, count
+ */
+public record RelevanceFilter(List<String> ofFiles, List<String> ofMethods) {
+
+  /** Copies the words. */
+  public RelevanceFilter {
+    ofFiles = List.copyOf(ofFiles);
+    ofMethods = List.copyOf(ofMethods);
+  }
+
+  /** Returns the files that can matter and have one of the words in their code, in path order. */
+  List<SourceFile> filesOf(JavaProject project) {
+    return project.matteringContaining(ofFiles).stream()
+        .filter(file -> drives(Tokens.of(project.sources().text(file))))
+        .toList();
+  }
+
+  private boolean drives(Tokens tokens) {
+    Set<String> words = new HashSet<>(ofFiles);
+    Preamble.of(tokens).imports().stream()
+        .filter(each -> isOfJdk(each.name()))
+        .forEach(each -> words.remove(each.simpleName()));
+    return tokens.containOneOf(words);
+  }
+
+  /** Returns whether one of the words is among {@code names}, which the code of a type holds. */
+  boolean areAmong(Set<String> names, TypeSymbol in) {
+    return !Collections.disjoint(names, ofMethods)
+        || ofFiles.stream().anyMatch(word -> names.contains(word) && !isNamesake(word, in));
+  }
+
+  /** Returns whether one of the words is a super type or an annotation of {@code type}. */
+  boolean describe(TypeSymbol type) {
+    Set<String> names = new HashSet<>();
+    type.lineage()
+        .forEach(each -> each.superTypes().forEach(above -> names.add(above.simpleName())));
+    type.declaration().annotations().forEach(annotation -> names.add(annotation.simpleName()));
+    return areAmong(names, type);
+  }
+
+  /** Returns whether one of the words is the name of {@code type}. */
+  boolean name(JavaType type) {
+    return !isOfJdk(type.name()) && ofFiles.contains(type.simpleName());
+  }
+
+  /** The JDK has a {@code Consumer} too, and so have many projects. */
+  private static boolean isNamesake(String word, TypeSymbol in) {
+    return in.resolveName(word)
+        .filter(type -> isOfJdk(type.name()) || type.symbol().isPresent())
+        .isPresent();
+  }
+
+  private static boolean isOfJdk(String qualifiedName) {
+    return qualifiedName.startsWith("java.");
+  }
+}

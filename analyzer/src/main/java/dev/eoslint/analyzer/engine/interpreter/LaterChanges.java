@@ -1,0 +1,80 @@
+package dev.eoslint.analyzer.engine.interpreter;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.FieldChanges;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import java.util.List;
+
+/** Forgets what is not for ever, because methods of an object change it after construction. */
+final class LaterChanges {
+
+  private final FieldChanges fieldChanges;
+  private final List<LibrarySemantics> semantics;
+
+  LaterChanges(FieldChanges fieldChanges, List<LibrarySemantics> semantics) {
+    this.fieldChanges = fieldChanges;
+    this.semantics = semantics;
+  }
+
+  /** Forgets what construction made of the fields that some method of {@code type} changes. */
+  void forget(TypeSymbol type, AbstractValue self, State state) {
+    for (FieldSymbol field : fields(type)) {
+      state
+          .object(self, Instance.class)
+          .map(instance -> instance.fields().get(field.declaration().name()))
+          .ifPresent(value -> forget(field, value, self, state));
+    }
+  }
+
+  private void forget(FieldSymbol field, AbstractValue value, AbstractValue self, State state) {
+    if (!state.objects(value, ConfigMap.class).isEmpty() && fieldChanges.isFilledLater(field)) {
+      value.references().forEach(id -> overwrite(id, state));
+    }
+    boolean replaceable =
+        value instanceof AbstractValue.Scalar || isPlainLibraryObject(value, state);
+    if (replaceable && fieldChanges.isAssignedLater(field)) {
+      Fields.write(
+          self, field.declaration().name(), AbstractValue.derivedFrom(value.sources()), state);
+    }
+  }
+
+  private static List<FieldSymbol> fields(TypeSymbol type) {
+    return type.lineage().stream()
+        .flatMap(each -> FieldChanges.instanceFields(each).stream())
+        .toList();
+  }
+
+  private static void overwrite(int id, State state) {
+    state.object(id, ConfigMap.class).ifPresent(map -> state.update(id, map.overwritten()));
+  }
+
+  /** An object of a library that need not be told apart from others. */
+  private boolean isPlainLibraryObject(AbstractValue value, State state) {
+    return state
+        .object(value, LibraryObject.class)
+        .filter(
+            object ->
+                semantics.stream().noneMatch(each -> each.symbolic(object.type()).isPresent()))
+        .isPresent();
+  }
+
+  /** Until code runs on another thread, the methods of its object can turn any flag. */
+  void forgetFlags(AbstractValue object, State state) {
+    for (Instance instance : state.objects(object, Instance.class)) {
+      for (FieldSymbol field : fields(instance.type())) {
+        String name = field.declaration().name();
+        if (field.declaration().type().name().equals("boolean")
+            && instance.fields().get(name) instanceof AbstractValue.Scalar
+            && fieldChanges.isAssignedLater(field)) {
+          Fields.write(object, name, AbstractValue.opaque(), state);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,183 @@
+package dev.eoslint.analyzer.engine.interpreter;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.domain.Locals;
+import dev.eoslint.analyzer.engine.domain.Scalars;
+import dev.eoslint.analyzer.engine.exception.Exits;
+import dev.eoslint.analyzer.engine.query.TreeWalk;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Reads and writes static fields. Constants are evaluated once; other static fields belong to the
+ * state of the program, where one object holds those of each type.
+ */
+final class StaticFields {
+
+  private static final String EXPOSED = "static fields exposed";
+
+  private final Interpreter interpreter;
+  private final Map<FieldSymbol, AbstractValue> constants = new HashMap<>();
+  private final Map<FieldSymbol, Boolean> reassigned = new HashMap<>();
+
+  StaticFields(Interpreter interpreter) {
+    this.interpreter = interpreter;
+  }
+
+  /** Returns whether {@code field} is static, as those of interfaces always are. */
+  static boolean isStatic(FieldSymbol field) {
+    return field.declaration().isStatic() || isOfInterface(field);
+  }
+
+  private static boolean isOfInterface(FieldSymbol field) {
+    return field.owner().declaration().kind() == TypeDeclaration.Kind.INTERFACE;
+  }
+
+  AbstractValue read(FieldSymbol field, ExecutionContext at) {
+    AbstractValue known = constants.get(field);
+    if (known != null) {
+      return known;
+    }
+    AbstractValue value =
+        Scalars.seenAt(
+            interpreter.fields().read(holder(field, at), field, at), field.declaration().site());
+    if (!(value instanceof AbstractValue.Scalar)) {
+      doubtIfExposed(value, at.state());
+      return value;
+    } else if (field.declaration().isFinal() || isOfInterface(field)) {
+      constants.put(field, value);
+      return value;
+    }
+    return isReassigned(field) ? AbstractValue.opaque() : value;
+  }
+
+  /**
+   * Says that code of {@code type} runs unseen, which can fill any static map, also one that was
+   * not read so far.
+   *
+   * @return the object that holds the static fields of the type
+   */
+  static AbstractValue expose(TypeSymbol type, State state) {
+    AbstractValue holder = emptyHolder(type, state);
+    if (state.singleton(EXPOSED).isEmpty()) {
+      holder.references().forEach(id -> state.rememberSingleton(EXPOSED, id));
+    }
+    return holder;
+  }
+
+  private static void doubtIfExposed(AbstractValue value, State state) {
+    if (state.singleton(EXPOSED).isPresent()) {
+      for (int id : value.references()) {
+        state.object(id, ConfigMap.class).ifPresent(map -> state.update(id, map.incomplete()));
+      }
+    }
+  }
+
+  void write(FieldSymbol field, AbstractValue value, ExecutionContext at) {
+    Fields.write(holder(field, at), field.declaration().name(), value, at.state());
+  }
+
+  /** Returns the object that holds the static fields of a type, with {@code field} set. */
+  private AbstractValue holder(FieldSymbol field, ExecutionContext at) {
+    AbstractValue holder = emptyHolder(field.owner(), at.state());
+    boolean known =
+        at.state()
+            .object(holder, Instance.class)
+            .filter(instance -> instance.fields().containsKey(field.declaration().name()))
+            .isPresent();
+    if (!known) {
+      initialise(field, holder, at);
+    }
+    return holder;
+  }
+
+  /** Returns the id of the object that holds the static fields of {@code type}, if one was seen. */
+  static Optional<Integer> knownHolder(TypeSymbol type, State state) {
+    return state.singleton(holderName(type));
+  }
+
+  private static String holderName(TypeSymbol type) {
+    return "static " + type.qualifiedName();
+  }
+
+  private static AbstractValue emptyHolder(TypeSymbol type, State state) {
+    Optional<Integer> known = knownHolder(type, state);
+    if (known.isPresent()) {
+      return new AbstractValue.Reference(known.get());
+    }
+    AbstractValue.Reference holder =
+        state.reference(new Instance(type, Map.of(), Optional.empty()));
+    state.rememberSingleton(holderName(type), holder.id());
+    return holder;
+  }
+
+  /** Runs what gives a value to one static field, and not all that loading the class would run. */
+  private void initialise(FieldSymbol field, AbstractValue holder, ExecutionContext at) {
+    String name = field.declaration().name();
+    Locals caller = at.state().locals();
+    at.state().enter(Map.of());
+    Frame once =
+        at.frame().within(field.owner(), new AbstractValue.Null()).inScope(new Frame.Startup());
+    ExecutionContext inside = at.with(once).with(Exits.uncaught());
+    Fields.write(holder, name, new AbstractValue.Null(), at.state());
+    AbstractValue initial =
+        field.declaration().initialiser().isPresent()
+            ? interpreter.construction().initialValue(field.declaration(), inside)
+            : new AbstractValue.Null();
+    Fields.write(holder, name, initial, at.state());
+    field.owner().declaration().initialisers().stream()
+        .filter(TypeDeclaration.Initialiser::isStatic)
+        .filter(block -> mentions(block.body(), name))
+        .forEach(block -> interpreter.statements().execute(block.body(), inside));
+    at.state().restore(caller);
+  }
+
+  private static boolean mentions(Statement.Block block, String name) {
+    AtomicBoolean found = new AtomicBoolean();
+    new TreeWalk(
+            expression -> {
+              if (names(expression, name)) {
+                found.set(true);
+              }
+            })
+        .visit(block);
+    return found.get();
+  }
+
+  /** Returns whether code other than its initialiser gives a value to a static field. */
+  private boolean isReassigned(FieldSymbol field) {
+    return reassigned.computeIfAbsent(field, StaticFields::findsAssignment);
+  }
+
+  private static boolean findsAssignment(FieldSymbol field) {
+    if (!field.declaration().modifiers().contains("private")) {
+      return true;
+    }
+    AtomicBoolean found = new AtomicBoolean();
+    new TreeWalk(
+            expression -> {
+              if (expression instanceof Expression.Assignment assignment
+                  && names(assignment.target(), field.declaration().name())) {
+                found.set(true);
+              }
+            })
+        .visit(field.owner().declaration());
+    return found.get();
+  }
+
+  private static boolean names(Expression target, String name) {
+    return (target instanceof Expression.Name simple && simple.identifier().equals(name))
+        || (target instanceof Expression.Select select && select.name().equals(name));
+  }
+}

@@ -1,0 +1,150 @@
+package dev.eoslint.analyzer.engine.interpreter;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.domain.Locals;
+import dev.eoslint.analyzer.engine.exception.Exits;
+import dev.eoslint.analyzer.engine.query.FieldChanges;
+import dev.eoslint.analyzer.engine.query.Lifecycle;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Makes the objects that come from outside: what unseen callers and frameworks pass, and the
+ * instances that they construct.
+ */
+final class SymbolicInputs {
+
+  private final Interpreter interpreter;
+  private final FieldChanges fieldChanges;
+  private final Map<String, List<LibrarySemantics>> following = new HashMap<>();
+  private final Map<TypeSymbol, Lifecycle> lifecycles = new HashMap<>();
+
+  SymbolicInputs(Interpreter interpreter, FieldChanges fieldChanges) {
+    this.interpreter = interpreter;
+    this.fieldChanges = fieldChanges;
+  }
+
+  /** Returns the arguments that an unseen caller or a framework passes to {@code method}. */
+  List<AbstractValue> parameters(MethodSymbol method, State state, Frame frame) {
+    List<AbstractValue> arguments = new ArrayList<>();
+    for (Variable parameter : method.declaration().parameters()) {
+      arguments.add(
+          interpreter
+              .injected(parameter, method.owner(), state, frame)
+              .orElseGet(() -> fromOutside(parameter, method.owner(), state, frame)));
+    }
+    return arguments;
+  }
+
+  private AbstractValue fromOutside(Variable variable, TypeSymbol owner, State state, Frame frame) {
+    return materialise(AbstractValue.opaque(), owner.resolve(variable.type()), state, frame);
+  }
+
+  /** Returns {@code value} with its type, as an object if some semantics must tell it apart. */
+  AbstractValue materialise(AbstractValue value, JavaType type, State state, Frame frame) {
+    if (!(value instanceof AbstractValue.Opaque opaque)) {
+      return value;
+    }
+    for (LibrarySemantics semantics : following(type)) {
+      Optional<HeapObject> object = semantics.symbolic(type);
+      if (object.isPresent()) {
+        AbstractValue.Reference reference = state.reference(object.get());
+        semantics
+            .statusFromOutside(type)
+            .ifPresent(status -> state.setStatus(reference.id(), status));
+        return reference;
+      }
+    }
+    return new AbstractValue.Opaque(
+        Optional.of(opaque.type().orElse(type)), opaque.sources(), opaque.reply());
+  }
+
+  /** Returns the one instance of {@code type} that a container or unseen caller made. */
+  AbstractValue singleton(TypeSymbol type, State state, Frame frame) {
+    Optional<Integer> known = state.singleton(type.qualifiedName());
+    if (known.isPresent()) {
+      return new AbstractValue.Reference(known.get());
+    }
+    int id = state.allocate(new Instance(type, Map.of(), Optional.empty()));
+    state.rememberSingleton(type.qualifiedName(), id);
+    AbstractValue self = new AbstractValue.Reference(id);
+    if (type.declaration().kind() != TypeDeclaration.Kind.CLASS
+        && type.declaration().kind() != TypeDeclaration.Kind.RECORD) {
+      return self;
+    }
+    ExecutionContext at =
+        new ExecutionContext(
+            state, frame.within(type, self).inScope(new Frame.Startup()), Exits.uncaught());
+    interpreter.detours().construct(type, at, () -> start(type, self, at));
+    interpreter.framework().fill(self, type, state);
+    return self;
+  }
+
+  private AbstractValue start(TypeSymbol type, AbstractValue self, ExecutionContext at) {
+    Locals caller = at.state().locals();
+    injectFields(type, self, at);
+    Lifecycle lifecycle = lifecycles.computeIfAbsent(type, this::findLifecycle);
+    Optional<MethodSymbol> constructor = lifecycle.constructor();
+    List<AbstractValue> arguments =
+        constructor.map(each -> parameters(each, at.state(), at.frame())).orElseGet(List::of);
+    interpreter.construction().construct(type, constructor, self, arguments, at);
+    lifecycle.starters().forEach(starter -> runIfDue(starter, self, at));
+    interpreter.laterChanges().forget(type, self, at.state());
+    at.state().restore(caller);
+    return self;
+  }
+
+  private void injectFields(TypeSymbol type, AbstractValue self, ExecutionContext at) {
+    for (TypeSymbol declaring : type.lineage()) {
+      for (Variable field : declaring.declaration().fields()) {
+        if (field.initialiser().isEmpty() && !field.isStatic()) {
+          interpreter
+              .injected(field, declaring, at.state(), at.frame())
+              .ifPresent(value -> Fields.write(self, field.name(), value, at.state()));
+        }
+      }
+    }
+  }
+
+  /** What opens a client only runs where construction has left that open. */
+  private void runIfDue(Lifecycle.Starter starter, AbstractValue self, ExecutionContext at) {
+    if (starter.runs(field -> isOpen(field, self, at.state()))) {
+      MethodSymbol method = starter.method();
+      List<AbstractValue> arguments = parameters(method, at.state(), at.frame());
+      interpreter.methodRuns().invoke(method, self, arguments, method.declaration().nameSite(), at);
+    }
+  }
+
+  private Lifecycle findLifecycle(TypeSymbol type) {
+    return Lifecycle.of(type, fieldChanges, field -> !following(field).isEmpty());
+  }
+
+  /** Returns the semantics that tell objects of {@code type} apart. */
+  private List<LibrarySemantics> following(JavaType type) {
+    return following.computeIfAbsent(
+        type.name(),
+        name ->
+            interpreter.semantics().stream()
+                .filter(each -> each.symbolic(type).isPresent())
+                .toList());
+  }
+
+  private static boolean isOpen(String field, AbstractValue self, State state) {
+    return state.objects(self, Instance.class).stream()
+        .map(instance -> instance.fields().get(field))
+        .allMatch(value -> value == null || value instanceof AbstractValue.Null);
+  }
+}

@@ -1,0 +1,72 @@
+package dev.eoslint.analyzer.engine.query;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Answer;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Notes which way decisions on the answers to questions go. */
+public final class Decisions {
+
+  private Decisions() {}
+
+  /**
+   * Notes in {@code state} that a condition held or not.
+   *
+   * @param site the condition
+   * @param condition what it was evaluated to
+   */
+  public static void note(Site site, AbstractValue condition, boolean taken, State state) {
+    for (int source : condition.sources()) {
+      Optional<Boolean> yes =
+          condition
+              .reply()
+              .filter(reply -> reply.question() == source)
+              .map(reply -> taken != reply.negated());
+      answer(source, state)
+          .ifPresent(
+              answer ->
+                  state.setStatus(source, answer.with(site, new Answer.Decision(taken, yes))));
+    }
+  }
+
+  /**
+   * Returns the questions whose answers went different ways on {@code states}: what differs between
+   * those paths depends on them.
+   */
+  public static Set<Integer> dividing(List<State> states) {
+    Set<Integer> found = new TreeSet<>();
+    if (states.size() < 2) {
+      return found;
+    }
+    for (State state : states) {
+      for (int object : state.protocol().idsOf(Answer.class::isInstance)) {
+        Optional<Answer> here = answer(object, state);
+        if (states.stream().anyMatch(other -> !answer(object, other).equals(here))) {
+          found.add(object);
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Returns the questions whose answers flow into {@code value}. */
+  public static Set<Integer> questions(AbstractValue value, State state) {
+    Set<Integer> found = new TreeSet<>();
+    value.sources().stream()
+        .filter(source -> answer(source, state).isPresent())
+        .forEach(found::add);
+    return found;
+  }
+
+  private static Optional<Answer> answer(int object, State state) {
+    return state.statuses(object).stream()
+        .filter(Answer.class::isInstance)
+        .map(Answer.class::cast)
+        .findFirst();
+  }
+}

@@ -1,0 +1,88 @@
+package dev.eoslint.analyzer.engine.query;
+
+import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * How a container or an unseen caller brings an object of a class to life.
+ *
+ * @param constructor the one that is marked for injection, or else the one with most parameters
+ * @param starters what may run behind it, in order
+ */
+public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starters) {
+
+  private static final Set<String> INJECTING = Set.of("Autowired", "Inject");
+
+  /**
+   * A method that a container calls, or one without parameters that gives a value to a client.
+   *
+   * @param clients the fields with clients that it gives a value to
+   */
+  public record Starter(MethodSymbol method, List<String> clients) {
+
+    /** Returns whether it runs, where {@code open} tells the fields that have no value yet. */
+    public boolean runs(Predicate<String> open) {
+      return FieldChanges.isStarting(method.declaration()) || clients.stream().anyMatch(open);
+    }
+  }
+
+  /**
+   * Finds that of {@code type}.
+   *
+   * @param isClient whether some semantics follow the objects of a type
+   */
+  public static Lifecycle of(TypeSymbol type, FieldChanges changes, Predicate<JavaType> isClient) {
+    return new Lifecycle(
+        chosenConstructor(type),
+        type.lineage().stream().flatMap(each -> starters(each, changes, isClient)).toList());
+  }
+
+  private static Stream<Starter> starters(
+      TypeSymbol type, FieldChanges changes, Predicate<JavaType> isClient) {
+    List<FieldSymbol> clients =
+        FieldChanges.instanceFields(type).stream()
+            .filter(field -> isClient.test(type.resolve(field.declaration().type())))
+            .toList();
+    return FieldChanges.instanceMethods(type).stream()
+        .map(
+            method -> new Starter(new MethodSymbol(type, method), opened(method, clients, changes)))
+        .filter(starter -> starter.runs(field -> true));
+  }
+
+  private static List<String> opened(
+      Method method, List<FieldSymbol> clients, FieldChanges changes) {
+    return clients.stream()
+        .filter(field -> method.parameters().isEmpty() && changes.assigns(method, field))
+        .map(field -> field.declaration().name())
+        .toList();
+  }
+
+  private static Optional<MethodSymbol> chosenConstructor(TypeSymbol type) {
+    List<Method> constructors =
+        type.declaration().methods().stream().filter(Method::isConstructor).toList();
+    Optional<Method> marked =
+        constructors.stream()
+            .filter(
+                each ->
+                    each.annotations().stream()
+                        .map(Annotation::simpleName)
+                        .anyMatch(INJECTING::contains))
+            .findFirst();
+    return marked
+        .or(
+            () ->
+                constructors.stream()
+                    .max(Comparator.comparingInt(each -> each.parameters().size())))
+        .map(method -> new MethodSymbol(type, method));
+  }
+}

@@ -1,0 +1,49 @@
+package dev.eoslint.analyzer.engine.query;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.model.Value;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** Variables that a loop changes: their value in a round is not the one before the loop. */
+public final class LoopVariables {
+
+  private final Set<String> changed = new LinkedHashSet<>();
+
+  public LoopVariables(Statement.Loop loop) {
+    TreeWalk walk =
+        new TreeWalk(
+            expression -> {
+              if (expression instanceof Expression.Assignment assignment) {
+                name(assignment.target()).ifPresent(changed::add);
+              } else if (expression instanceof Expression.Unary unary
+                  && (unary.operator().equals("++") || unary.operator().equals("--"))) {
+                name(unary.operand()).ifPresent(changed::add);
+              }
+            });
+    walk.visit(loop.body());
+    loop.updates().forEach(walk::visit);
+    loop.condition().ifPresent(walk::visit);
+  }
+
+  /** Makes the counters and texts that the loop changes unknown; flags are followed. */
+  public void forget(State state) {
+    for (String variable : changed) {
+      Optional<AbstractValue> value = state.variable(variable);
+      boolean flag = value.filter(it -> it.isKnown(true) || it.isKnown(false)).isPresent();
+      if (!flag && value.isPresent() && value.get() instanceof AbstractValue.Scalar scalar) {
+        state.makeUnknown(variable, new AbstractValue.Scalar(Value.unknown(), scalar.sources()));
+      }
+    }
+  }
+
+  private static Optional<String> name(Expression target) {
+    return target instanceof Expression.Name name
+        ? Optional.of(name.identifier())
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,305 @@
+package dev.eoslint.analyzer.engine.typestate;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The protocol states that an object can be in, each with the flags that hold when it is in it. */
+public final class GuardedTypestates {
+
+  /** The flags by protocol state; none where it is possible whatever they are. */
+  private final Map<Typestate, Map<Flag, Boolean>> conditions;
+
+  /** All flags of the conditions, which each call and assignment looks through. */
+  private Flag @Nullable [] flags;
+
+  /** Takes conditions that nobody changes afterwards. */
+  GuardedTypestates(Map<Typestate, Map<Flag, Boolean>> conditions) {
+    this.conditions = conditions;
+  }
+
+  public static GuardedTypestates certain(Typestate status) {
+    return new GuardedTypestates(Map.of(status, Map.of()));
+  }
+
+  public static GuardedTypestates anyOf(Set<Typestate> statuses) {
+    Map<Typestate, Map<Flag, Boolean>> all = new LinkedHashMap<>();
+    statuses.forEach(status -> all.put(status, Map.of()));
+    return new GuardedTypestates(all);
+  }
+
+  Map<Typestate, Map<Flag, Boolean>> conditions() {
+    return Collections.unmodifiableMap(conditions);
+  }
+
+  public Set<Typestate> all() {
+    return conditions().keySet();
+  }
+
+  public boolean isAny(Predicate<Typestate> property) {
+    for (Typestate status : conditions.keySet()) {
+      if (property.test(status)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns what is possible where two paths meet.
+   *
+   * @param here the flags that hold on this path and not on the other one
+   * @param there the flags that hold on the other path and not on this one
+   */
+  public GuardedTypestates or(
+      GuardedTypestates other, Map<Flag, Boolean> here, Map<Flag, Boolean> there) {
+
+    if (equals(other)) {
+      return this;
+    }
+    Map<Typestate, Map<Flag, Boolean>> joined = new LinkedHashMap<>();
+    conditions.forEach(
+        (status, when) -> {
+          Map<Flag, Boolean> whenThere = other.conditions.get(status);
+          joined.put(
+              status, whenThere == null ? with(when, here) : onBoth(when, here, whenThere, there));
+        });
+    other.conditions.forEach(
+        (status, when) -> {
+          if (!conditions.containsKey(status)) {
+            joined.put(status, with(when, there));
+          }
+        });
+    return new GuardedTypestates(withCommonAnswer(joined));
+  }
+
+  private static Map<Flag, Boolean> onBoth(
+      Map<Flag, Boolean> whenHere,
+      Map<Flag, Boolean> here,
+      Map<Flag, Boolean> whenThere,
+      Map<Flag, Boolean> there) {
+    return whenHere.equals(whenThere)
+        ? whenHere
+        : inCommon(with(whenHere, here), with(whenThere, there));
+  }
+
+  private static Map<Flag, Boolean> with(Map<Flag, Boolean> when, Map<Flag, Boolean> more) {
+    if (more.isEmpty()) {
+      return when;
+    }
+    Map<Flag, Boolean> extended = new LinkedHashMap<>(when);
+    more.forEach(extended::putIfAbsent);
+    return extended;
+  }
+
+  private static Map<Flag, Boolean> inCommon(Map<Flag, Boolean> left, Map<Flag, Boolean> right) {
+    Map<Flag, Boolean> common = new LinkedHashMap<>();
+    left.forEach(
+        (flag, value) -> {
+          if (value.equals(right.get(flag))) {
+            common.put(flag, value);
+          }
+        });
+    return common;
+  }
+
+  private static Map<Typestate, Map<Flag, Boolean>> withCommonAnswer(
+      Map<Typestate, Map<Flag, Boolean>> joined) {
+    List<Answer> answers = new ArrayList<>();
+    for (Typestate status : joined.keySet()) {
+      if (status instanceof Answer answer) {
+        answers.add(answer);
+      }
+    }
+    if (answers.size() > 1) {
+      answers.forEach(joined::remove);
+      joined.put(Answer.common(answers), Map.of());
+    }
+    return joined;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // most changes leave most protocol states as they are
+  public GuardedTypestates map(UnaryOperator<Typestate> change) {
+    boolean any = false;
+    for (Typestate status : conditions.keySet()) {
+      any |= change.apply(status) != status;
+    }
+    return any ? changed(change) : this;
+  }
+
+  private GuardedTypestates changed(UnaryOperator<Typestate> change) {
+    Map<Typestate, Map<Flag, Boolean>> changed = new LinkedHashMap<>();
+    conditions.forEach(
+        (status, when) -> changed.merge(change.apply(status), when, GuardedTypestates::inCommon));
+    return new GuardedTypestates(changed);
+  }
+
+  public GuardedTypestates move(Function<Typestate, Optional<Typestate>> step) {
+    Map<Typestate, Map<Flag, Boolean>> moved = new LinkedHashMap<>();
+    conditions.forEach(
+        (status, when) ->
+            step.apply(status)
+                .ifPresent(next -> moved.merge(next, when, GuardedTypestates::inCommon)));
+    return new GuardedTypestates(moved);
+  }
+
+  /**
+   * Returns the flags that tell {@code some} of the protocol states from all others, each with the
+   * value that it has in those.
+   */
+  public Map<Flag, Boolean> telling(Predicate<Typestate> some) {
+    if (!isDivided(some)) {
+      return Map.of();
+    }
+    Map<Flag, Boolean> telling = new LinkedHashMap<>();
+    conditions.forEach(
+        (status, when) ->
+            when.forEach((flag, value) -> telling.put(flag, value == some.test(status))));
+    telling.entrySet().removeIf(flag -> !tells(flag.getKey(), flag.getValue(), some));
+    return telling;
+  }
+
+  private boolean tells(Flag flag, boolean value, Predicate<Typestate> some) {
+    return conditions.entrySet().stream()
+        .allMatch(
+            possible ->
+                Boolean.valueOf(value == some.test(possible.getKey()))
+                    .equals(possible.getValue().get(flag)));
+  }
+
+  private boolean isDivided(Predicate<Typestate> some) {
+    return conditions.keySet().stream().anyMatch(some)
+        && !conditions.keySet().stream().allMatch(some);
+  }
+
+  /** Returns what is possible when {@code flag} has this value; all if that excludes everything. */
+  public GuardedTypestates when(Flag flag, boolean value) {
+    if (!dependOn(flag)) {
+      return this;
+    }
+    Map<Typestate, Map<Flag, Boolean>> left = new LinkedHashMap<>(conditions);
+    left.values().removeIf(when -> Boolean.valueOf(!value).equals(when.get(flag)));
+    return left.isEmpty() || left.size() == conditions.size() ? this : new GuardedTypestates(left);
+  }
+
+  /** Returns the same without what depends on a flag that may have changed. */
+  public GuardedTypestates without(Flag assigned) {
+    return dependOn(assigned) ? withoutFlags(flag -> flag.dependsOn(assigned)) : this;
+  }
+
+  /** Returns the same without the flags of calls that came after {@code activation}. */
+  public GuardedTypestates withoutCallsAfter(int activation) {
+    for (Flag flag : flags()) {
+      if (flag.isOfCallAfter(activation)) {
+        return withoutFlags(each -> each.isOfCallAfter(activation));
+      }
+    }
+    return this;
+  }
+
+  /** Returns the same with {@code to} in the place of {@code from}. */
+  public GuardedTypestates renamed(Flag from, Flag to, boolean negated) {
+    if (!dependOn(from)) {
+      return this;
+    }
+    Map<Typestate, Map<Flag, Boolean>> changed = new LinkedHashMap<>();
+    conditions.forEach(
+        (status, when) -> {
+          Map<Flag, Boolean> renamed = new LinkedHashMap<>();
+          when.forEach(
+              (flag, value) ->
+                  renamed.put(flag.renamed(from, to), value != (negated && flag.equals(from))));
+          changed.put(status, renamed);
+        });
+    return new GuardedTypestates(changed);
+  }
+
+  /** Returns the same where {@code to} holds whenever {@code from} does, or does not. */
+  public GuardedTypestates copied(Flag from, Flag to, boolean negated) {
+    if (!dependOn(from)) {
+      return this;
+    }
+    Map<Typestate, Map<Flag, Boolean>> changed = new LinkedHashMap<>();
+    conditions.forEach(
+        (status, when) -> {
+          Map<Flag, Boolean> extended = new LinkedHashMap<>(when);
+          when.forEach(
+              (flag, value) -> {
+                if (!flag.renamed(from, to).equals(flag)) {
+                  extended.put(flag.renamed(from, to), value != (negated && flag.equals(from)));
+                }
+              });
+          changed.put(status, extended);
+        });
+    return new GuardedTypestates(changed);
+  }
+
+  /** Replaces the protocol states that do not depend on which constant something is. */
+  public GuardedTypestates mapNotToldApartBy(
+      Collection<Flag> flags, UnaryOperator<Typestate> change) {
+    Map<Typestate, Map<Flag, Boolean>> changed = new LinkedHashMap<>();
+    conditions.forEach(
+        (status, when) -> {
+          boolean toldApart = flags.stream().anyMatch(flag -> tellsConstant(flag, when));
+          Typestate now = toldApart ? status : change.apply(status);
+          changed.merge(now, when, GuardedTypestates::inCommon);
+        });
+    return changed.equals(conditions) ? this : new GuardedTypestates(changed);
+  }
+
+  private static boolean tellsConstant(Flag flag, Map<Flag, Boolean> when) {
+    return Boolean.TRUE.equals(when.get(flag.whetherNull()))
+        || when.keySet().stream()
+            .anyMatch(told -> told.isAbout(flag) && told.aspect() instanceof Flag.IsConstant);
+  }
+
+  private GuardedTypestates withoutFlags(Predicate<Flag> gone) {
+
+    Map<Typestate, Map<Flag, Boolean>> changed = new LinkedHashMap<>();
+    conditions.forEach(
+        (status, when) -> {
+          Map<Flag, Boolean> kept = new LinkedHashMap<>(when);
+          kept.keySet().removeIf(gone);
+          changed.put(status, kept);
+        });
+    return new GuardedTypestates(changed);
+  }
+
+  /** Returns whether a flag of the conditions tells something of a variable or field. */
+  private boolean dependOn(Flag variable) {
+    for (Flag flag : flags()) {
+      if (flag.owner() == variable.owner() && flag.dependsOn(variable)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Flag[] flags() {
+    if (flags == null) {
+      List<Flag> all = new ArrayList<>();
+      conditions.values().forEach(when -> all.addAll(when.keySet()));
+      flags = all.toArray(new Flag[0]);
+    }
+    return flags;
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof GuardedTypestates possible && conditions.equals(possible.conditions);
+  }
+
+  @Override
+  public int hashCode() {
+    return conditions.hashCode();
+  }
+}

@@ -1,0 +1,256 @@
+package dev.eoslint.analyzer.facts;
+
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.model.Action;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Collects what the dialects see over all executions. Object ids only mean something within one
+ * execution, so what is kept by id is forgotten when the next one starts.
+ */
+public final class FactCollector {
+
+  private final List<ClientFact> producers = new ArrayList<>();
+  private final List<ClientFact> consumers = new ArrayList<>();
+  private final List<ScopeFact> scopes = new ArrayList<>();
+  private final List<PipelineFact> pipelines = new ArrayList<>();
+  private final List<Action.Send> plainSends = new ArrayList<>();
+  private final StreamsFacts streams = new StreamsFacts();
+  private final TopicFacts topics = new TopicFacts();
+  private final Map<Integer, ClientFact> clientsByObject = new HashMap<>();
+  private final Map<Integer, PipelineFact> pipelinesByConsumer = new HashMap<>();
+  private final ProtocolFacts protocol = new ProtocolFacts();
+  private final ConsumerFacts consuming = new ConsumerFacts();
+  private final Set<Integer> signals = new HashSet<>();
+  private final Map<Integer, Frame> creations = new HashMap<>();
+  private final LoopFacts loops = new LoopFacts();
+  private final Set<ResendFact> resends = new LinkedHashSet<>();
+  private final SendingFacts sending = new SendingFacts();
+  private final ContainerFacts containers = new ContainerFacts();
+  private int execution;
+  private Optional<String> program = Optional.empty();
+
+  /** Starts a new execution, from a main method of the class {@code mainClass} or not. */
+  public void startExecution(Optional<String> mainClass) {
+    clientsByObject.clear();
+    pipelinesByConsumer.clear();
+    signals.clear();
+    creations.clear();
+    loops.startExecution();
+    execution++;
+    program = mainClass;
+  }
+
+  /** Returns a number that tells this execution apart from others. */
+  public int execution() {
+    return execution;
+  }
+
+  /** Returns the main class that the execution started from. */
+  public Optional<String> program() {
+    return program;
+  }
+
+  /** Returns what is seen of the protocol of transactions. */
+  public ProtocolFacts protocol() {
+    return protocol;
+  }
+
+  /** Returns what is seen of the use of consumers. */
+  public ConsumerFacts consuming() {
+    return consuming;
+  }
+
+  /** Remembers a record that is sent again. */
+  public void addResend(ResendFact resend) {
+    resends.add(resend);
+  }
+
+  public List<ResendFact> resends() {
+    return List.copyOf(resends);
+  }
+
+  /** Returns what is seen of poll loops. */
+  public LoopFacts loops() {
+    return loops;
+  }
+
+  /** Returns what is seen of the results of sends. */
+  public SendingFacts sending() {
+    return sending;
+  }
+
+  /** Returns what is seen of listener containers outside of the beans that make them. */
+  public ContainerFacts containers() {
+    return containers;
+  }
+
+  /** Remembers a producer; {@code object} is its id in this execution. */
+  public void addProducer(int object, ClientFact producer) {
+    producers.add(producer);
+    clientsByObject.put(object, producer);
+  }
+
+  /** Says where in this execution the producer is created. */
+  public void createdIn(int object, Frame frame) {
+    creations.put(object, frame);
+  }
+
+  /** Returns where in this execution a producer is created. */
+  public Optional<Frame> creation(int object) {
+    return Optional.ofNullable(creations.get(object));
+  }
+
+  /** Returns the producers that are created in this execution. */
+  public Set<Integer> created() {
+    return Set.copyOf(creations.keySet());
+  }
+
+  /** Remembers a producer that is described by configuration alone. */
+  public void addProducer(ClientFact producer) {
+    producers.add(producer);
+  }
+
+  /** Remembers a consumer; {@code object} is its id in this execution. */
+  public void addConsumer(int object, ClientFact consumer) {
+    consumers.add(consumer);
+    clientsByObject.put(object, consumer);
+  }
+
+  /** Remembers a consumer that is described by configuration alone. */
+  public void addConsumer(ClientFact consumer) {
+    consumers.add(consumer);
+  }
+
+  /** Says that the object {@code id} of this execution is {@code client}. */
+  public void attach(int id, ClientFact client) {
+    clientsByObject.put(id, client);
+  }
+
+  /** Returns the client that the object {@code id} is. */
+  public Optional<ClientFact> client(int id) {
+    return Optional.ofNullable(clientsByObject.get(id));
+  }
+
+  /** Says that code of this execution gives the signal that others wait for at the object. */
+  public void addSignal(int object) {
+    signals.add(object);
+  }
+
+  /** Returns whether code of this execution gives the signal of the object. */
+  public boolean isSignalled(int object) {
+    return signals.contains(object);
+  }
+
+  /** Remembers a transaction. */
+  public void addScope(ScopeFact scope) {
+    scopes.add(scope);
+  }
+
+  /**
+   * Returns the processing of the consumer {@code id}, which {@code fresh} describes if it is new.
+   */
+  public PipelineFact pipeline(int id, PipelineFact fresh) {
+    PipelineFact known = pipelinesByConsumer.get(id);
+    if (known == null) {
+      known = fresh;
+      pipelinesByConsumer.put(id, fresh);
+      pipelines.add(fresh);
+    }
+    return known;
+  }
+
+  /** Remembers a pipeline that a framework drives. */
+  public void addPipeline(PipelineFact pipeline) {
+    pipelines.add(pipeline);
+  }
+
+  /** Remembers something that is sent outside of any transaction. */
+  public void addPlainSend(Action.Send send) {
+    if (!plainSends.contains(send)) {
+      plainSends.add(send);
+    }
+  }
+
+  /** Adds {@code action} to the transaction or processing that frameworks hold around it. */
+  public boolean addToEnclosing(Action action, Frame frame) {
+    Optional<ScopeFact> transaction = innermost(ScopeFact.class, frame);
+    if (transaction.isPresent()) {
+      ScopeFact scope = transaction.get();
+      scope.add(Actions.withPath(action, scope.pathFrom(frame.path())));
+      return true;
+    }
+    Optional<PipelineFact> processing = innermost(PipelineFact.class, frame);
+    processing.ifPresent(
+        pipeline -> pipeline.add(Actions.withPath(action, pipeline.pathFrom(frame.path()))));
+    return processing.isPresent();
+  }
+
+  /**
+   * Returns the transaction that code opens around {@code frame} in the processing of records whose
+   * container holds none open.
+   */
+  public Optional<ScopeFact> ownTransaction(Frame frame) {
+    return processing(frame).flatMap(pipeline -> innermost(ScopeFact.class, frame));
+  }
+
+  /** Returns the processing around {@code frame} whose container holds no transaction open. */
+  public Optional<PipelineFact> processing(Frame frame) {
+    return innermost(PipelineFact.class, frame);
+  }
+
+  private static <T extends Frame.EnclosingScope> Optional<T> innermost(
+      Class<T> form, Frame frame) {
+    return frame.scopes().stream()
+        .filter(form::isInstance)
+        .map(form::cast)
+        .reduce((outer, inner) -> inner);
+  }
+
+  /** Returns the topics that code creates or configures. */
+  public TopicFacts topics() {
+    return topics;
+  }
+
+  /** Returns what is seen of Kafka Streams. */
+  public StreamsFacts streams() {
+    return streams;
+  }
+
+  public List<ClientFact> producers() {
+    return Merging.merged(producers);
+  }
+
+  public List<ClientFact> consumers() {
+    return Merging.merged(consumers);
+  }
+
+  /** Returns the transactions, those seen several times once. */
+  public List<ScopeFact> scopes() {
+    List<ScopeFact> distinct = new ArrayList<>();
+    for (ScopeFact scope : scopes) {
+      Optional<ScopeFact> known = distinct.stream().filter(scope::sameAs).findFirst();
+      if (known.isPresent()) {
+        known.get().absorb(scope);
+      } else {
+        distinct.add(scope);
+      }
+    }
+    return distinct;
+  }
+
+  public List<PipelineFact> pipelines() {
+    return List.copyOf(pipelines);
+  }
+
+  public List<Action.Send> plainSends() {
+    return List.copyOf(plainSends);
+  }
+}

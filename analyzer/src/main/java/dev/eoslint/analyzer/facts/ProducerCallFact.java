@@ -1,0 +1,33 @@
+package dev.eoslint.analyzer.facts;
+
+import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.ProducerCall;
+import dev.eoslint.analyzer.model.ProducerState;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One call of a producer as it was seen in one execution.
+ *
+ * @param before the protocol states that the producer could be in
+ * @param producer the producer, if its creation was seen
+ * @param conditional whether a condition inside the loop around it decides on the call
+ * @param handling whether an exception was caught before, which the code around it handles
+ * @param path the calls that led to it
+ */
+public record ProducerCallFact(
+    Site site,
+    ProducerCall.Kind kind,
+    List<ProducerState> before,
+    Optional<ClientFact> producer,
+    boolean conditional,
+    boolean handling,
+    List<CallStep> path) {
+
+  /** Copies the lists. */
+  public ProducerCallFact {
+    before = List.copyOf(before);
+    path = List.copyOf(path);
+  }
+}

@@ -1,0 +1,81 @@
+package dev.eoslint.analyzer.frontend.java.scan;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Walks over the members of types, and jumps over all code. */
+final class OutlineReader {
+
+  private final Tokens tokens;
+  private final List<Outline.Header> types = new ArrayList<>();
+  private final List<Span> bodies = new ArrayList<>();
+
+  OutlineReader(Tokens tokens) {
+    this.tokens = tokens;
+  }
+
+  Outline read() {
+    Preamble preamble = Preamble.of(tokens);
+    int token = preamble.end();
+    while (token < tokens.count()) {
+      token = lastOf(token) + 1;
+    }
+    return new Outline(preamble, types, bodies);
+  }
+
+  /** Reads what starts at {@code token}, and returns its last token. */
+  private int lastOf(int token) {
+    return switch (tokens.kind(token)) {
+      case '(' -> tokens.partner(token, ')');
+      case '{' -> body(token);
+      case '=' -> initialiser(token);
+      default -> declaresType(token) ? header(token + 1) : token;
+    };
+  }
+
+  private int body(int opening) {
+    int closing = tokens.partner(opening, '}');
+    bodies.add(new Span(tokens.start(opening), tokens.end(closing)));
+    return closing;
+  }
+
+  private int initialiser(int first) {
+    int token = first;
+    while (token < tokens.count() && tokens.kind(token) != ';') {
+      token = (tokens.kind(token) == '{' ? tokens.partner(token, '}') : token) + 1;
+    }
+    return token;
+  }
+
+  private boolean declaresType(int token) {
+    if (tokens.kind(token + 1) != Tokens.WORD || tokens.kind(token - 1) == '.') {
+      return false;
+    }
+    char behindName = tokens.kind(token + 2);
+    return tokens.is(token, "class")
+        || tokens.is(token, "interface")
+        || tokens.is(token, "enum")
+        || (tokens.is(token, "record") && (behindName == '(' || behindName == '<'));
+  }
+
+  /** Returns the brace that the members follow. */
+  private int header(int name) {
+    List<String> superTypes = new ArrayList<>();
+    boolean inherits = false;
+    int token = name + 1;
+    for (; token < tokens.count() && tokens.kind(token) != '{'; token++) {
+      char kind = tokens.kind(token);
+      if (kind == '(' || kind == '<') {
+        token = tokens.partner(token, kind == '(' ? ')' : '>');
+      } else if (tokens.is(token, "extends") || tokens.is(token, "implements")) {
+        inherits = true;
+      } else if (tokens.is(token, "permits") && tokens.kind(token + 1) == Tokens.WORD) {
+        inherits = false;
+      } else if (inherits && kind == Tokens.WORD && tokens.kind(token + 1) != '.') {
+        superTypes.add(tokens.text(token));
+      }
+    }
+    types.add(new Outline.Header(tokens.text(name), superTypes));
+    return token;
+  }
+}

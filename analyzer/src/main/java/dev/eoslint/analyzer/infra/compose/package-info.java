@@ -1,0 +1,5 @@
+/** Reads Compose files. */
+@NullMarked
+package dev.eoslint.analyzer.infra.compose;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,60 @@
+package dev.eoslint.analyzer.ir;
+
+import java.util.AbstractList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The statements of a body, which is parsed when somebody looks at them. For one thread. */
+public final class DeferredStatements extends AbstractList<Statement> {
+
+  private final String text;
+  private final Supplier<Optional<List<Statement>>> parser;
+  private @Nullable List<Statement> parsed;
+  private boolean unreadable;
+
+  /**
+   * Creates the list.
+   *
+   * @param text the body as it is written
+   * @param parser parses it, and gives nothing if it cannot; it is asked at most once
+   */
+  public DeferredStatements(String text, Supplier<Optional<List<Statement>>> parser) {
+    this.text = text;
+    this.parser = parser;
+  }
+
+  boolean isUnreadable() {
+    return statements().isEmpty() && unreadable;
+  }
+
+  boolean mayMention(String name) {
+    return text.contains(name);
+  }
+
+  @Override
+  public Statement get(int index) {
+    return statements().get(index);
+  }
+
+  @Override
+  public int size() {
+    return statements().size();
+  }
+
+  @Override
+  public Iterator<Statement> iterator() {
+    return statements().iterator();
+  }
+
+  private List<Statement> statements() {
+    if (parsed == null) {
+      Optional<List<Statement>> result = parser.get();
+      unreadable = result.isEmpty();
+      parsed = result.orElse(List.of());
+    }
+    return parsed;
+  }
+}

@@ -1,0 +1,55 @@
+package dev.eoslint.analyzer.lint.suppression;
+
+import dev.eoslint.analyzer.config.ConfigReaders;
+import dev.eoslint.analyzer.frontend.java.parse.JavaFileParser;
+import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceText;
+import dev.eoslint.analyzer.source.SourceTree;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+
+/** Finds the suppressions of a tree. */
+public final class SuppressionReader {
+
+  private final SourceTree sources;
+
+  public SuppressionReader(SourceTree sources) {
+    this.sources = sources;
+  }
+
+  /**
+   * Returns the suppressions in files that matter and in those of {@code alsoIn}, in the order of
+   * their sites.
+   *
+   * @param alsoIn paths of files that hold findings although no word in them told that they matter
+   */
+  public List<Suppression> read(Collection<String> alsoIn) {
+    try (JavaFileParser parser = new JavaFileParser()) {
+      // JSON has no comments, and its files can be large.
+      return sources.files().stream()
+          .filter(file -> file.kind() != FileKind.JSON)
+          .filter(file -> file.matters() || alsoIn.contains(file.path()))
+          .flatMap(file -> read(file, parser).stream())
+          .sorted(Comparator.comparing(Suppression::site))
+          .toList();
+    }
+  }
+
+  private List<Suppression> read(SourceFile file, JavaFileParser parser) {
+    SourceText text = sources.text(file);
+    if (!text.content().contains(SuppressionComment.MARK)) {
+      return List.of();
+    }
+    return switch (file.kind()) {
+      case JAVA -> JavaSuppressions.in(text, parser.parse(text).file());
+      case YAML -> ConfigSuppressions.inYaml(text, ConfigReaders.yaml().read(text));
+      case PROPERTIES ->
+          ConfigSuppressions.inProperties(text, ConfigReaders.properties().read(text));
+      case SHELL -> ConfigSuppressions.inShell(text);
+      case XML -> XmlSuppressions.in(text);
+      default -> List.of();
+    };
+  }
+}

@@ -1,0 +1,5 @@
+/** Reads Maven builds. */
+@NullMarked
+package dev.eoslint.analyzer.project.maven;
+
+import org.jspecify.annotations.NullMarked;

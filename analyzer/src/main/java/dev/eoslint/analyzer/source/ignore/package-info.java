@@ -1,0 +1,5 @@
+/** Path patterns: excludes and {@code .gitignore}. */
+@NullMarked
+package dev.eoslint.analyzer.source.ignore;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,76 @@
+package dev.eoslint.analyzer.symbols;
+
+import dev.eoslint.analyzer.source.SourceFile;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds subtypes. The outlines of files tell by simple names where they can be, so that a file that
+ * only uses a type is not parsed.
+ */
+final class Hierarchy {
+
+  private static final List<String> INHERITING = List.of("extends", "implements");
+
+  private final JavaProject project;
+
+  private final Map<String, List<Candidate>> children = new HashMap<>();
+  private final Map<String, List<Candidate>> descendants = new HashMap<>();
+
+  Hierarchy(JavaProject project) {
+    this.project = project;
+  }
+
+  /** A type that extends or implements something of the name in question. */
+  private record Candidate(SourceFile file, String name) {}
+
+  /** Returns the subtypes of {@code type}, nearest first, and parses them as they are taken. */
+  Stream<TypeSymbol> subtypesOf(TypeSymbol type, Predicate<SourceFile> among) {
+    return descendants.computeIfAbsent(type.declaration().name(), this::findDescendants).stream()
+        .filter(candidate -> among.test(candidate.file()))
+        .flatMap(this::symbols)
+        .filter(subtype -> !subtype.equals(type) && subtype.lineage().contains(type));
+  }
+
+  private Stream<TypeSymbol> symbols(Candidate candidate) {
+    return project.typesIn(candidate.file()).stream()
+        .filter(symbol -> symbol.declaration().name().equals(candidate.name()));
+  }
+
+  private List<Candidate> findDescendants(String name) {
+    Set<Candidate> found = new LinkedHashSet<>();
+    Set<String> names = new HashSet<>(Set.of(name));
+    Deque<String> open = new ArrayDeque<>(names);
+    while (!open.isEmpty()) {
+      for (Candidate child : children.computeIfAbsent(open.remove(), this::findChildren)) {
+        found.add(child);
+        if (names.add(child.name())) {
+          open.add(child.name());
+        }
+      }
+    }
+    return List.copyOf(found);
+  }
+
+  private List<Candidate> findChildren(String name) {
+    List<Candidate> found = new ArrayList<>();
+    Predicate<SourceFile> inherits = project.sources().perhapsContaining(INHERITING);
+    for (SourceFile file : project.sources().javaFilesPerhapsContaining(name)) {
+      if (inherits.test(file)) {
+        project.outline(file).types().stream()
+            .filter(header -> header.superTypes().contains(name))
+            .forEach(header -> found.add(new Candidate(file, header.name())));
+      }
+    }
+    return found;
+  }
+}

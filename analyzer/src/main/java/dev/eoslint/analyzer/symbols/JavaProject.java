@@ -1,0 +1,246 @@
+package dev.eoslint.analyzer.symbols;
+
+import dev.eoslint.analyzer.frontend.java.parse.JavaFileParser;
+import dev.eoslint.analyzer.frontend.java.parse.ParsedJava;
+import dev.eoslint.analyzer.frontend.java.scan.Outline;
+import dev.eoslint.analyzer.frontend.java.scan.Tokens;
+import dev.eoslint.analyzer.ir.JavaFile;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.Notice;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceTree;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The Java sources of the analysed tree, parsed when a question leads to them and at most once.
+ *
+ * <p>Not safe for use from several threads.
+ */
+public final class JavaProject {
+
+  private final SourceTree sources;
+  private final JavaFileParser parser;
+  private final Predicate<String> knownLibraryType;
+  private final TypeNames names = new TypeNames(this);
+  private final Map<SourceFile, JavaFile> files = new LinkedHashMap<>();
+  private final IdentityHashMap<TypeDeclaration, TypeSymbol> symbols = new IdentityHashMap<>();
+  private final Map<Reference, Optional<TypeSymbol>> typesByName = new HashMap<>();
+  private final Map<SourceFile, Outline> outlines = new HashMap<>();
+  private final Hierarchy hierarchy = new Hierarchy(this);
+  private final List<Notice> notices = new ArrayList<>();
+
+  /**
+   * Creates a project over {@code sources}.
+   *
+   * @param knownLibraryType tells whether a qualified name is a library type that analysis knows;
+   *     on-demand imports are resolved with it
+   */
+  public JavaProject(
+      SourceTree sources, JavaFileParser parser, Predicate<String> knownLibraryType) {
+    this.sources = sources;
+    this.parser = parser;
+    this.knownLibraryType = knownLibraryType;
+  }
+
+  /** Returns the files that the project is read from. */
+  public SourceTree sources() {
+    return sources;
+  }
+
+  /** Returns what parsing had to give up so far. */
+  public List<Notice> notices() {
+    return List.copyOf(notices);
+  }
+
+  /** Returns how many files were parsed so far. */
+  public int parsedFiles() {
+    return files.size();
+  }
+
+  /** Returns the parsed form of {@code file}. */
+  public JavaFile parsed(SourceFile file) {
+    JavaFile known = files.get(file);
+    if (known != null) {
+      return known;
+    }
+
+    return add(file, parser.parseDeclarations(sources.text(file), notices::add));
+  }
+
+  /** Parses files at the same time, for which questions will come one after the other. */
+  public void parseAhead(List<SourceFile> expected) {
+    List<SourceFile> unknown = expected.stream().filter(file -> !files.containsKey(file)).toList();
+    List<ParsedJava> parsed = parser.parseAll(unknown, sources::text);
+    for (int index = 0; index < parsed.size(); index++) {
+      add(unknown.get(index), parsed.get(index));
+    }
+  }
+
+  private JavaFile add(SourceFile file, ParsedJava parsed) {
+    notices.addAll(parsed.notices());
+    files.put(file, parsed.file());
+    return parsed.file();
+  }
+
+  /** Returns all types that {@code file} declares, each followed by its member types. */
+  public List<TypeSymbol> typesIn(SourceFile file) {
+    JavaFile parsed = parsed(file);
+    List<TypeSymbol> found = new ArrayList<>();
+    parsed.types().forEach(type -> collect(topLevel(parsed, type), found));
+    return found;
+  }
+
+  private void collect(TypeSymbol type, List<TypeSymbol> found) {
+    found.add(type);
+    type.declaration().memberTypes().forEach(member -> collect(member(type, member), found));
+  }
+
+  /** Returns the type that a canonical name means in a file: of the project, or of a library. */
+  JavaType named(String qualifiedName, JavaFile in) {
+    return JavaType.named(qualifiedName, () -> type(qualifiedName, in));
+  }
+
+  /** Returns the project type with this canonical name; of several, the first in path order. */
+  public Optional<TypeSymbol> type(String qualifiedName) {
+    return type(new Reference(qualifiedName, ""));
+  }
+
+  /**
+   * Returns the project type that a canonical name means in a file. Where several modules declare
+   * it, that is the one with most folders in common.
+   */
+  public Optional<TypeSymbol> type(String qualifiedName, JavaFile in) {
+    return type(new Reference(qualifiedName, in.path()));
+  }
+
+  private Optional<TypeSymbol> type(Reference reference) {
+    Optional<TypeSymbol> known = typesByName.get(reference);
+    if (known == null) {
+      known = find(reference);
+      typesByName.put(reference, known);
+    }
+    return known;
+  }
+
+  /** A canonical name, and the path of the file that uses it. */
+  private record Reference(String name, String path) {
+
+    List<SourceFile> nearestFirst(List<SourceFile> files) {
+      return files.size() < 2
+          ? files
+          : files.stream().sorted(Comparator.comparingInt(this::nearness).reversed()).toList();
+    }
+
+    private int nearness(SourceFile file) {
+      int parting = Arrays.mismatch(path.split("/"), file.path().split("/"));
+      return parting < 0 ? Integer.MAX_VALUE : parting;
+    }
+  }
+
+  private Optional<TypeSymbol> find(Reference reference) {
+    String qualifiedName = reference.name();
+    int dot = qualifiedName.lastIndexOf('.');
+    String simpleName = qualifiedName.substring(dot + 1);
+    String packageName = dot < 0 ? "" : qualifiedName.substring(0, dot);
+    for (SourceFile file : reference.nearestFirst(sources.javaFilesNamed(simpleName))) {
+      if (packageOf(file).equals(packageName)) {
+        JavaFile parsed = parsed(file);
+        for (TypeDeclaration type : parsed.types()) {
+          if (type.name().equals(simpleName)) {
+            return Optional.of(topLevel(parsed, type));
+          }
+        }
+      }
+    }
+    boolean couldBeMember = dot > 0 && startsUpperCase(lastPart(packageName));
+    return couldBeMember
+        ? type(new Reference(packageName, reference.path()))
+            .flatMap(outer -> outer.memberType(simpleName))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the project types that extend or implement {@code type}, directly or not: the nearest
+   * first, and those in path order. They are parsed as they are taken.
+   */
+  public Stream<TypeSymbol> subtypesOf(TypeSymbol type) {
+    return hierarchy.subtypesOf(type, file -> true);
+  }
+
+  /** Returns those of {@link #subtypesOf} whose files hold one of the words, and perhaps more. */
+  public Stream<TypeSymbol> subtypesMentioning(TypeSymbol type, String... words) {
+    return hierarchy.subtypesOf(type, sources.perhapsContaining(List.of(words)));
+  }
+
+  /** Returns whether a file in the package of a top-level type has its name. */
+  boolean hasFileOf(String packageName, String simpleName) {
+    return sources.javaFilesNamed(simpleName).stream()
+        .anyMatch(file -> packageOf(file).equals(packageName));
+  }
+
+  private String packageOf(SourceFile file) {
+    JavaFile parsed = files.get(file);
+    return parsed == null ? outline(file).preamble().packageName() : parsed.packageName();
+  }
+
+  /** Returns what {@code file} shows without being parsed. */
+  Outline outline(SourceFile file) {
+    return outlines.computeIfAbsent(file, unread -> Outline.of(Tokens.of(sources.text(file))));
+  }
+
+  /** Returns the Java files whose text holds {@code word} and that can matter or not. */
+  public List<SourceFile> filesContaining(String word) {
+    return sources.javaFilesContaining(word);
+  }
+
+  /** Returns the Java files that can matter and whose text holds one of {@code words}. */
+  public List<SourceFile> matteringContaining(List<String> words) {
+    return sources.matteringJavaFilesContaining(words);
+  }
+
+  /** Returns the Java files that can matter. */
+  public List<SourceFile> mattering() {
+    return sources.mattering(FileKind.JAVA);
+  }
+
+  TypeNames names() {
+    return names;
+  }
+
+  boolean isKnownLibraryType(String qualifiedName) {
+    return knownLibraryType.test(qualifiedName);
+  }
+
+  TypeSymbol topLevel(JavaFile file, TypeDeclaration type) {
+    return symbols.computeIfAbsent(
+        type, declared -> new TypeSymbol(this, file, Optional.empty(), declared));
+  }
+
+  TypeSymbol member(TypeSymbol outer, TypeDeclaration type) {
+    return local(outer.file(), outer, type);
+  }
+
+  TypeSymbol local(JavaFile file, TypeSymbol outer, TypeDeclaration type) {
+    return symbols.computeIfAbsent(
+        type, declared -> new TypeSymbol(this, file, Optional.of(outer), declared));
+  }
+
+  private static String lastPart(String name) {
+    return name.substring(name.lastIndexOf('.') + 1);
+  }
+
+  private static boolean startsUpperCase(String name) {
+    return !name.isEmpty() && Character.isUpperCase(name.charAt(0));
+  }
+}

@@ -1,0 +1,112 @@
+package dev.eoslint.analyzer.symbols;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** A type that a name means. Its declaration is not looked for until somebody asks for it. */
+public final class JavaType {
+
+  private final String name;
+  private final List<JavaType> arguments;
+  private final int arrayDepth;
+  private final Supplier<Optional<TypeSymbol>> symbol;
+  private Optional<TypeSymbol> found = Optional.empty();
+  private boolean sought;
+
+  private JavaType(
+      String name,
+      List<JavaType> arguments,
+      int arrayDepth,
+      Supplier<Optional<TypeSymbol>> symbol) {
+    this.name = name;
+    this.arguments = List.copyOf(arguments);
+    this.arrayDepth = arrayDepth;
+    this.symbol = symbol;
+  }
+
+  /** Returns a library type without arguments. */
+  public static JavaType library(String qualifiedName) {
+    return new JavaType(qualifiedName, List.of(), 0, Optional::empty);
+  }
+
+  /** Returns the type that {@code symbol} declares, without arguments. */
+  public static JavaType of(TypeSymbol symbol) {
+    return new JavaType(symbol.qualifiedName(), List.of(), 0, () -> Optional.of(symbol));
+  }
+
+  /** Returns the type of this name, whose declaration, if there is one, {@code symbol} finds. */
+  static JavaType named(String qualifiedName, Supplier<Optional<TypeSymbol>> symbol) {
+    return new JavaType(qualifiedName, List.of(), 0, symbol);
+  }
+
+  /** Returns this type with other type arguments. */
+  public JavaType withArguments(List<JavaType> others) {
+    return new JavaType(name, others, arrayDepth, symbol);
+  }
+
+  /** Returns this type with so many array dimensions. */
+  public JavaType withArrayDepth(int depth) {
+    return depth == arrayDepth ? this : new JavaType(name, arguments, depth, symbol);
+  }
+
+  /** Returns the qualified name if it could be resolved, else the name as written. */
+  public String name() {
+    return name;
+  }
+
+  /** Returns the type arguments. */
+  public List<JavaType> arguments() {
+    return arguments;
+  }
+
+  /** Returns the number of array dimensions. */
+  public int arrayDepth() {
+    return arrayDepth;
+  }
+
+  /** Returns its declaration if it is declared in the analysed tree, which may parse a file. */
+  public Optional<TypeSymbol> symbol() {
+    if (!sought) {
+      found = symbol.get();
+      sought = true;
+    }
+    return found;
+  }
+
+  /** Returns whether this is the type called {@code qualifiedName}, and not an array of it. */
+  public boolean is(String qualifiedName) {
+    return arrayDepth == 0 && name.equals(qualifiedName);
+  }
+
+  /** Returns the last part of the name. */
+  public String simpleName() {
+    return name.substring(name.lastIndexOf('.') + 1);
+  }
+
+  /** Returns the type of an element of this array or of the first type argument. */
+  public Optional<JavaType> elementType() {
+    if (arrayDepth > 0) {
+      return Optional.of(withArrayDepth(arrayDepth - 1));
+    }
+    return arguments.isEmpty() ? Optional.empty() : Optional.of(arguments.get(0));
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof JavaType type
+        && name.equals(type.name)
+        && arrayDepth == type.arrayDepth
+        && arguments.equals(type.arguments);
+  }
+
+  @Override
+  public int hashCode() {
+    return name.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}
