@@ -50,7 +50,9 @@ final class FindingMaker {
         problem.message(),
         problem.site(),
         problem.related(),
-        problem.path());
+        problem.path(),
+        problem.why(),
+        problem.fix());
   }
 
   private Optional<Severity> severityOf(String rule) {
@@ -67,6 +69,8 @@ final class FindingMaker {
         worst.message(),
         worst.site(),
         related,
-        worst.path());
+        worst.path(),
+        worst.why(),
+        worst.fix());
   }
 }

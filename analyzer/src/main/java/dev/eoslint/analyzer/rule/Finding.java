@@ -10,10 +10,13 @@ import java.util.List;
  * @param rule name of the rule
  * @param severity what the problem costs if it is true, after the overrides of the settings
  * @param confidence how sure the rule is
- * @param message full sentences without line breaks; the first one is enough as a title
+ * @param message what is wrong, short and without line breaks
  * @param site the primary place
  * @param related places that explain the problem, in reading order
  * @param path the calls that lead from the entry point to {@code site}, outermost first
+ * @param why the consequence or the cause, in full sentences; empty if the rule gives none
+ * @param fix what to change, spelled for the user's framework and file format; empty if the rule
+ *     gives none
  */
 public record Finding(
     String rule,
@@ -22,18 +25,34 @@ public record Finding(
     String message,
     Site site,
     List<RelatedSite> related,
-    List<RelatedSite> path)
+    List<RelatedSite> path,
+    String why,
+    String fix)
     implements Comparable<Finding> {
 
   private static final Comparator<Finding> ORDER =
       Comparator.comparing(Finding::site)
           .thenComparing(Finding::rule)
-          .thenComparing(Finding::message);
+          .thenComparing(Finding::message)
+          .thenComparing(Finding::why)
+          .thenComparing(Finding::fix);
 
   /** Copies the lists. */
   public Finding {
     related = List.copyOf(related);
     path = List.copyOf(path);
+  }
+
+  /** Creates a finding without {@code why} and {@code fix}. */
+  public Finding(
+      String rule,
+      Severity severity,
+      Confidence confidence,
+      String message,
+      Site site,
+      List<RelatedSite> related,
+      List<RelatedSite> path) {
+    this(rule, severity, confidence, message, site, related, path, "", "");
   }
 
   /** Orders by path, line, column, rule and message. */

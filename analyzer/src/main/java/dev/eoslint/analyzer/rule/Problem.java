@@ -11,13 +11,15 @@ import java.util.Optional;
  * is.
  *
  * @param site the narrowest place that shows the problem
- * @param message full sentences without line breaks: first what is wrong here, with the concrete
- *     values in single quotes; then the consequence or the repair
+ * @param message one short sentence: what is wrong here, with the concrete values
  * @param related places that explain the problem, in reading order
  * @param path the calls that lead from the entry point to {@code site}, outermost first; empty when
  *     there is no call in between
  * @param severity the severity of this problem when it differs from the rule's own
  * @param confidence the confidence of this problem when it differs from the rule's own
+ * @param why the consequence or the cause, in full sentences; empty if the rule gives none
+ * @param fix what to change, spelled for the user's framework and file format; empty if the rule
+ *     gives none
  */
 public record Problem(
     Site site,
@@ -25,12 +27,25 @@ public record Problem(
     List<RelatedSite> related,
     List<RelatedSite> path,
     Optional<Severity> severity,
-    Optional<Confidence> confidence) {
+    Optional<Confidence> confidence,
+    String why,
+    String fix) {
 
   /** Copies the lists. */
   public Problem {
     related = List.copyOf(related);
     path = List.copyOf(path);
+  }
+
+  /** Creates a problem without {@code why} and {@code fix}. */
+  public Problem(
+      Site site,
+      String message,
+      List<RelatedSite> related,
+      List<RelatedSite> path,
+      Optional<Severity> severity,
+      Optional<Confidence> confidence) {
+    this(site, message, related, path, severity, confidence, "", "");
   }
 
   /** Returns a problem without related places, with the rule's own severity and confidence. */
@@ -45,7 +60,7 @@ public record Problem(
     }
     List<RelatedSite> extended = new ArrayList<>(related);
     extended.add(new RelatedSite(place, label));
-    return new Problem(site, message, extended, path, severity, confidence);
+    return new Problem(site, message, extended, path, severity, confidence, why, fix);
   }
 
   /** Returns this problem with the calls that lead to it. */
@@ -54,16 +69,26 @@ public record Problem(
         steps.stream()
             .map(step -> new RelatedSite(step.site(), "calls " + step.description()))
             .toList();
-    return new Problem(site, message, related, labelled, severity, confidence);
+    return new Problem(site, message, related, labelled, severity, confidence, why, fix);
   }
 
   /** Returns this problem with its own severity. */
   public Problem withSeverity(Severity own) {
-    return new Problem(site, message, related, path, Optional.of(own), confidence);
+    return new Problem(site, message, related, path, Optional.of(own), confidence, why, fix);
   }
 
   /** Returns this problem with its own confidence. */
   public Problem withConfidence(Confidence own) {
-    return new Problem(site, message, related, path, severity, Optional.of(own));
+    return new Problem(site, message, related, path, severity, Optional.of(own), why, fix);
+  }
+
+  /** Returns this problem with its consequence or cause. */
+  public Problem withWhy(String text) {
+    return new Problem(site, message, related, path, severity, confidence, text, fix);
+  }
+
+  /** Returns this problem with the change that solves it. */
+  public Problem withFix(String text) {
+    return new Problem(site, message, related, path, severity, confidence, why, text);
   }
 }
