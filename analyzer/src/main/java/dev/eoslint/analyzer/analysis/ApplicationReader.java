@@ -1,23 +1,16 @@
 package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.config.ConfigurationFiles;
-import dev.eoslint.analyzer.dialect.effect.EffectPlacement;
-import dev.eoslint.analyzer.dialect.effect.EffectSemantics;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
-import dev.eoslint.analyzer.dialect.kafka.ClientFiles;
-import dev.eoslint.analyzer.dialect.kafka.KafkaClientSemantics;
-import dev.eoslint.analyzer.dialect.reactor.ReactiveSemantics;
+import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
-import dev.eoslint.analyzer.dialect.spring.SpringApplication;
-import dev.eoslint.analyzer.dialect.streams.QuarkusStreams;
-import dev.eoslint.analyzer.dialect.streams.StreamsFiles;
-import dev.eoslint.analyzer.dialect.streams.StreamsSemantics;
-import dev.eoslint.analyzer.dialect.timing.WaitSemantics;
-import dev.eoslint.analyzer.dialect.topic.TopicSemantics;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spi.Triggers;
 import dev.eoslint.analyzer.engine.entry.EntryPoints;
 import dev.eoslint.analyzer.engine.entry.RelevanceFilter;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.jdk.JdkSemantics;
+import dev.eoslint.analyzer.engine.spi.CompositeFramework;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.FactCollector;
@@ -46,81 +39,7 @@ import java.util.Optional;
 /** Reads the Kafka application out of a tree. Needs a deep stack for deeply nested code. */
 public final class ApplicationReader {
 
-  private static final List<String> JAVA_WORDS =
-      List.of(
-          "org.apache.kafka.clients",
-          "org.apache.kafka.streams",
-          "processing.guarantee",
-          "org.springframework.kafka",
-          "beginTransaction",
-          "sendOffsetsToTransaction",
-          "transactional.id",
-          "TRANSACTIONAL_ID",
-          "KafkaTemplate",
-          "KafkaListener",
-          "KafkaTransactionManager");
-
-  /** Words of code that creates or uses clients or topics. */
-  private static final List<String> DRIVING_WORDS =
-      List.of(
-          "KafkaProducer",
-          "KafkaConsumer",
-          "KafkaShareConsumer",
-          "ShareConsumer",
-          "Producer",
-          "Consumer",
-          "beginTransaction",
-          "KafkaTemplate",
-          "KafkaOperations",
-          "KafkaListener",
-          "KafkaTransactionManager",
-          "ProducerFactory",
-          "ConsumerFactory",
-          "ConsumerInterceptor",
-          "DefaultKafkaProducerFactory",
-          "DefaultKafkaConsumerFactory",
-          "ConcurrentKafkaListenerContainerFactory",
-          "KafkaStreams",
-          "KafkaStreamsConfiguration",
-          "StreamsConfig",
-          "StreamsBuilder",
-          "Topology",
-          "KStream",
-          "KTable",
-          "NewTopic",
-          "TopicBuilder",
-          "AlterConfigOp",
-          "alterConfigs");
-
-  /** Words of methods that tell something of the application although they name no client. */
-  private static final List<String> TELLING_WORDS =
-      List.of(
-          "Bean",
-          "Transactional",
-          "processing.guarantee",
-          "PROCESSING_GUARANTEE_CONFIG",
-          "getContainerProperties",
-          "ProducerRecord",
-          "ConsumerRecords",
-          "initTransactions",
-          "commitTransaction",
-          "abortTransaction");
-
-  private static final List<String> CONFIGURATION_WORDS =
-      List.of(
-          "kafka",
-          "transactional.id",
-          "isolation.level",
-          "enable.auto.commit",
-          "transaction.state.log",
-          "transaction.max.timeout",
-          "transaction.partition.verification",
-          "producer.id.expiration",
-          "replication.factor",
-          "unclean.leader.election",
-          "min.insync.replicas",
-          "processing.guarantee",
-          "application.id");
+  private static final Triggers TRIGGERS = Dialects.triggers(Dialects.BUILT_IN);
 
   private final KnownLibraries libraries;
   private final SourceTree sources;
@@ -145,7 +64,7 @@ public final class ApplicationReader {
 
   /** Returns the words that make a file worth understanding. */
   public static TriggerWords triggerWords() {
-    return TriggerWords.of(JAVA_WORDS, CONFIGURATION_WORDS);
+    return TriggerWords.of(TRIGGERS.source(), TRIGGERS.configuration());
   }
 
   /** Loads what reads Java, so that the first application is read sooner. */
@@ -177,22 +96,22 @@ public final class ApplicationReader {
     JavaProject project =
         new JavaProject(
             sources, parser, name -> semantics.stream().anyMatch(each -> each.knowsType(name)));
-    semantics.add(new WaitSemantics(facts));
-    semantics.add(new StreamsSemantics(facts, project));
-    semantics.add(new KafkaClientSemantics(libraries.constants(), facts));
-    semantics.add(SpringApplication.semantics(configurations, facts));
-    semantics.add(new TopicSemantics(facts));
-    EffectSemantics effects =
-        new EffectSemantics(new EffectPlacement(facts), project, libraries.effects().with(clients));
-    semantics.add(new ReactiveSemantics(effects));
-    semantics.add(effects);
+    ModuleContext module =
+        new ModuleContext(project, configurations, modules, libraries.with(clients), facts);
+    List<DialectSession> sessions =
+        Dialects.BUILT_IN.stream().map(dialect -> dialect.open(module)).toList();
+    sessions.forEach(session -> semantics.addAll(session.semantics()));
     semantics.add(new JdkSemantics(configurations, configurations));
-    EntryPoints roots = EntryPoints.of(project, new RelevanceFilter(DRIVING_WORDS, TELLING_WORDS));
-    SpringApplication spring = new SpringApplication(roots, configurations, modules, facts);
-    Interpreter interpreter = new Interpreter(roots, semantics, spring.framework());
-    execute(roots, spring, interpreter);
-    spring.addConfiguredClients();
-    readClientFiles();
+    EntryPoints roots =
+        EntryPoints.of(project, new RelevanceFilter(TRIGGERS.clients(), TRIGGERS.hints()));
+    Interpreter interpreter =
+        new Interpreter(
+            roots,
+            semantics,
+            new CompositeFramework(
+                sessions.stream().flatMap(session -> session.frameworks().stream()).toList()));
+    execute(roots, sessions, interpreter);
+    sessions.forEach(DialectSession::finish);
     ConfigKeys keys = libraries.keys();
     KafkaApplication application =
         new ModelAssembly(facts, modules)
@@ -205,35 +124,23 @@ public final class ApplicationReader {
     return new ReadApplication(
         application,
         notices(project, interpreter),
+        facts.gaps(),
         project.parsedFiles() + configurations.files().size(),
         usesKafka(project));
   }
 
-  private void execute(EntryPoints roots, SpringApplication spring, Interpreter interpreter) {
+  private void execute(EntryPoints roots, List<DialectSession> sessions, Interpreter interpreter) {
     for (MethodSymbol main : roots.mains()) {
       facts.startExecution(Optional.of(main.owner().qualifiedName()));
       interpreter.runRoot(main, List.of());
     }
-    spring.listeners().run(interpreter);
+    sessions.forEach(session -> session.runEntryPoints(interpreter));
     roots.runRemaining(
         interpreter,
         method -> {
           facts.startExecution(Optional.empty());
           interpreter.runRoot(method, List.of());
         });
-  }
-
-  private void readClientFiles() {
-    configurations
-        .files()
-        .forEach(
-            (file, content) -> {
-              if (file.matters() && !configurations.loadedByCode().contains(file.path())) {
-                ClientFiles.read(file, content, facts);
-                StreamsFiles.read(file, content, facts);
-                QuarkusStreams.read(file, content, facts);
-              }
-            });
   }
 
   private List<Notice> notices(JavaProject project, Interpreter interpreter) {

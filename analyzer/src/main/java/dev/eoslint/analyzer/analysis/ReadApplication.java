@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.analysis;
 
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.List;
@@ -9,14 +10,19 @@ import java.util.List;
  *
  * @param application the model
  * @param notices what had to be given up, in their natural order
+ * @param gaps what was not checked, in natural order
  * @param analyzedFiles how many files were parsed
  * @param usesKafka whether anything in the tree uses Kafka
  */
 public record ReadApplication(
-    KafkaApplication application, List<Notice> notices, int analyzedFiles, boolean usesKafka) {
+    KafkaApplication application,
+    List<Notice> notices,
+    List<CoverageGap> gaps,
+    int analyzedFiles,
+    boolean usesKafka) {
 
-  /** Copies the notices. */
   public ReadApplication {
     notices = List.copyOf(notices);
+    gaps = List.copyOf(gaps);
   }
 }

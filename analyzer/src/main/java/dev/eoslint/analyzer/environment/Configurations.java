@@ -114,9 +114,11 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
                 deployments.variables(module)));
   }
 
-  /** Returns the paths of the property files that code was seen to load. */
-  public Set<String> loadedByCode() {
-    return Set.copyOf(loadedByCode);
+  /** Returns the files about Kafka that no code was seen to load, in path order. */
+  public Map<SourceFile, ConfigFile> standaloneFiles() {
+    Map<SourceFile, ConfigFile> standalone = files();
+    standalone.keySet().removeIf(file -> !file.matters() || loadedByCode.contains(file.path()));
+    return standalone;
   }
 
   @Override

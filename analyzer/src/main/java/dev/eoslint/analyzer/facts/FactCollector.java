@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.facts;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.model.CoverageGap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Collects what the dialects see over all executions. Object ids only mean something within one
@@ -34,6 +36,7 @@ public final class FactCollector {
   private final Set<ResendFact> resends = new LinkedHashSet<>();
   private final SendingFacts sending = new SendingFacts();
   private final ContainerFacts containers = new ContainerFacts();
+  private final Set<CoverageGap> gaps = new TreeSet<>();
   private int execution;
   private Optional<String> program = Optional.empty();
 
@@ -252,5 +255,14 @@ public final class FactCollector {
 
   public List<Action.Send> plainSends() {
     return List.copyOf(plainSends);
+  }
+
+  /** Records something that could not be checked. */
+  public void addGap(CoverageGap gap) {
+    gaps.add(gap);
+  }
+
+  public List<CoverageGap> gaps() {
+    return List.copyOf(gaps);
   }
 }

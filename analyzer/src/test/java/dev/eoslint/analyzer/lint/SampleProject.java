@@ -115,6 +115,7 @@ public final class SampleProject {
                     KnownLibraries.load(), sources, Optional.of(KafkaVersion.of(4, 0)), List.of())
                 .application(),
             project.notices(),
+            List.of(),
             texts.size(),
             !texts.isEmpty());
       }

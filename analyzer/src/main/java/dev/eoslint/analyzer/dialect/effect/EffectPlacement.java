@@ -24,13 +24,13 @@ import java.util.Set;
  * Puts an effect where it belongs: into the transaction that is open for certain, or else into the
  * processing of the records that were polled.
  */
-public final class EffectPlacement implements EffectSink {
+final class EffectPlacement implements EffectSink {
 
   private final FactCollector facts;
   private final PlainLoops loops;
   private final Map<Effect, Set<ScopeFact>> writtenIn = new HashMap<>();
 
-  public EffectPlacement(FactCollector facts) {
+  EffectPlacement(FactCollector facts) {
     this.facts = facts;
     this.loops = new PlainLoops(facts);
   }

@@ -1,12 +1,11 @@
 package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.entry.EntryPoints;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.environment.Configurations;
@@ -28,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The Spring side of an application: its beans, what Boot adds, its listeners. */
-public final class SpringApplication {
+final class SpringApplication {
 
   private final Configurations configurations;
   private final Modules modules;
@@ -39,28 +38,22 @@ public final class SpringApplication {
   private final Map<ApplicationModule, ClientFact> bootProducers = new HashMap<>();
 
   /** Finds the beans and listeners of the code that can matter. */
-  public SpringApplication(
-      EntryPoints roots, Configurations configurations, Modules modules, FactCollector facts) {
-    this.configurations = configurations;
-    this.modules = modules;
-    this.facts = facts;
+  SpringApplication(ModuleContext module) {
+    this.configurations = module.configurations();
+    this.modules = module.modules();
+    this.facts = module.facts();
     List<TypeSymbol> types =
-        roots.project().matteringContaining(List.of("Bean", "KafkaListener")).stream()
-            .flatMap(file -> roots.project().typesIn(file).stream())
+        module.project().matteringContaining(List.of("Bean", "KafkaListener")).stream()
+            .flatMap(file -> module.project().typesIn(file).stream())
             .toList();
     this.beans = new SpringBeans(types, modules);
-    this.managers = new KafkaManagers(beans, configurations, modules, roots.project());
+    this.managers = new KafkaManagers(beans, configurations, modules, module.project());
     this.listeners = new SpringListeners(types, this, configurations, facts);
   }
 
   /** Returns what Spring does around the code. */
   public FrameworkModel framework() {
     return new SpringFrameworkModel(this, configurations, facts);
-  }
-
-  /** Returns what Spring's classes do; names that are imported on demand need it to be found. */
-  public static LibrarySemantics semantics(Configurations configurations, FactCollector facts) {
-    return new SpringKafkaSemantics(configurations, facts);
   }
 
   /** Returns the listeners. */

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.spi.AnnotationRole;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
@@ -22,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What Spring injects, and the transactions that it opens around methods. */
-public final class SpringFrameworkModel implements FrameworkModel {
+final class SpringFrameworkModel implements FrameworkModel {
 
   private static final String ASYNC = "org.springframework.scheduling.annotation.Async";
 
@@ -40,6 +41,15 @@ public final class SpringFrameworkModel implements FrameworkModel {
     this.injected = new InjectedProperties(configurations);
     this.facts = facts;
     this.settings = new BoundSettings(spring.beans(), configurations);
+  }
+
+  @Override
+  public Set<String> annotations(AnnotationRole role) {
+    return switch (role) {
+      case INJECTED_CONSTRUCTOR -> Set.of("Autowired");
+      case INITIALISER -> Set.of("EventListener");
+      case PREFERRED_IMPLEMENTATION -> Set.of("Primary");
+    };
   }
 
   @Override

@@ -40,7 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The {@code @KafkaListener} methods: what drives them, and what they do. */
-public final class SpringListeners {
+final class SpringListeners {
 
   private final SpringApplication spring;
   private final Configurations configurations;

@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  * are keys of the extension itself. System properties and environment variables can set any of
  * them, so that the configuration is never complete.
  */
-public final class QuarkusStreams {
+final class QuarkusStreams {
 
   private static final Set<String> FILES =
       Set.of(

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Property files that describe a Kafka Streams application and that no code in view loads. */
-public final class StreamsFiles {
+final class StreamsFiles {
 
   private StreamsFiles() {}
 

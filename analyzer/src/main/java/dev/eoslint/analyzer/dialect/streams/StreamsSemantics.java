@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** What Kafka Streams does, each group of classes in a class of its own. */
-public final class StreamsSemantics implements LibrarySemantics {
+final class StreamsSemantics implements LibrarySemantics {
 
   /** {@code StreamsConfig.producerPrefix} and the like. */
   private static final Map<String, String> PREFIXES =
@@ -30,7 +30,7 @@ public final class StreamsSemantics implements LibrarySemantics {
   private final ForeignSends sends;
 
   /** Creates semantics that tell {@code facts} what they see. */
-  public StreamsSemantics(FactCollector facts, JavaProject project) {
+  StreamsSemantics(FactCollector facts, JavaProject project) {
     this.creations = new StreamsCreation(facts, new ExceptionHandlers(facts.streams(), project));
     this.topologies = new TopologyCode(facts.streams());
     this.sends = new ForeignSends(facts.streams());
@@ -49,10 +49,14 @@ public final class StreamsSemantics implements LibrarySemantics {
   }
 
   @Override
-  public Optional<AbstractValue> call(Invocation invocation) {
+  public void observe(Invocation invocation) {
     ExceptionHandlers.note(invocation);
     sends.note(invocation);
     creations.noteGuarantee(invocation);
+  }
+
+  @Override
+  public Optional<AbstractValue> call(Invocation invocation) {
     String type = invocation.typeName();
     if (type.equals(StreamsTypes.STREAMS_CONFIG) && PREFIXES.containsKey(invocation.method())) {
       return Optional.of(prefixed(invocation));

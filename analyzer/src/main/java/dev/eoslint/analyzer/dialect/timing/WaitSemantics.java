@@ -18,7 +18,7 @@ import java.util.Optional;
  * Sees where code waits in transactions. It looks at calls of many libraries and leaves them to
  * those who know them.
  */
-public final class WaitSemantics implements LibrarySemantics {
+final class WaitSemantics implements LibrarySemantics {
 
   private static final String RECORD = "org.apache.kafka.clients.consumer.ConsumerRecord";
 
@@ -26,7 +26,7 @@ public final class WaitSemantics implements LibrarySemantics {
   private final WholeInputs inputs;
 
   /** Creates semantics that tell {@code facts} what they see. */
-  public WaitSemantics(FactCollector facts) {
+  WaitSemantics(FactCollector facts) {
     this.latches = new Latches(facts);
     this.inputs = new WholeInputs(facts);
   }
@@ -42,11 +42,15 @@ public final class WaitSemantics implements LibrarySemantics {
   }
 
   @Override
-  public Optional<AbstractValue> call(Invocation invocation) {
+  public void observe(Invocation invocation) {
     latches.observe(invocation);
     inputs.observe(invocation);
     WaitingCalls.observe(invocation);
     WaitingCalls.of(invocation, latches).ifPresent(waiting -> note(waiting, invocation));
+  }
+
+  @Override
+  public Optional<AbstractValue> call(Invocation invocation) {
     return Latches.create(invocation)
         .or(() -> Keyboard.create(invocation))
         .or(() -> Inputs.query(invocation));

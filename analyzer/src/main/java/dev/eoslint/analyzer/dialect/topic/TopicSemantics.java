@@ -8,14 +8,14 @@ import dev.eoslint.analyzer.model.Site;
 import java.util.Optional;
 
 /** What code says of topics, each group of classes in a class of its own. */
-public final class TopicSemantics implements LibrarySemantics {
+final class TopicSemantics implements LibrarySemantics {
 
   private final NewTopics created;
   private final TopicBuilders built;
   private final ConfigChanges changed;
 
   /** Creates semantics that tell {@code facts} what they see. */
-  public TopicSemantics(FactCollector facts) {
+  TopicSemantics(FactCollector facts) {
     TopicReports reports = new TopicReports(facts.topics());
     this.created = new NewTopics(reports);
     this.built = new TopicBuilders(reports);

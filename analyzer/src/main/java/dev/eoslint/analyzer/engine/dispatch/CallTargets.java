@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.engine.dispatch;
 
+import dev.eoslint.analyzer.engine.spi.AnnotationRole;
+import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -9,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -18,16 +21,17 @@ public final class CallTargets {
   /** An interface with more implementations than this is not followed. */
   private static final int MOST_IMPLEMENTATIONS = 4;
 
-  private static final String PRIMARY = "Primary";
-
   /** A file that names it can have methods that it does not name. */
   private static final String LOMBOK = "lombok";
 
   private final JavaProject project;
   private final List<LibrarySemantics> semantics;
+  private final Set<String> preferring;
   private final Map<Question, List<TypeSymbol>> running = new HashMap<>();
 
-  public CallTargets(JavaProject project, List<LibrarySemantics> semantics) {
+  public CallTargets(
+      JavaProject project, List<LibrarySemantics> semantics, FrameworkModel framework) {
+    this.preferring = framework.annotations(AnnotationRole.PREFERRED_IMPLEMENTATION);
     this.project = project;
     this.semantics = semantics;
   }
@@ -93,8 +97,15 @@ public final class CallTargets {
     Predicate<TypeSymbol> overrides =
         runs.and(each -> choose(each, call, state).orElseThrow().owner().equals(each));
     List<TypeSymbol> primary =
-        with(first.get(), project.subtypesMentioning(type, PRIMARY).filter(overrides))
-            .filter(each -> each.declaration().annotation(PRIMARY).isPresent())
+        with(
+                first.get(),
+                project
+                    .subtypesMentioning(type, preferring.toArray(String[]::new))
+                    .filter(overrides))
+            .filter(
+                each ->
+                    each.declaration().annotations().stream()
+                        .anyMatch(mark -> preferring.contains(mark.simpleName())))
             .toList();
     if (!primary.isEmpty()) {
       return primary;

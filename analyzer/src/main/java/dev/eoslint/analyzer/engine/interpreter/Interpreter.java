@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.engine.entry.EntryPoints;
 import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.engine.query.Thresholds;
+import dev.eoslint.analyzer.engine.spi.AnnotationRole;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
@@ -53,8 +54,8 @@ public final class Interpreter {
   private final CallTargets callTargets;
   private final Dispatch dispatch = new Dispatch(this);
   private final LibraryCalls libraryCalls = new LibraryCalls(this);
-  private final FieldChanges fieldChanges = new FieldChanges();
-  private final MethodRuns methodRuns = new MethodRuns(this, new CallHavoc(fieldChanges));
+
+  private final MethodRuns methodRuns;
   private final Branching branching = new Branching(this);
   private final Closures closures = new Closures(this);
   private final ExceptionTypes exceptionTypes = new ExceptionTypes(this);
@@ -62,7 +63,7 @@ public final class Interpreter {
   private final Construction construction = new Construction(this);
 
   private final LaterChanges laterChanges;
-  private final SymbolicInputs symbolicInputs = new SymbolicInputs(this, fieldChanges);
+  private final SymbolicInputs symbolicInputs;
   private final EnumConstants enumConstants = new EnumConstants(this);
   private final EnclosingInstances enclosingInstances = new EnclosingInstances(this);
   private final ObtainedObjects obtainedObjects;
@@ -89,9 +90,12 @@ public final class Interpreter {
     this.detours = new CallPruning(budget, roots::callers);
     this.semantics = List.copyOf(semantics);
     this.framework = framework;
+    FieldChanges fieldChanges = new FieldChanges(framework.annotations(AnnotationRole.INITIALISER));
+    this.methodRuns = new MethodRuns(this, new CallHavoc(fieldChanges));
+    this.symbolicInputs = new SymbolicInputs(this, fieldChanges);
     this.tries = new Tries(this, this.semantics);
     this.laterChanges = new LaterChanges(fieldChanges, this.semantics);
-    this.callTargets = new CallTargets(project, this.semantics);
+    this.callTargets = new CallTargets(project, this.semantics, framework);
     this.obtainedObjects = new ObtainedObjects(this.semantics);
     this.fields = new Fields(symbolicInputs, obtainedObjects);
   }

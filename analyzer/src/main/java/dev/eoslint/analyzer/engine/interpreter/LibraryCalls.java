@@ -140,6 +140,7 @@ final class LibraryCalls {
         .ifPresentOrElse(
             known -> known.forEach(failure -> fail(failure, invocation, at)),
             () -> failSomehow(invocation, at));
+    interpreter.semantics().forEach(each -> each.observe(invocation));
     for (LibrarySemantics semantics : interpreter.semantics()) {
       Optional<AbstractValue> result = semantics.call(invocation);
       if (result.isPresent()) {

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.domain.Locals;
 import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.engine.query.Lifecycle;
+import dev.eoslint.analyzer.engine.spi.AnnotationRole;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
@@ -129,7 +130,11 @@ final class SymbolicInputs {
   }
 
   private Lifecycle findLifecycle(TypeSymbol type) {
-    return Lifecycle.of(type, fieldChanges, field -> !following(field).isEmpty());
+    return Lifecycle.of(
+        type,
+        interpreter.framework().annotations(AnnotationRole.INJECTED_CONSTRUCTOR),
+        fieldChanges,
+        field -> !following(field).isEmpty());
   }
 
   /** Returns the semantics that tell objects of {@code type} apart. */

@@ -33,7 +33,6 @@ final class EnvironmentSemantics implements LibrarySemantics {
           Map.entry(SECURE_RANDOM, Set.of("<init>", "getInstance", "getInstanceStrong")),
           Map.entry("java.util.concurrent.ThreadLocalRandom", Set.of("current")),
           Map.entry("java.lang.ProcessHandle", Set.of("current")),
-          Map.entry("org.apache.kafka.common.Uuid", Set.of("randomUuid")),
           Map.entry(
               "org.apache.commons.lang3.RandomStringUtils",
               Set.of("random", "randomAlphabetic", "randomAlphanumeric", "randomNumeric")));

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** {@code Properties.load} of a file of the tree, through streams and readers. */
-final class PropertiesLoading implements LibrarySemantics {
+public final class PropertiesLoading implements LibrarySemantics {
 
   private static final String STREAM = "java.io.InputStream";
   private static final String NAME = "resource name";
@@ -23,8 +23,7 @@ final class PropertiesLoading implements LibrarySemantics {
           "java.io.File",
           "java.io.InputStreamReader",
           "java.io.BufferedReader",
-          "java.io.BufferedInputStream",
-          "org.springframework.core.io.ClassPathResource");
+          "java.io.BufferedInputStream");
 
   private static final Set<String> STATIC_OPENERS =
       Set.of(
@@ -40,6 +39,11 @@ final class PropertiesLoading implements LibrarySemantics {
 
   PropertiesLoading(ResourceFiles resources) {
     this.resources = resources;
+  }
+
+  /** Returns the semantics of a library class whose constructor takes the name of a resource. */
+  public static LibrarySemantics opener(String type) {
+    return invocation -> invocation.creates(type) ? opened(invocation) : Optional.empty();
   }
 
   @Override

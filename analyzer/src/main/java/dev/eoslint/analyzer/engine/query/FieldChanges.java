@@ -18,9 +18,6 @@ import java.util.function.Function;
 /** Which methods give a value to which instance fields of their type, found once for each field. */
 public final class FieldChanges {
 
-  private static final Set<String> AFTER_CONSTRUCTION =
-      Set.of("PostConstruct", "EventListener", "Before");
-
   private static final Set<String> FILLING =
       Set.of(
           "put",
@@ -36,9 +33,15 @@ public final class FieldChanges {
           "computeIfAbsent",
           "clear");
 
+  private final Set<String> initialisers;
   private final Map<MethodSymbol, Change> byMethod = new HashMap<>();
   private final Map<FieldSymbol, Boolean> assignedLater = new HashMap<>();
   private final Map<FieldSymbol, Boolean> filledLater = new HashMap<>();
+
+  /** Takes the simple names of the annotations that mark a method to run after construction. */
+  public FieldChanges(Set<String> initialisers) {
+    this.initialisers = initialisers;
+  }
 
   /**
    * What a method changes.
@@ -85,9 +88,9 @@ public final class FieldChanges {
   }
 
   /** Returns whether a container calls {@code method} when it has constructed the object. */
-  static boolean isStarting(Method method) {
+  boolean isStarting(Method method) {
     for (Annotation annotation : method.annotations()) {
-      if (AFTER_CONSTRUCTION.contains(annotation.simpleName())) {
+      if (initialisers.contains(annotation.simpleName())) {
         return true;
       }
     }

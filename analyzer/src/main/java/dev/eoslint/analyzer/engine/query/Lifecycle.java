@@ -21,29 +21,29 @@ import java.util.stream.Stream;
  */
 public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starters) {
 
-  private static final Set<String> INJECTING = Set.of("Autowired", "Inject");
-
   /**
    * A method that a container calls, or one without parameters that gives a value to a client.
    *
    * @param clients the fields with clients that it gives a value to
    */
-  public record Starter(MethodSymbol method, List<String> clients) {
+  public record Starter(MethodSymbol method, boolean annotated, List<String> clients) {
 
     /** Returns whether it runs, where {@code open} tells the fields that have no value yet. */
     public boolean runs(Predicate<String> open) {
-      return FieldChanges.isStarting(method.declaration()) || clients.stream().anyMatch(open);
+      return annotated || clients.stream().anyMatch(open);
     }
   }
 
   /**
    * Finds that of {@code type}.
    *
+   * @param injecting the annotations that mark a constructor for injection
    * @param isClient whether some semantics follow the objects of a type
    */
-  public static Lifecycle of(TypeSymbol type, FieldChanges changes, Predicate<JavaType> isClient) {
+  public static Lifecycle of(
+      TypeSymbol type, Set<String> injecting, FieldChanges changes, Predicate<JavaType> isClient) {
     return new Lifecycle(
-        chosenConstructor(type),
+        chosenConstructor(type, injecting),
         type.lineage().stream().flatMap(each -> starters(each, changes, isClient)).toList());
   }
 
@@ -55,7 +55,11 @@ public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starte
             .toList();
     return FieldChanges.instanceMethods(type).stream()
         .map(
-            method -> new Starter(new MethodSymbol(type, method), opened(method, clients, changes)))
+            method ->
+                new Starter(
+                    new MethodSymbol(type, method),
+                    changes.isStarting(method),
+                    opened(method, clients, changes)))
         .filter(starter -> starter.runs(field -> true));
   }
 
@@ -67,7 +71,7 @@ public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starte
         .toList();
   }
 
-  private static Optional<MethodSymbol> chosenConstructor(TypeSymbol type) {
+  private static Optional<MethodSymbol> chosenConstructor(TypeSymbol type, Set<String> injecting) {
     List<Method> constructors =
         type.declaration().methods().stream().filter(Method::isConstructor).toList();
     Optional<Method> marked =
@@ -76,7 +80,7 @@ public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starte
                 each ->
                     each.annotations().stream()
                         .map(Annotation::simpleName)
-                        .anyMatch(INJECTING::contains))
+                        .anyMatch(injecting::contains))
             .findFirst();
     return marked
         .or(

@@ -1,44 +1,93 @@
 package dev.eoslint.analyzer.engine.spi;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
-/**
- * Several semantics that are asked in order; the first that answers decides.
- *
- * @param parts the semantics in the order in which they are asked
- */
+/** Several semantics as one: all are told of events, and the first answer to a question decides. */
 public record CompositeSemantics(List<LibrarySemantics> parts) implements LibrarySemantics {
-
-  /** Copies the parts. */
-  public CompositeSemantics {
-    parts = List.copyOf(parts);
+  @Override
+  public Optional<AbstractValue> call(Invocation invocation) {
+    return FirstAnswer.of(parts, part -> part.call(invocation));
   }
 
   @Override
-  public Optional<AbstractValue> call(Invocation invocation) {
-    return first(part -> part.call(invocation));
+  public void observe(Invocation invocation) {
+    parts.forEach(part -> part.observe(invocation));
   }
 
   @Override
   public Optional<List<Failure>> failures(Invocation invocation) {
-    return first(part -> part.failures(invocation));
+    return FirstAnswer.of(parts, part -> part.failures(invocation));
+  }
+
+  @Override
+  public Optional<String> superClassOf(String exception) {
+    return FirstAnswer.of(parts, part -> part.superClassOf(exception));
+  }
+
+  @Override
+  public boolean throwsOnly(String exception) {
+    return parts.stream().anyMatch(part -> part.throwsOnly(exception));
+  }
+
+  @Override
+  public boolean takesBack(String method) {
+    return parts.stream().anyMatch(part -> part.takesBack(method));
+  }
+
+  @Override
+  public void executionEnds(State state, Optional<String> exception, int detachments) {
+    parts.forEach(part -> part.executionEnds(state, exception, detachments));
+  }
+
+  @Override
+  public void leavesEarly(AbstractValue elements, Site loop, State state) {
+    parts.forEach(part -> part.leavesEarly(elements, loop, state));
+  }
+
+  @Override
+  public void resultDropped(AbstractValue result, Site call, State state, Frame frame) {
+    parts.forEach(part -> part.resultDropped(result, call, state, frame));
+  }
+
+  @Override
+  public void onEscape(AbstractValue value, State state, Frame frame, Engine engine) {
+    parts.forEach(part -> part.onEscape(value, state, frame, engine));
+  }
+
+  @Override
+  public void answered(AbstractValue value, State state, Frame frame, Engine engine) {
+    parts.forEach(part -> part.answered(value, state, frame, engine));
+  }
+
+  @Override
+  public void calledAgain(
+      MethodSymbol method, List<AbstractValue> arguments, Site call, State state, Frame frame) {
+    parts.forEach(part -> part.calledAgain(method, arguments, call, state, frame));
   }
 
   @Override
   public Optional<AbstractValue> constant(String typeName, String field, Site site) {
-    return first(part -> part.constant(typeName, field, site));
+    return FirstAnswer.of(parts, part -> part.constant(typeName, field, site));
   }
 
   @Override
   public Optional<HeapObject> symbolic(JavaType type) {
-    return first(part -> part.symbolic(type));
+    return FirstAnswer.of(parts, part -> part.symbolic(type));
+  }
+
+  @Override
+  public Optional<Typestate> statusFromOutside(JavaType type) {
+    return FirstAnswer.of(parts, part -> part.statusFromOutside(type));
   }
 
   @Override
@@ -49,15 +98,5 @@ public record CompositeSemantics(List<LibrarySemantics> parts) implements Librar
   @Override
   public boolean knowsType(String qualifiedName) {
     return parts.stream().anyMatch(part -> part.knowsType(qualifiedName));
-  }
-
-  private <T> Optional<T> first(Function<LibrarySemantics, Optional<T>> question) {
-    for (LibrarySemantics part : parts) {
-      Optional<T> answer = question.apply(part);
-      if (answer.isPresent()) {
-        return answer;
-      }
-    }
-    return Optional.empty();
   }
 }

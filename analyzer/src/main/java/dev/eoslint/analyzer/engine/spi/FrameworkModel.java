@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Optional;
+import java.util.Set;
 
 /** What a framework does around the code of an application. Each framework answers for itself. */
 public interface FrameworkModel {
@@ -17,15 +18,19 @@ public interface FrameworkModel {
    * @param variable the field or parameter
    * @param owner the type that declares it
    */
-  Optional<AbstractValue> inject(
-      Variable variable, TypeSymbol owner, State state, Frame frame, Engine engine);
+  default Optional<AbstractValue> inject(
+      Variable variable, TypeSymbol owner, State state, Frame frame, Engine engine) {
+    return Optional.empty();
+  }
 
   /**
    * Returns the scope that the framework opens around {@code method}.
    *
    * @param frame the frame in which the method is about to run
    */
-  Optional<Frame.EnclosingScope> around(MethodSymbol method, Frame frame);
+  default Optional<Frame.EnclosingScope> around(MethodSymbol method, Frame frame) {
+    return Optional.empty();
+  }
 
   /**
    * Returns whether the framework runs {@code method} on another thread, so that a call of it
@@ -49,4 +54,9 @@ public interface FrameworkModel {
    * @param object an object of {@code type} that was just constructed
    */
   default void fill(AbstractValue object, TypeSymbol type, State state) {}
+
+  /** Returns the simple names of the framework's annotations that play {@code role}. */
+  default Set<String> annotations(AnnotationRole role) {
+    return Set.of();
+  }
 }

@@ -25,6 +25,12 @@ public interface LibrarySemantics {
   Optional<AbstractValue> call(Invocation invocation);
 
   /**
+   * Sees every library call before any semantics are asked for its result, whichever of them
+   * answers.
+   */
+  default void observe(Invocation invocation) {}
+
+  /**
    * Returns how a call can fail, when these semantics follow its receiver's protocol closely enough
    * to tell. Otherwise a call can fail with any exception and leaves everything as it was.
    */

@@ -1,0 +1,71 @@
+package dev.eoslint.analyzer.dialect.kafka;
+
+import dev.eoslint.analyzer.dialect.spi.Dialect;
+import dev.eoslint.analyzer.dialect.spi.DialectSession;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spi.Triggers;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import java.util.List;
+
+/** The producers and consumers of kafka-clients. */
+public final class KafkaDialect implements Dialect {
+  @Override
+  public Triggers triggers() {
+    return new Triggers(
+        /* configuration= */ List.of(
+            "kafka",
+            "transactional.id",
+            "isolation.level",
+            "enable.auto.commit",
+            "transaction.state.log",
+            "transaction.max.timeout",
+            "transaction.partition.verification",
+            "producer.id.expiration",
+            "replication.factor",
+            "unclean.leader.election",
+            "min.insync.replicas"),
+        /* source= */ List.of(
+            "org.apache.kafka.clients",
+            "beginTransaction",
+            "sendOffsetsToTransaction",
+            "transactional.id",
+            "TRANSACTIONAL_ID"),
+        /* clients= */ List.of(
+            "KafkaProducer",
+            "KafkaConsumer",
+            "KafkaShareConsumer",
+            "ShareConsumer",
+            "Producer",
+            "Consumer",
+            "beginTransaction",
+            "ConsumerInterceptor"),
+        /* hints= */ List.of(
+            "ProducerRecord",
+            "ConsumerRecords",
+            "initTransactions",
+            "commitTransaction",
+            "abortTransaction"));
+  }
+
+  @Override
+  public DialectSession open(ModuleContext module) {
+    return new Session(module);
+  }
+
+  private record Session(ModuleContext module) implements DialectSession {
+    @Override
+    public List<LibrarySemantics> semantics() {
+      return List.of(
+          new KafkaClientSemantics(module.libraries().constants(), module.facts()),
+          new UuidSemantics());
+    }
+
+    @Override
+    public void finish() {
+      module
+          .configurations()
+          .standaloneFiles()
+          .forEach((file, content) -> ClientFiles.read(file, content, module.facts()));
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package dev.eoslint.analyzer.dialect.spi;
+
+import dev.eoslint.analyzer.engine.interpreter.Interpreter;
+import dev.eoslint.analyzer.engine.spi.FrameworkModel;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import java.util.List;
+
+/** A dialect at work on one module. Each hook is called once, on one thread, in the order below. */
+public interface DialectSession {
+  /** Returns what the calls of the library do. */
+  default List<LibrarySemantics> semantics() {
+    return List.of();
+  }
+
+  /** Returns what the framework does around the code: injection, proxies, life cycle. */
+  default List<FrameworkModel> frameworks() {
+    return List.of();
+  }
+
+  /** Executes the methods that the framework calls with records. Main methods have run before. */
+  default void runEntryPoints(Interpreter interpreter) {}
+
+  /**
+   * Adds what needs all code to have run, such as the clients that only configuration describes.
+   */
+  default void finish() {}
+
+  /** Returns a session that only models calls. */
+  static DialectSession of(LibrarySemantics... semantics) {
+    return new DialectSession() {
+      @Override
+      public List<LibrarySemantics> semantics() {
+        return List.of(semantics);
+      }
+    };
+  }
+}

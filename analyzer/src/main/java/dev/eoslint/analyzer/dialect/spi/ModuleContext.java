@@ -1,0 +1,22 @@
+package dev.eoslint.analyzer.dialect.spi;
+
+import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.project.Modules;
+import dev.eoslint.analyzer.symbols.JavaProject;
+
+/**
+ * What a dialect sees of the module under analysis.
+ *
+ * @param project the sources on the module's class path
+ * @param configurations the configuration that the module finds at run time
+ * @param modules the module graph
+ * @param libraries the tables of known libraries, with what the settings add
+ * @param facts collects what the dialects find
+ */
+public record ModuleContext(
+    JavaProject project,
+    Configurations configurations,
+    Modules modules,
+    KnownLibraries libraries,
+    FactCollector facts) {}

@@ -1,0 +1,32 @@
+package dev.eoslint.analyzer.dialect.spi;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The words by which a dialect recognises its files and code, from the cheapest test to the finest.
+ *
+ * @param configuration a configuration file is parsed if it contains one of these strings
+ * @param source a source file is tokenised if it contains one of these strings
+ * @param clients simple names of the types and methods that create or use clients; a tokenised file
+ *     with one of them has entry points
+ * @param hints further names and strings that make a method worth executing
+ */
+public record Triggers(
+    List<String> configuration, List<String> source, List<String> clients, List<String> hints) {
+  /** For a dialect that only models code that other dialects lead to. */
+  public static final Triggers NONE = new Triggers(List.of(), List.of(), List.of(), List.of());
+
+  /** Returns the words of both. */
+  public Triggers and(Triggers other) {
+    return new Triggers(
+        union(configuration, other.configuration),
+        union(source, other.source),
+        union(clients, other.clients),
+        union(hints, other.hints));
+  }
+
+  private static List<String> union(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).distinct().toList();
+  }
+}

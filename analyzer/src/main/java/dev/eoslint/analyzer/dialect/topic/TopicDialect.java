@@ -1,0 +1,24 @@
+package dev.eoslint.analyzer.dialect.topic;
+
+import dev.eoslint.analyzer.dialect.spi.Dialect;
+import dev.eoslint.analyzer.dialect.spi.DialectSession;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spi.Triggers;
+import java.util.List;
+
+/** Topics that code creates or configures. */
+public final class TopicDialect implements Dialect {
+  @Override
+  public Triggers triggers() {
+    return new Triggers(
+        /* configuration= */ List.of(),
+        /* source= */ List.of(),
+        /* clients= */ List.of("NewTopic", "TopicBuilder", "AlterConfigOp", "alterConfigs"),
+        /* hints= */ List.of());
+  }
+
+  @Override
+  public DialectSession open(ModuleContext module) {
+    return DialectSession.of(new TopicSemantics(module.facts()));
+  }
+}

@@ -1,0 +1,48 @@
+package dev.eoslint.analyzer.engine.spi;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Several frameworks around the same code. Where one answer is needed, the first decides. */
+public record CompositeFramework(List<FrameworkModel> parts) implements FrameworkModel {
+  @Override
+  public Optional<AbstractValue> inject(
+      Variable variable, TypeSymbol owner, State state, Frame frame, Engine engine) {
+    return FirstAnswer.of(parts, part -> part.inject(variable, owner, state, frame, engine));
+  }
+
+  @Override
+  public Optional<Frame.EnclosingScope> around(MethodSymbol method, Frame frame) {
+    return FirstAnswer.of(parts, part -> part.around(method, frame));
+  }
+
+  @Override
+  public boolean runsElsewhere(MethodSymbol method, AbstractValue self, Frame frame) {
+    return parts.stream().anyMatch(part -> part.runsElsewhere(method, self, frame));
+  }
+
+  @Override
+  public boolean fills(TypeSymbol type) {
+    return parts.stream().anyMatch(part -> part.fills(type));
+  }
+
+  @Override
+  public void fill(AbstractValue object, TypeSymbol type, State state) {
+    parts.forEach(part -> part.fill(object, type, state));
+  }
+
+  @Override
+  public Set<String> annotations(AnnotationRole role) {
+    return parts.stream()
+        .flatMap(part -> part.annotations(role).stream())
+        .collect(Collectors.toUnmodifiableSet());
+  }
+}
