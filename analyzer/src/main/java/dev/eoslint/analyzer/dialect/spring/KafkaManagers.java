@@ -1,5 +1,8 @@
 package dev.eoslint.analyzer.dialect.spring;
 
+import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.project.Modules;

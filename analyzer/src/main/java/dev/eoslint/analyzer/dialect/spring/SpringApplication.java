@@ -2,6 +2,9 @@ package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine;
@@ -124,7 +127,7 @@ final class SpringApplication {
   private Optional<LibraryObject> provide(
       JavaType type, Set<String> asked, String file, State state) {
     if (SpringTypes.isTemplate(type.name()) || asked.contains(SpringTypes.MANAGER)) {
-      return Optional.of(SpringFrameworkModel.provided(type, factoryAttribute(file, state)));
+      return Optional.of(SpringTypes.provided(type, factoryAttribute(file, state)));
     }
     boolean plain =
         asked.contains(SpringTypes.PRODUCER_FACTORY)
@@ -132,7 +135,7 @@ final class SpringApplication {
             || SpringTypes.isBootProperties(type.name())
             || SpringTypes.isBootConfigurer(type.name())
             || type.name().equals(SpringTypes.ENVIRONMENT);
-    return plain ? Optional.of(SpringFrameworkModel.provided(type, Map.of())) : Optional.empty();
+    return plain ? Optional.of(SpringTypes.provided(type, Map.of())) : Optional.empty();
   }
 
   /** Templates and managers of Boot use the factory of the application, or else Boot's. */

@@ -1,11 +1,15 @@
 package dev.eoslint.analyzer.dialect.spring;
 
+import dev.eoslint.analyzer.dialect.spring.bean.Annotations;
+import dev.eoslint.analyzer.dialect.spring.bean.BoundSettings;
+import dev.eoslint.analyzer.dialect.spring.bean.InjectedProperties;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.AnnotationRole;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
-import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.FactCollector;
@@ -18,7 +22,6 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -165,10 +168,5 @@ final class SpringFrameworkModel implements FrameworkModel {
         .or(() -> annotation.member("value"))
         .filter(Expression.Literal.class::isInstance)
         .map(literal -> ((Expression.Literal) literal).text());
-  }
-
-  /** Returns an object of Spring that Boot or the container provides. */
-  static LibraryObject provided(JavaType type, Map<String, AbstractValue> attributes) {
-    return new LibraryObject(type, Optional.empty(), attributes);
   }
 }

@@ -1,6 +1,9 @@
 package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.config.spring.SpringProperties;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringNames;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.dialect.spring.boot.BootPropertiesSemantics;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.jdk.ExternalValues;
 import dev.eoslint.analyzer.engine.spi.Invocation;

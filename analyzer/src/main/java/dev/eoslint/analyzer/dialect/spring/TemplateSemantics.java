@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.dialect.effect.persistence.DatabaseTransactions;
 import dev.eoslint.analyzer.dialect.kafka.KafkaClientSemantics;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;

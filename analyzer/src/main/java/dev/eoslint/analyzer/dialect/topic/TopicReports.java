@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.topic;
 
-import dev.eoslint.analyzer.dialect.spring.ConditionalBeans;
+import dev.eoslint.analyzer.dialect.spring.bean.ConditionalBeans;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.ConfigMap;

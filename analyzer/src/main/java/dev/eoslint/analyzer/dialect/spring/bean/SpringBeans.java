@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.dialect.spring;
+package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The bean methods of the application. */
-final class SpringBeans {
+public final class SpringBeans {
 
   private static final String BEAN = "org.springframework.context.annotation.Bean";
   private static final Set<String> QUALIFIERS = Set.of("Qualifier", "Named", "Resource");
@@ -22,7 +22,7 @@ final class SpringBeans {
   private final Modules modules;
   private final List<Bean> beans = new ArrayList<>();
 
-  SpringBeans(List<TypeSymbol> types, Modules modules) {
+  public SpringBeans(List<TypeSymbol> types, Modules modules) {
     this.modules = modules;
     for (TypeSymbol type : types) {
       for (Method method : type.declaration().methods()) {
@@ -39,9 +39,9 @@ final class SpringBeans {
    * @param type what it is declared to return
    * @param names the names of the bean
    */
-  record Bean(MethodSymbol method, JavaType type, List<String> names) {
+  public record Bean(MethodSymbol method, JavaType type, List<String> names) {
 
-    boolean isPrimary() {
+    public boolean isPrimary() {
       return method.declaration().annotations().stream()
           .anyMatch(annotation -> annotation.simpleName().equals("Primary"));
     }
@@ -63,7 +63,7 @@ final class SpringBeans {
   }
 
   /** Returns the beans of the module of {@code file} that are declared as one of {@code types}. */
-  List<Bean> ofType(Set<String> types, String file) {
+  public List<Bean> ofType(Set<String> types, String file) {
     return beans.stream()
         .filter(bean -> types.contains(bean.type().name()))
         .filter(bean -> inModule(bean, file))
@@ -73,7 +73,7 @@ final class SpringBeans {
   /**
    * Returns the annotation {@code qualifiedName} of the only bean method that makes a {@code type}.
    */
-  Optional<Annotation> annotationOfMaker(TypeSymbol type, String qualifiedName) {
+  public Optional<Annotation> annotationOfMaker(TypeSymbol type, String qualifiedName) {
     List<Bean> makers = ofType(Set.of(type.qualifiedName()), type.file().path());
     return makers.size() == 1
         ? Annotations.find(
@@ -84,7 +84,7 @@ final class SpringBeans {
   }
 
   /** Returns the beans of the module whose declared type has this simple name ending. */
-  List<Bean> endingWith(String ending, String file) {
+  public List<Bean> endingWith(String ending, String file) {
     return beans.stream()
         .filter(bean -> bean.type().name().endsWith(ending))
         .filter(bean -> inModule(bean, file))
@@ -92,7 +92,7 @@ final class SpringBeans {
   }
 
   /** Returns the bean called {@code name}. */
-  Optional<Bean> named(String name, String file) {
+  public Optional<Bean> named(String name, String file) {
     return beans.stream()
         .filter(bean -> bean.names().contains(name))
         .filter(bean -> inModule(bean, file))
@@ -100,7 +100,7 @@ final class SpringBeans {
   }
 
   /** Returns the bean that Spring puts into {@code variable}, or nothing when that is not clear. */
-  Optional<Bean> candidate(Variable variable, JavaType type, String file) {
+  public Optional<Bean> candidate(Variable variable, JavaType type, String file) {
     List<Bean> candidates = ofType(SpringTypes.declaredAs(type.name()), file);
     Optional<String> qualifier = qualifier(variable);
     if (qualifier.isPresent()) {

@@ -1,8 +1,9 @@
-package dev.eoslint.analyzer.dialect.spring;
+package dev.eoslint.analyzer.dialect.spring.boot;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.config.spring.SpringProperties;
 import dev.eoslint.analyzer.config.spring.SpringProperty;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
@@ -25,7 +26,7 @@ import java.util.Set;
  *
  * <p>Source: {@code KafkaProperties} of Spring Boot.
  */
-final class BootPropertiesSemantics implements LibrarySemantics {
+public final class BootPropertiesSemantics implements LibrarySemantics {
 
   private static final String ROOT = "spring.kafka";
 
@@ -35,7 +36,7 @@ final class BootPropertiesSemantics implements LibrarySemantics {
 
   private final Configurations configurations;
 
-  BootPropertiesSemantics(Configurations configurations) {
+  public BootPropertiesSemantics(Configurations configurations) {
     this.configurations = configurations;
   }
 
@@ -57,8 +58,7 @@ final class BootPropertiesSemantics implements LibrarySemantics {
       return invocation
           .state()
           .reference(
-              SpringFrameworkModel.provided(
-                  JavaType.library(holder.name() + "." + property), Map.of()));
+              SpringTypes.provided(JavaType.library(holder.name() + "." + property), Map.of()));
     }
     String name = ROOT + groupOf(holder) + "." + property;
     if (property.equals("Properties")) {

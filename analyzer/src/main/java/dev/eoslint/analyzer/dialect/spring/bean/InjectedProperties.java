@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.dialect.spring;
+package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -18,7 +18,7 @@ import java.util.Set;
  * <p>Source: {@code @Value} of Spring and of Micronaut; {@code @ConfigProperty} of MicroProfile
  * Config, which Quarkus uses.
  */
-final class InjectedProperties {
+public final class InjectedProperties {
 
   private static final Set<String> WITH_PLACEHOLDERS =
       Set.of(
@@ -29,12 +29,12 @@ final class InjectedProperties {
 
   private final Configurations configurations;
 
-  InjectedProperties(Configurations configurations) {
+  public InjectedProperties(Configurations configurations) {
     this.configurations = configurations;
   }
 
   /** Returns what the annotations of a field or parameter ask for, if they ask for a property. */
-  Optional<AbstractValue> value(
+  public Optional<AbstractValue> value(
       List<Annotation> annotations, TypeSymbol owner, State state, Frame frame, Engine engine) {
     for (Annotation annotation : annotations) {
       String meaning = Annotations.means(annotation, owner);

@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.dialect.spring;
+package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.config.spring.SpringProperties;
@@ -27,7 +27,7 @@ import java.util.Set;
  *
  * <p>Source: <i>Type-safe Configuration Properties</i> in the reference of Spring Boot.
  */
-final class BoundSettings {
+public final class BoundSettings {
 
   private static final String ANNOTATION =
       "org.springframework.boot.context.properties.ConfigurationProperties";
@@ -52,18 +52,18 @@ final class BoundSettings {
   private final SpringBeans beans;
   private final Configurations configurations;
 
-  BoundSettings(SpringBeans beans, Configurations configurations) {
+  public BoundSettings(SpringBeans beans, Configurations configurations) {
     this.beans = beans;
     this.configurations = configurations;
   }
 
   /** Returns whether Spring Boot fills the objects of {@code type}. */
-  boolean contains(TypeSymbol type) {
+  public boolean contains(TypeSymbol type) {
     return prefix(type).isPresent();
   }
 
   /** Writes what the properties say into {@code object}, one of {@code type}. */
-  void fill(AbstractValue object, TypeSymbol type, State state) {
+  public void fill(AbstractValue object, TypeSymbol type, State state) {
     prefix(type).ifPresent(prefix -> new Filling(environment(type), state).fill(object, prefix));
   }
 

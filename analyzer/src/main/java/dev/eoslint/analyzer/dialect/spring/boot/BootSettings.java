@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.dialect.spring;
+package dev.eoslint.analyzer.dialect.spring.boot;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.config.spring.SpringProperties;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * What Spring Boot makes of {@code spring.kafka.*}: common properties are overridden by the fields
  * of a role, and those by the role's free properties ({@code KafkaProperties} of Spring Boot).
  */
-final class BootSettings {
+public final class BootSettings {
 
   private static final String COMMON = "spring.kafka.properties";
   private static final String ISOLATION = "isolation.level";
@@ -31,7 +31,7 @@ final class BootSettings {
   private static final String LISTENER_TYPE = "spring.kafka.listener.type";
   private static final String FREE_ID = PRODUCER + ".properties";
 
-  static final FrameworkDefault CONTAINER_AUTO_COMMIT =
+  public static final FrameworkDefault CONTAINER_AUTO_COMMIT =
       new FrameworkDefault(
           "enable.auto.commit",
           "false",
@@ -94,12 +94,12 @@ final class BootSettings {
   }
 
   /** Returns the configuration that Boot gives to consumers, once for each profile. */
-  static List<ClientConfig> consumers(SpringEnvironment environment) {
+  public static List<ClientConfig> consumers(SpringEnvironment environment) {
     return environment.views().stream().map(view -> consumer(view, environment)).toList();
   }
 
   /** Returns the configuration that Boot gives to producers, once for each profile. */
-  static List<ClientConfig> producers(SpringEnvironment environment) {
+  public static List<ClientConfig> producers(SpringEnvironment environment) {
     return environment.views().stream()
         .map(
             view ->
@@ -118,7 +118,7 @@ final class BootSettings {
    * Returns the configuration that Boot gives to Kafka Streams, once for each profile; nothing when
    * the files say nothing of it.
    */
-  static List<ClientConfig> streams(SpringEnvironment environment) {
+  public static List<ClientConfig> streams(SpringEnvironment environment) {
     return environment.views().stream()
         .filter(BootSettings::configuresStreams)
         .map(
@@ -145,7 +145,7 @@ final class BootSettings {
   }
 
   /** Returns what Spring Cloud Stream's binder gives to Kafka Streams, once for each profile. */
-  static List<ClientConfig> streamsOfBinder(SpringEnvironment environment) {
+  public static List<ClientConfig> streamsOfBinder(SpringEnvironment environment) {
     return environment.views().stream()
         .filter(view -> !view.under(BINDER).isEmpty())
         .map(
@@ -172,7 +172,7 @@ final class BootSettings {
   }
 
   /** Returns the first place that sets something for Boot's producers alone, if there is one. */
-  static Optional<Site> producerSite(SpringEnvironment environment) {
+  public static Optional<Site> producerSite(SpringEnvironment environment) {
     return environment.views().stream()
         .flatMap(view -> view.under(PRODUCER).stream())
         .map(SpringProperty::site)
@@ -194,7 +194,7 @@ final class BootSettings {
    * Returns the isolation levels that the files set for Boot's consumers and that a consumer
    * factory of the application does not get, one for each place that sets one.
    */
-  static List<IgnoredSetting> isolationOutOfReach(SpringEnvironment environment) {
+  public static List<IgnoredSetting> isolationOutOfReach(SpringEnvironment environment) {
     return consumers(environment).stream()
         .flatMap(config -> config.lastSetting(ISOLATION).stream())
         .distinct()
@@ -249,7 +249,7 @@ final class BootSettings {
   }
 
   /** Returns the identities that Boot's producer factory has, one for each place that sets one. */
-  static List<TransactionalIdentity> identities(SpringEnvironment environment) {
+  public static List<TransactionalIdentity> identities(SpringEnvironment environment) {
     List<TransactionalIdentity> identities = new ArrayList<>();
     for (SpringProperties view : environment.views()) {
       identity(view).filter(each -> !identities.contains(each)).ifPresent(identities::add);
@@ -261,7 +261,7 @@ final class BootSettings {
    * Returns the identities of the producers of Spring Cloud Stream's binder, one for each place
    * that sets one.
    */
-  static List<TransactionalIdentity> identitiesOfBinder(SpringEnvironment environment) {
+  public static List<TransactionalIdentity> identitiesOfBinder(SpringEnvironment environment) {
     return environment.views().stream()
         .flatMap(view -> prefix(BINDER_PREFIX, view).stream())
         .distinct()
@@ -285,12 +285,12 @@ final class BootSettings {
   }
 
   /** Returns whether Boot defines its Kafka transaction manager in this view. */
-  static boolean hasManager(SpringProperties view) {
+  public static boolean hasManager(SpringProperties view) {
     return view.find(PREFIX).isPresent();
   }
 
   /** Returns whether Boot lets listeners take all records of a poll at once in every view. */
-  static boolean listensInBatches(SpringEnvironment environment) {
+  public static boolean listensInBatches(SpringEnvironment environment) {
     return environment.views().stream()
         .allMatch(
             view ->
@@ -301,7 +301,7 @@ final class BootSettings {
   }
 
   /** Returns whether Boot defines its Kafka transaction manager in any view. */
-  static boolean hasManager(SpringEnvironment environment) {
+  public static boolean hasManager(SpringEnvironment environment) {
     return environment.views().stream().anyMatch(BootSettings::hasManager);
   }
 }

@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.dialect.spring;
+package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
@@ -9,36 +9,38 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Qualified names of Spring that analysis knows. */
-final class SpringTypes {
+public final class SpringTypes {
 
-  static final String KAFKA = "org.springframework.kafka.";
-  static final String PRODUCER_FACTORY = KAFKA + "core.ProducerFactory";
-  static final String DEFAULT_PRODUCER_FACTORY = KAFKA + "core.DefaultKafkaProducerFactory";
-  static final String CONSUMER_FACTORY = KAFKA + "core.ConsumerFactory";
-  static final String DEFAULT_CONSUMER_FACTORY = KAFKA + "core.DefaultKafkaConsumerFactory";
-  static final String TEMPLATE = KAFKA + "core.KafkaTemplate";
-  static final String OPERATIONS = KAFKA + "core.KafkaOperations";
-  static final String MANAGER = KAFKA + "transaction.KafkaTransactionManager";
-  static final String AWARE_MANAGER = KAFKA + "transaction.KafkaAwareTransactionManager";
-  static final String CHAINED_MANAGER = KAFKA + "transaction.ChainedKafkaTransactionManager";
-  static final String ACKNOWLEDGMENT = KAFKA + "support.Acknowledgment";
-  static final String RETRYABLE_TOPIC = KAFKA + "annotation.RetryableTopic";
-  static final String CONTAINER_FACTORY = KAFKA + "config.ConcurrentKafkaListenerContainerFactory";
-  static final String CONTAINER_FACTORY_TYPE = KAFKA + "config.KafkaListenerContainerFactory";
-  static final String CONTAINER_PROPERTIES = KAFKA + "listener.ContainerProperties";
-  static final Set<String> SEEK_AWARE =
+  public static final String KAFKA = "org.springframework.kafka.";
+  public static final String PRODUCER_FACTORY = KAFKA + "core.ProducerFactory";
+  public static final String DEFAULT_PRODUCER_FACTORY = KAFKA + "core.DefaultKafkaProducerFactory";
+  public static final String CONSUMER_FACTORY = KAFKA + "core.ConsumerFactory";
+  public static final String DEFAULT_CONSUMER_FACTORY = KAFKA + "core.DefaultKafkaConsumerFactory";
+  public static final String TEMPLATE = KAFKA + "core.KafkaTemplate";
+  public static final String OPERATIONS = KAFKA + "core.KafkaOperations";
+  public static final String MANAGER = KAFKA + "transaction.KafkaTransactionManager";
+  public static final String AWARE_MANAGER = KAFKA + "transaction.KafkaAwareTransactionManager";
+  public static final String CHAINED_MANAGER = KAFKA + "transaction.ChainedKafkaTransactionManager";
+  public static final String ACKNOWLEDGMENT = KAFKA + "support.Acknowledgment";
+  public static final String RETRYABLE_TOPIC = KAFKA + "annotation.RetryableTopic";
+  public static final String CONTAINER_FACTORY =
+      KAFKA + "config.ConcurrentKafkaListenerContainerFactory";
+  public static final String CONTAINER_FACTORY_TYPE =
+      KAFKA + "config.KafkaListenerContainerFactory";
+  public static final String CONTAINER_PROPERTIES = KAFKA + "listener.ContainerProperties";
+  public static final Set<String> SEEK_AWARE =
       Set.of(KAFKA + "listener.ConsumerSeekAware", KAFKA + "listener.AbstractConsumerSeekAware");
-  static final String STREAMS_CONFIGURATION = KAFKA + "config.KafkaStreamsConfiguration";
-  static final String LISTENER = KAFKA + "annotation.KafkaListener";
-  static final String HANDLER = KAFKA + "annotation.KafkaHandler";
-  static final String RECORD = "org.apache.kafka.clients.consumer.ConsumerRecord";
-  static final String RECORDS = "org.apache.kafka.clients.consumer.ConsumerRecords";
-  static final String MESSAGE = "org.springframework.messaging.Message";
-  static final String TRANSACTION_TEMPLATE =
+  public static final String STREAMS_CONFIGURATION = KAFKA + "config.KafkaStreamsConfiguration";
+  public static final String LISTENER = KAFKA + "annotation.KafkaListener";
+  public static final String HANDLER = KAFKA + "annotation.KafkaHandler";
+  public static final String RECORD = "org.apache.kafka.clients.consumer.ConsumerRecord";
+  public static final String RECORDS = "org.apache.kafka.clients.consumer.ConsumerRecords";
+  public static final String MESSAGE = "org.springframework.messaging.Message";
+  public static final String TRANSACTION_TEMPLATE =
       "org.springframework.transaction.support.TransactionTemplate";
-  static final String PLATFORM_MANAGER =
+  public static final String PLATFORM_MANAGER =
       "org.springframework.transaction.PlatformTransactionManager";
-  static final String ENVIRONMENT = "org.springframework.core.env.Environment";
+  public static final String ENVIRONMENT = "org.springframework.core.env.Environment";
 
   private static final Set<String> BOOT_PROPERTIES =
       Set.of(
@@ -77,21 +79,21 @@ final class SpringTypes {
   private SpringTypes() {}
 
   /** Returns whether this is the object of Boot that holds its properties, or one inside of it. */
-  static boolean isBootProperties(String name) {
+  public static boolean isBootProperties(String name) {
     return BOOT_PROPERTIES.contains(name)
         || BOOT_PROPERTIES.contains(name.substring(0, Math.max(0, name.lastIndexOf('.'))));
   }
 
-  static boolean isBootConfigurer(String name) {
+  public static boolean isBootConfigurer(String name) {
     return BOOT_CONFIGURERS.contains(name);
   }
 
-  static boolean isTransactional(String annotation) {
+  public static boolean isTransactional(String annotation) {
     return TRANSACTIONAL.contains(annotation);
   }
 
   /** Returns the types that a bean may be declared with to be found when {@code asked} is asked. */
-  static Set<String> declaredAs(String asked) {
+  public static Set<String> declaredAs(String asked) {
     return Optional.ofNullable(IMPLEMENTATIONS.get(asked)).orElseGet(() -> Set.of(asked));
   }
 
@@ -99,7 +101,7 @@ final class SpringTypes {
    * Returns whether a container with such a manager sends the offsets to its transaction. A chained
    * manager of Spring Kafka holds a Kafka transaction among others.
    */
-  static boolean isKafkaAware(AbstractValue manager, State state) {
+  public static boolean isKafkaAware(AbstractValue manager, State state) {
     Optional<JavaType> type =
         manager instanceof AbstractValue.Opaque opaque
             ? opaque.type()
@@ -107,11 +109,11 @@ final class SpringTypes {
     return type.map(JavaType::name).filter(KAFKA_AWARE::contains).isPresent();
   }
 
-  static boolean isTemplate(String name) {
+  public static boolean isTemplate(String name) {
     return name.equals(TEMPLATE) || name.equals(OPERATIONS);
   }
 
-  static boolean isKnown(String name) {
+  public static boolean isKnown(String name) {
     return name.startsWith(KAFKA)
         || name.startsWith("org.springframework.transaction.")
         || name.startsWith("org.springframework.context.annotation.")
@@ -120,5 +122,10 @@ final class SpringTypes {
         || name.equals(ENVIRONMENT)
         || isBootProperties(name)
         || isBootConfigurer(name);
+  }
+
+  /** Returns an object of Spring that Boot or the container provides. */
+  public static LibraryObject provided(JavaType type, Map<String, AbstractValue> attributes) {
+    return new LibraryObject(type, Optional.empty(), attributes);
   }
 }

@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.dialect.spring;
+package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
@@ -9,18 +9,18 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Finds annotations by what their names mean. */
-final class Annotations {
+public final class Annotations {
 
   private Annotations() {}
 
   /** Returns the annotation of the type {@code qualifiedName} among {@code annotations}. */
-  static Optional<Annotation> find(
+  public static Optional<Annotation> find(
       List<Annotation> annotations, String qualifiedName, TypeSymbol in) {
     return find(annotations, qualifiedName::equals, in);
   }
 
   /** Returns the first of {@code annotations} whose type has such a qualified name. */
-  static Optional<Annotation> find(
+  public static Optional<Annotation> find(
       List<Annotation> annotations, Predicate<String> type, TypeSymbol in) {
     for (Annotation annotation : annotations) {
       if (type.test(means(annotation, in))) {
@@ -31,12 +31,12 @@ final class Annotations {
   }
 
   /** Returns the qualified name of the type of {@code annotation}. */
-  static String means(Annotation annotation, TypeSymbol in) {
+  public static String means(Annotation annotation, TypeSymbol in) {
     return in.resolveName(annotation.name()).map(JavaType::name).orElse(annotation.name());
   }
 
   /** Returns the elements of a member that can be written with or without braces. */
-  static List<Expression> elements(Annotation annotation, String member) {
+  public static List<Expression> elements(Annotation annotation, String member) {
     return annotation
         .member(member)
         .map(

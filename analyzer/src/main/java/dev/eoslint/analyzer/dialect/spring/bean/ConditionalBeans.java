@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.dialect.spring;
+package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.ir.Annotation;

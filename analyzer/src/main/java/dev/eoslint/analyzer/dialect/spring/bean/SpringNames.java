@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.dialect.spring;
+package dev.eoslint.analyzer.dialect.spring.bean;
 
 import java.util.List;
 import java.util.Map;
@@ -7,7 +7,7 @@ import java.util.Map;
  * The types of Spring that code imports on demand and that analysis can meet. A name that several
  * packages are searched for must be found in the right one, so that packages alone do not do.
  */
-final class SpringNames {
+public final class SpringNames {
 
   private static final Map<String, List<String>> BY_PACKAGE =
       Map.ofEntries(
@@ -62,7 +62,7 @@ final class SpringNames {
   private SpringNames() {}
 
   /** Returns whether {@code qualifiedName} is one of the types. */
-  static boolean contains(String qualifiedName) {
+  public static boolean contains(String qualifiedName) {
     int dot = qualifiedName.lastIndexOf('.');
     return dot > 0
         && BY_PACKAGE
