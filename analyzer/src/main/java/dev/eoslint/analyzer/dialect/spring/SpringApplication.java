@@ -56,7 +56,7 @@ final class SpringApplication {
 
   /** Returns what Spring does around the code. */
   public FrameworkModel framework() {
-    return new SpringFrameworkModel(this, configurations, facts);
+    return new SpringFrameworkModel(this, configurations);
   }
 
   /** Returns the listeners. */

@@ -59,7 +59,9 @@ public final class SpringDialect implements Dialect {
 
     @Override
     public List<FrameworkModel> frameworks() {
-      return List.of(application.get().framework());
+      return List.of(
+          application.get().framework(),
+          new MethodProxies(application.get().managers(), module.facts()));
     }
 
     @Override

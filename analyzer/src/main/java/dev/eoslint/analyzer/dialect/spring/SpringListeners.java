@@ -105,7 +105,7 @@ final class SpringListeners {
   List<AbstractValue> beanParameters(
       SpringBeans.Bean bean, State state, Frame frame, Engine engine) {
     List<AbstractValue> arguments = new ArrayList<>();
-    SpringFrameworkModel framework = new SpringFrameworkModel(spring, configurations, facts);
+    SpringFrameworkModel framework = new SpringFrameworkModel(spring, configurations);
     for (Variable parameter : bean.method().declaration().parameters()) {
       TypeSymbol owner = bean.method().owner();
       arguments.add(
