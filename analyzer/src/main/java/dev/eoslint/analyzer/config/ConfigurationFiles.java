@@ -4,16 +4,16 @@ import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** Reads the configuration files of a tree on demand, each once. */
+/** Reads the configuration files of a tree on demand, each once and from any thread. */
 public final class ConfigurationFiles {
 
   private final SourceTree sources;
-  private final Map<SourceFile, Optional<ConfigFile>> read = new HashMap<>();
+  private final Map<SourceFile, Optional<ConfigFile>> read = new ConcurrentHashMap<>();
 
   /** Creates a reader of the files in {@code sources}. */
   public ConfigurationFiles(SourceTree sources) {

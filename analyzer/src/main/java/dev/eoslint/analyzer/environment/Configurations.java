@@ -16,14 +16,12 @@ import dev.eoslint.analyzer.infra.deployment.DeploymentEnvironment;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.project.AnalysisUnit;
+import dev.eoslint.analyzer.project.ModuleFiles;
 import dev.eoslint.analyzer.project.Modules;
+import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
-import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
-import dev.eoslint.analyzer.source.SourceTree;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,116 +29,117 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The configuration files of the tree that can matter, each read once. */
+/** The configuration that the code of one {@link AnalysisUnit} finds at run time. */
 public final class Configurations implements ResourceFiles, EnvironmentModel {
-
-  private final SourceTree sources;
-  private final ConfigurationFiles reader;
+  private final AnalysisUnit unit;
   private final Modules modules;
+  private final ModuleFiles moduleFiles;
+  private final ConfigurationFiles reader;
   private final DeploymentEnvironment deployments;
-  private final Map<SourceFile, ConfigFile> files = new LinkedHashMap<>();
-  private final Map<ApplicationModule, SpringEnvironment> springEnvironments = new HashMap<>();
+  private final Set<String> claimed;
+  private final Deferred<SpringEnvironment> springEnvironment =
+      new Deferred<>(this::readSpringEnvironment);
   private final Set<String> loadedByCode = new HashSet<>();
 
-  private Configurations(
-      SourceTree sources,
-      ConfigurationFiles reader,
+  /**
+   * Creates the view of one unit.
+   *
+   * @param claimed paths of files that other units are known to load
+   */
+  public Configurations(
+      AnalysisUnit unit,
       Modules modules,
-      DeploymentEnvironment deployments) {
-    this.sources = sources;
-    this.reader = reader;
+      ModuleFiles moduleFiles,
+      ConfigurationFiles reader,
+      DeploymentEnvironment deployments,
+      Set<String> claimed) {
+    this.unit = unit;
     this.modules = modules;
+    this.moduleFiles = moduleFiles;
+    this.reader = reader;
     this.deployments = deployments;
+    this.claimed = claimed;
   }
 
-  /** Reads the configuration files of {@code sources}. */
-  public static Configurations read(
-      SourceTree sources,
-      ConfigurationFiles reader,
-      Modules modules,
-      DeploymentEnvironment deployments) {
-    Configurations configurations = new Configurations(sources, reader, modules, deployments);
-    for (FileKind kind : List.of(FileKind.PROPERTIES, FileKind.YAML)) {
-      sources.mattering(kind).forEach(configurations::file);
-      // A placeholder can lead to a file whose own words say nothing of Kafka.
-      sources.files(kind).stream()
-          .filter(file -> SpringEnvironment.reads(file.path()))
-          .forEach(configurations::file);
-    }
-    return configurations;
+  /**
+   * Returns whether a file is read without code asking for it. A placeholder can lead to an
+   * application file that says nothing about Kafka.
+   */
+  public static boolean isRelevant(SourceFile file) {
+    return (file.kind() == FileKind.PROPERTIES || file.kind() == FileKind.YAML)
+        && (file.matters() || SpringEnvironment.reads(file.path()));
   }
 
-  private Optional<ConfigFile> file(SourceFile file) {
-    ConfigFile known = files.get(file);
-    if (known != null) {
-      return Optional.of(known);
-    }
-    Optional<ConfigFile> read = reader.read(file);
-    read.ifPresent(content -> files.put(file, content));
-    return read;
+  /** Returns what Spring Boot makes of the unit's files and variables. */
+  public SpringEnvironment springEnvironment() {
+    return springEnvironment.get();
   }
 
-  /** Returns the files that were read, in path order. */
-  public Map<SourceFile, ConfigFile> files() {
-    Map<SourceFile, ConfigFile> sorted = new LinkedHashMap<>();
-    files.entrySet().stream()
-        .sorted(Comparator.comparing(entry -> entry.getKey().path()))
-        .forEach(entry -> sorted.put(entry.getKey(), entry.getValue()));
-    return sorted;
-  }
-
-  /** Returns what reading had to give up in files that can matter. */
-  public List<Notice> notices() {
-    List<Notice> notices = new ArrayList<>();
-    files.forEach(
-        (file, content) -> {
-          if (file.matters()) {
-            notices.addAll(content.notices());
-          }
-        });
-    return notices;
-  }
-
-  /** Returns the Spring environment of the module that owns {@code file}. */
+  /** Returns {@link #springEnvironment()}, which is the same for every file of the unit. */
   public SpringEnvironment springEnvironment(String file) {
-    return springEnvironments.computeIfAbsent(
-        modules.owning(file),
-        module ->
-            SpringEnvironment.of(
-                files().entrySet().stream()
-                    .filter(entry -> modules.owning(entry.getKey().path()).equals(module))
-                    .map(Map.Entry::getValue)
-                    .toList(),
-                deployments.variables(module)));
+    return springEnvironment();
   }
 
-  /** Returns the files about Kafka that no code was seen to load, in path order. */
+  private SpringEnvironment readSpringEnvironment() {
+    boolean library = unit.kind() == AnalysisUnit.Kind.SHARED_LIBRARY;
+    List<SourceFile> files =
+        library
+            ? List.of()
+            : ClassPathResources.visible(unit, moduleFiles, Configurations::isRelevant);
+    SpringEnvironment environment =
+        SpringEnvironment.of(
+            files.stream().flatMap(file -> reader.read(file).stream()).toList(),
+            deployments.variables(unit.main()));
+    return library ? environment.incomplete() : environment;
+  }
+
+  /** Returns the unit's files about Kafka that no code was seen to load. */
   public Map<SourceFile, ConfigFile> standaloneFiles() {
-    Map<SourceFile, ConfigFile> standalone = files();
-    standalone.keySet().removeIf(file -> !file.matters() || loadedByCode.contains(file.path()));
+    Map<SourceFile, ConfigFile> standalone = new LinkedHashMap<>();
+    moduleFiles
+        .of(unit.members())
+        .filter(file -> file.matters() && isRelevant(file))
+        .filter(file -> !loadedByCode.contains(file.path()) && !claimed.contains(file.path()))
+        .forEach(file -> reader.read(file).ifPresent(content -> standalone.put(file, content)));
     return standalone;
+  }
+
+  /** Returns the paths of the property files that the unit's code loads. */
+  public Set<String> loadedByCode() {
+    return Set.copyOf(loadedByCode);
   }
 
   @Override
   public Optional<ConfigMap> properties(String name, String fromFile) {
     String wanted = name.startsWith("/") ? name.substring(1) : name;
     wanted = wanted.startsWith("classpath:") ? wanted.substring("classpath:".length()) : wanted;
-    String suffix = "/" + wanted;
-    String exact = wanted;
-    List<SourceFile> candidates =
-        sources.files(FileKind.PROPERTIES).stream()
-            .filter(file -> file.path().equals(exact) || file.path().endsWith(suffix))
-            .toList();
-    List<SourceFile> ownModule =
-        candidates.stream()
-            .filter(file -> modules.owning(file.path()).equals(modules.owning(fromFile)))
-            .toList();
-    List<SourceFile> chosen = ownModule.isEmpty() ? candidates : ownModule;
+    List<SourceFile> chosen = nearestNamed(wanted, fromFile);
     if (chosen.size() != 1) {
       return Optional.empty();
     }
     loadedByCode.add(chosen.get(0).path());
-    return file(chosen.get(0)).map(Configurations::asMap);
+    return reader.read(chosen.get(0)).map(Configurations::asMap);
+  }
+
+  /**
+   * A name means a resource on the class path, or a file relative to the folder of a parent
+   * project.
+   */
+  private List<SourceFile> nearestNamed(String name, String fromFile) {
+    for (List<ApplicationModule> scope :
+        List.of(
+            List.of(modules.owning(fromFile)), unit.classPath(), modules.enclosing(unit.main()))) {
+      List<SourceFile> found =
+          moduleFiles
+              .of(scope)
+              .filter(file -> file.kind() == FileKind.PROPERTIES)
+              .filter(file -> file.path().equals(name) || file.path().endsWith("/" + name))
+              .toList();
+      if (!found.isEmpty()) {
+        return found;
+      }
+    }
+    return List.of();
   }
 
   private static ConfigMap asMap(ConfigFile file) {
@@ -174,7 +173,12 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
                 kind + name, InstanceUniqueNames.isNameOfPod(name), List.of(site))
             : new Value.External(name, Optional.empty(), List.of(site));
     return deployments
-        .variable(modules.owning(site.file()), name)
+        .variable(unit.main(), name)
+        .or(
+            () ->
+                deployments
+                    .variable(modules.owning(site.file()), name)
+                    .filter(value -> unit.members().contains(modules.owning(site.file()))))
         .filter(deployed -> !(deployed instanceof Value.External))
         .map(deployed -> deployed.seenAt(site))
         .orElse(conventional);

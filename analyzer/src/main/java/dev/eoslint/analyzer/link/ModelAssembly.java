@@ -11,7 +11,6 @@ import dev.eoslint.analyzer.facts.ProtocolFacts;
 import dev.eoslint.analyzer.facts.ResendFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.facts.StreamsFacts;
-import dev.eoslint.analyzer.infra.broker.BrokerSide;
 import dev.eoslint.analyzer.kafka.ConfigKeys;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.AheadOffsets;
@@ -20,7 +19,6 @@ import dev.eoslint.analyzer.model.CollectedBatch;
 import dev.eoslint.analyzer.model.ConcurrentTransaction;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.ConsumerProtocol;
-import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.DroppingHandler;
 import dev.eoslint.analyzer.model.GroupCall;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -68,16 +66,11 @@ public final class ModelAssembly {
   }
 
   /**
-   * Makes the model.
+   * Makes the model of one unit. The {@link Linker} adds the infrastructure.
    *
    * @param versions the versions of the Kafka clients
    */
-  public KafkaApplication assemble(
-      ConfigKeys keys,
-      KafkaVersions versions,
-      List<Deployment> deployments,
-      BrokerSide brokers,
-      List<Setting> brokerSettings) {
+  public KafkaApplication assemble(ConfigKeys keys, KafkaVersions versions) {
     List<TransactionScope> transactions =
         facts.scopes().stream()
             .map(this::scope)
@@ -97,12 +90,12 @@ public final class ModelAssembly {
         new SendingAssembly(facts.sending(), clients::producer).assemble(),
         sorted(facts.plainSends(), Action.Send::site),
         streams(),
-        deployments,
-        brokers.clusters(),
-        brokers.topics(),
-        brokers.transactionVersions(),
+        /* deployments= */ List.of(),
+        /* clusters= */ List.of(),
+        /* topics= */ List.of(),
+        /* transactionVersions= */ List.of(),
         new CreatedTopics(modules).of(facts.topics()),
-        brokerSettings);
+        /* brokerSettings= */ List.of());
   }
 
   private Resend resend(ResendFact seen) {

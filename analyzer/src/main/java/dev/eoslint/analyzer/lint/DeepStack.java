@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.source.Workers;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -7,9 +8,6 @@ import java.util.function.Supplier;
 
 /** Runs work on a thread whose stack is deep enough for deeply nested sources. */
 final class DeepStack {
-
-  /** Only pages that are touched cost memory. */
-  private static final long BYTES = 256L << 20;
 
   private DeepStack() {}
 
@@ -21,7 +19,7 @@ final class DeepStack {
   static <T> T call(Supplier<T> work) {
     Callable<T> callable = work::get;
     FutureTask<T> task = new FutureTask<>(callable);
-    Thread thread = new Thread(null, task, "eoslint", BYTES);
+    Thread thread = new Thread(null, task, "eoslint", Workers.STACK_BYTES);
     thread.setDaemon(true);
     thread.start();
     try {

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.project;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -18,7 +20,8 @@ import java.util.Set;
  */
 public final class Modules {
 
-  private final List<ApplicationModule> deepestFirst;
+  private final List<ApplicationModule> all;
+  private final Map<String, ApplicationModule> byRoot = new HashMap<>();
   private final List<ApplicationModule> withSources;
   private final List<ApplicationModule> applications;
   private final Map<ApplicationModule, Set<ApplicationModule>> parts = new HashMap<>();
@@ -34,12 +37,8 @@ public final class Modules {
       List<ApplicationModule> modules,
       Set<ApplicationModule> withSources,
       Map<ApplicationModule, Set<ApplicationModule>> dependencies) {
-    this.deepestFirst =
-        modules.stream()
-            .sorted(
-                Comparator.comparingInt((ApplicationModule module) -> -module.root().length())
-                    .thenComparing(ApplicationModule::root))
-            .toList();
+    this.all = modules.stream().sorted(Comparator.comparing(ApplicationModule::root)).toList();
+    all.forEach(module -> byRoot.put(module.root(), module));
     this.withSources = all().stream().filter(withSources::contains).toList();
     modules.forEach(module -> parts.put(module, reachable(module, dependencies)));
     this.applications = withoutLibraries();
@@ -71,17 +70,46 @@ public final class Modules {
     return new ModuleDiscovery(buildFiles, files).modules();
   }
 
+  /** Returns this graph with more dependencies. */
+  public Modules with(Map<ApplicationModule, Set<ApplicationModule>> more) {
+    if (more.isEmpty()) {
+      return this;
+    }
+    Map<ApplicationModule, Set<ApplicationModule>> dependencies = new HashMap<>(parts);
+    more.forEach(
+        (module, added) -> {
+          Set<ApplicationModule> used = new LinkedHashSet<>(partsOf(module));
+          used.addAll(added);
+          dependencies.put(module, used);
+        });
+    return new Modules(all, Set.copyOf(withSources), dependencies);
+  }
+
   /** Returns the innermost module that {@code file} belongs to. */
   public ApplicationModule owning(String file) {
-    return deepestFirst.stream()
-        .filter(module -> module.contains(file))
-        .findFirst()
-        .orElseThrow(() -> new IllegalStateException("The root module contains every file."));
+    for (int slash = file.lastIndexOf('/'); slash > 0; slash = file.lastIndexOf('/', slash - 1)) {
+      ApplicationModule module = byRoot.get(file.substring(0, slash));
+      if (module != null) {
+        return module;
+      }
+    }
+    return Objects.requireNonNull(byRoot.get(""), "There is no root module.");
+  }
+
+  /** Returns the modules whose folders contain {@code module}, innermost first. */
+  public List<ApplicationModule> enclosing(ApplicationModule module) {
+    List<ApplicationModule> enclosing = new ArrayList<>();
+    ApplicationModule current = module;
+    while (!current.root().isEmpty()) {
+      current = owning(current.root());
+      enclosing.add(current);
+    }
+    return enclosing;
   }
 
   /** Returns all modules, in the order of their folders. */
   public List<ApplicationModule> all() {
-    return deepestFirst.stream().sorted(Comparator.comparing(ApplicationModule::root)).toList();
+    return all;
   }
 
   /**

@@ -42,13 +42,14 @@ public final class SourceTree {
   private final Map<String, List<SourceFile>> filesByName = new HashMap<>();
   private final Map<FileKind, List<SourceFile>> filesByKind = new EnumMap<>(FileKind.class);
   private final Notices notices;
-  private final Map<String, WeakReference<SourceText>> texts = new ConcurrentHashMap<>();
+  private final Map<String, WeakReference<SourceText>> texts;
   private final Map<String, List<SourceFile>> javaFilesByWord = new ConcurrentHashMap<>();
   private final WordIndex wordIndex;
 
   private SourceTree(Path root, List<ScannedFile> scanned, Notices notices) {
     this.root = root;
     this.notices = notices;
+    this.texts = new ConcurrentHashMap<>();
     List<SourceFile> all = new ArrayList<>(scanned.size());
     List<ScannedFile> java = new ArrayList<>(scanned.size());
     for (ScannedFile each : scanned) {
@@ -60,6 +61,15 @@ public final class SourceTree {
     }
     this.files = Collections.unmodifiableList(all);
     this.wordIndex = new WordIndex(java, (file, buffer) -> content(file, buffer).withAsciiBytes());
+  }
+
+  private SourceTree(SourceTree whole, List<SourceFile> files) {
+    this.root = whole.root;
+    this.notices = whole.notices;
+    this.texts = whole.texts;
+    this.files = files;
+    files.forEach(this::index);
+    this.wordIndex = whole.wordIndex.restrictedTo(files);
   }
 
   private void index(SourceFile file) {
@@ -90,6 +100,12 @@ public final class SourceTree {
       }
     }
     return unique;
+  }
+
+  /** Returns a view of some of this tree's files. It shares texts, index and notices with it. */
+  public SourceTree restrictedTo(List<SourceFile> selected) {
+    return new SourceTree(
+        this, selected.stream().sorted(Comparator.comparing(SourceFile::path)).toList());
   }
 
   /** Returns the absolute folder that all paths are relative to. */

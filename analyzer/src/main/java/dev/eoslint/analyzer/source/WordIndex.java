@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -25,8 +26,8 @@ final class WordIndex {
 
   private final ScannedFile[] files;
   private final BiFunction<SourceFile, FileBuffer, FileBytes> reader;
-  private final Deferred<Map<String, ScannedFile>> byPath = new Deferred<>(this::byPath);
-  private final Map<String, WordFilter> allWords = new ConcurrentHashMap<>();
+  private final Deferred<Map<String, ScannedFile>> byPath;
+  private final Map<String, WordFilter> allWords;
 
   /**
    * Creates the index.
@@ -37,6 +38,26 @@ final class WordIndex {
   WordIndex(List<ScannedFile> files, BiFunction<SourceFile, FileBuffer, FileBytes> reader) {
     this.files = files.toArray(new ScannedFile[0]);
     this.reader = reader;
+    this.byPath = new Deferred<>(this::byPath);
+    this.allWords = new ConcurrentHashMap<>();
+  }
+
+  private WordIndex(WordIndex whole, ScannedFile[] files) {
+    this.files = files;
+    this.reader = whole.reader;
+    this.byPath = whole.byPath;
+    this.allWords = whole.allWords;
+  }
+
+  /** Returns an index of the Java files among {@code selected}, which are sorted by path. */
+  WordIndex restrictedTo(List<SourceFile> selected) {
+    Map<String, ScannedFile> scanned = byPath.get();
+    return new WordIndex(
+        this,
+        selected.stream()
+            .map(file -> scanned.get(file.path()))
+            .filter(Objects::nonNull)
+            .toArray(ScannedFile[]::new));
   }
 
   /**

@@ -14,6 +14,9 @@ import java.util.stream.IntStream;
 /** Works on many items at the same time. */
 public final class Workers {
 
+  /** Deep enough for deeply nested sources. Only the pages that are touched cost memory. */
+  public static final long STACK_BYTES = 256L << 20;
+
   private Workers() {}
 
   /**
@@ -61,7 +64,7 @@ public final class Workers {
     List<FutureTask<Void>> started = new ArrayList<>();
     for (int number = 0; number < threads; number++) {
       FutureTask<Void> task = new FutureTask<>(work, null);
-      Thread thread = new Thread(task, "eoslint-reader");
+      Thread thread = new Thread(null, task, "eoslint-worker", STACK_BYTES);
       thread.setDaemon(true);
       thread.start();
       started.add(task);

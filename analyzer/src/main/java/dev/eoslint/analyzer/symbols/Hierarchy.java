@@ -41,6 +41,12 @@ final class Hierarchy {
         .filter(subtype -> !subtype.equals(type) && subtype.lineage().contains(type));
   }
 
+  boolean hasChild(JavaType type, Predicate<SourceFile> among) {
+    return findChildren(type.simpleName(), among).stream()
+        .flatMap(this::symbols)
+        .anyMatch(child -> child.superTypeNames().contains(type.name()));
+  }
+
   private Stream<TypeSymbol> symbols(Candidate candidate) {
     return project.typesIn(candidate.file()).stream()
         .filter(symbol -> symbol.declaration().name().equals(candidate.name()));
@@ -51,7 +57,8 @@ final class Hierarchy {
     Set<String> names = new HashSet<>(Set.of(name));
     Deque<String> open = new ArrayDeque<>(names);
     while (!open.isEmpty()) {
-      for (Candidate child : children.computeIfAbsent(open.remove(), this::findChildren)) {
+      for (Candidate child :
+          children.computeIfAbsent(open.remove(), parent -> findChildren(parent, file -> true))) {
         found.add(child);
         if (names.add(child.name())) {
           open.add(child.name());
@@ -61,12 +68,12 @@ final class Hierarchy {
     return List.copyOf(found);
   }
 
-  private List<Candidate> findChildren(String name) {
+  private List<Candidate> findChildren(String name, Predicate<SourceFile> among) {
     List<Candidate> found = new ArrayList<>();
     Predicate<SourceFile> inherits = project.sources().perhapsContaining(INHERITING);
     for (SourceFile file : project.sources().javaFilesPerhapsContaining(name)) {
-      if (inherits.test(file)) {
-        project.outline(file).types().stream()
+      if (among.test(file) && inherits.test(file)) {
+        project.frontend().declarations(file).types().stream()
             .filter(header -> header.superTypes().contains(name))
             .forEach(header -> found.add(new Candidate(file, header.name())));
       }

@@ -1,44 +1,41 @@
 package dev.eoslint.analyzer.symbols;
 
-import dev.eoslint.analyzer.frontend.java.parse.JavaFileParser;
-import dev.eoslint.analyzer.frontend.java.parse.ParsedJava;
-import dev.eoslint.analyzer.frontend.java.scan.Outline;
-import dev.eoslint.analyzer.frontend.java.scan.Tokens;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.source.FileKind;
-import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.source.Workers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The Java sources of the analysed tree, parsed when a question leads to them and at most once.
+ * The Java sources on one class path, and the symbols that they declare.
  *
  * <p>Not safe for use from several threads.
  */
 public final class JavaProject {
 
+  private static final int FILES_PER_THREAD = 4;
+
   private final SourceTree sources;
-  private final JavaFileParser parser;
+  private final Frontend frontend;
   private final Predicate<String> knownLibraryType;
   private final TypeNames names = new TypeNames(this);
-  private final Map<SourceFile, JavaFile> files = new LinkedHashMap<>();
+
   private final IdentityHashMap<TypeDeclaration, TypeSymbol> symbols = new IdentityHashMap<>();
   private final Map<Reference, Optional<TypeSymbol>> typesByName = new HashMap<>();
-  private final Map<SourceFile, Outline> outlines = new HashMap<>();
+
   private final Hierarchy hierarchy = new Hierarchy(this);
-  private final List<Notice> notices = new ArrayList<>();
 
   /**
    * Creates a project over {@code sources}.
@@ -46,10 +43,9 @@ public final class JavaProject {
    * @param knownLibraryType tells whether a qualified name is a library type that analysis knows;
    *     on-demand imports are resolved with it
    */
-  public JavaProject(
-      SourceTree sources, JavaFileParser parser, Predicate<String> knownLibraryType) {
+  public JavaProject(SourceTree sources, Frontend frontend, Predicate<String> knownLibraryType) {
     this.sources = sources;
-    this.parser = parser;
+    this.frontend = frontend;
     this.knownLibraryType = knownLibraryType;
   }
 
@@ -58,39 +54,14 @@ public final class JavaProject {
     return sources;
   }
 
-  /** Returns what parsing had to give up so far. */
-  public List<Notice> notices() {
-    return List.copyOf(notices);
-  }
-
-  /** Returns how many files were parsed so far. */
-  public int parsedFiles() {
-    return files.size();
-  }
-
   /** Returns the parsed form of {@code file}. */
   public JavaFile parsed(SourceFile file) {
-    JavaFile known = files.get(file);
-    if (known != null) {
-      return known;
-    }
-
-    return add(file, parser.parseDeclarations(sources.text(file), notices::add));
+    return frontend.parse(file);
   }
 
-  /** Parses files at the same time, for which questions will come one after the other. */
+  /** Parses files in parallel that are about to be needed one after the other. */
   public void parseAhead(List<SourceFile> expected) {
-    List<SourceFile> unknown = expected.stream().filter(file -> !files.containsKey(file)).toList();
-    List<ParsedJava> parsed = parser.parseAll(unknown, sources::text);
-    for (int index = 0; index < parsed.size(); index++) {
-      add(unknown.get(index), parsed.get(index));
-    }
-  }
-
-  private JavaFile add(SourceFile file, ParsedJava parsed) {
-    notices.addAll(parsed.notices());
-    files.put(file, parsed.file());
-    return parsed.file();
+    Workers.map(expected, FILES_PER_THREAD, frontend::parse);
   }
 
   /** Returns all types that {@code file} declares, each followed by its member types. */
@@ -190,13 +161,12 @@ public final class JavaProject {
   }
 
   private String packageOf(SourceFile file) {
-    JavaFile parsed = files.get(file);
-    return parsed == null ? outline(file).preamble().packageName() : parsed.packageName();
+    return frontend.declarations(file).packageName();
   }
 
-  /** Returns what {@code file} shows without being parsed. */
-  Outline outline(SourceFile file) {
-    return outlines.computeIfAbsent(file, unread -> Outline.of(Tokens.of(sources.text(file))));
+  /** Returns the front end, for questions that need no tree. */
+  public Frontend frontend() {
+    return frontend;
   }
 
   /** Returns the Java files whose text holds {@code word} and that can matter or not. */
@@ -242,5 +212,27 @@ public final class JavaProject {
 
   private static boolean startsUpperCase(String name) {
     return !name.isEmpty() && Character.isUpperCase(name.charAt(0));
+  }
+
+  /** Returns the files that may refer to {@code type}, in path order. */
+  public List<SourceFile> filesReferringTo(TypeSymbol type, Predicate<SourceFile> among) {
+    Optional<TypeSymbol> outer = type.outer();
+    return outer.isPresent()
+        ? filesReferringTo(outer.get(), among)
+        : sources.javaFilesPerhapsContaining(type.declaration().name()).stream()
+            .filter(among)
+            .filter(file -> refersTo(file, type))
+            .toList();
+  }
+
+  /** A package declaration, an import and a qualified name all spell out the package. */
+  private boolean refersTo(SourceFile file, TypeSymbol topLevel) {
+    return sources.text(file).content().contains(topLevel.file().packageName())
+        && frontend.usesOneOf(file, Set.of(topLevel.declaration().name()));
+  }
+
+  /** Returns whether one of the given files declares a direct subtype of a project type. */
+  public boolean isExtendedIn(JavaType type, Predicate<SourceFile> among) {
+    return !sources.javaFilesNamed(type.simpleName()).isEmpty() && hierarchy.hasChild(type, among);
   }
 }

@@ -14,7 +14,7 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.ConfigMap.Entry;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.frontend.java.parse.JavaFileParser;
+import dev.eoslint.analyzer.frontend.java.JavaFrontend;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -123,10 +123,10 @@ public final class ProbedCode {
 
   /** Reads the project without executing it. */
   public <T> T read(java.util.function.Function<JavaProject, T> question) {
-    try (JavaFileParser parser = new JavaFileParser()) {
-      return question.apply(
-          new JavaProject(sources(), parser, new JdkSemantics(ENVIRONMENT, FILES)::knowsType));
-    }
+    SourceTree sources = sources();
+    return question.apply(
+        new JavaProject(
+            sources, new JavaFrontend(sources), new JdkSemantics(ENVIRONMENT, FILES)::knowsType));
   }
 
   /** Executes everything and returns the probe. */
@@ -137,13 +137,17 @@ public final class ProbedCode {
     semantics.add(new JdkSemantics(ENVIRONMENT, FILES));
     read(
         project -> {
-          EntryPoints roots =
-              EntryPoints.of(project, new RelevanceFilter(List.of("see", "look"), List.of()));
-          Interpreter interpreter = new Interpreter(roots, semantics, framework);
-          for (MethodSymbol main : roots.mains()) {
-            interpreter.runRoot(main, List.of());
-          }
-          roots.runRemaining(interpreter, method -> interpreter.runRoot(method, List.of()));
+          EntryPoints entries =
+              EntryPoints.of(
+                  project, new RelevanceFilter(List.of("see", "look"), List.of()), file -> true);
+          Interpreter interpreter =
+              new Interpreter(project, entries.callers(), semantics, framework);
+          List<MethodSymbol> methods =
+              entries.files().stream().flatMap(file -> entries.in(file).stream()).toList();
+          methods.stream()
+              .filter(EntryPoints::isMain)
+              .forEach(main -> interpreter.runRoot(main, List.of()));
+          interpreter.runRemaining(methods, () -> {});
           if (!interpreter.faults().isEmpty()) {
             throw new AssertionError(interpreter.faults().toString());
           }

@@ -3,7 +3,7 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.analysis.ApplicationReader;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
-import dev.eoslint.analyzer.frontend.java.parse.JavaFileParser;
+import dev.eoslint.analyzer.frontend.java.JavaFrontend;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.rule.PageText;
 import dev.eoslint.analyzer.rule.Problem;
@@ -11,11 +11,11 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.RuleSet;
+import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.TriggerWords;
-import dev.eoslint.analyzer.symbols.JavaProject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -106,19 +106,17 @@ public final class SampleProject {
     @Override
     public ReadApplication read(SourceTree sources, LintSettings settings) {
       texts.clear();
-      try (JavaFileParser parser = new JavaFileParser()) {
-        JavaProject project = new JavaProject(sources, parser, name -> false);
-        project.parseAhead(project.mattering());
-        sources.files().stream().filter(SourceFile::matters).map(sources::text).forEach(texts::add);
-        return new ReadApplication(
-            ApplicationReader.read(
-                    KnownLibraries.load(), sources, Optional.of(KafkaVersion.of(4, 0)), List.of())
-                .application(),
-            project.notices(),
-            List.of(),
-            texts.size(),
-            !texts.isEmpty());
-      }
+      JavaFrontend frontend = new JavaFrontend(sources);
+      sources.mattering(FileKind.JAVA).forEach(frontend::parse);
+      sources.files().stream().filter(SourceFile::matters).map(sources::text).forEach(texts::add);
+      return new ReadApplication(
+          ApplicationReader.read(
+                  KnownLibraries.load(), sources, Optional.of(KafkaVersion.of(4, 0)), List.of())
+              .application(),
+          frontend.notices(),
+          List.of(),
+          texts.size(),
+          !texts.isEmpty());
     }
 
     List<Problem> problems(String word) {

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.symbols;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.engine.ProbedCode;
+import dev.eoslint.analyzer.frontend.java.JavaFrontend;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,7 @@ final class HierarchyTest {
                 project -> {
                   assertThat(project.subtypesOf(store(project)).map(TypeSymbol::qualifiedName))
                       .containsExactly("a.Cache.Part", "a.Disk", "a.Cache");
-                  return project.parsedFiles();
+                  return ((JavaFrontend) project.frontend()).parsedFiles().size();
                 });
 
     assertThat(parsed).isEqualTo(4);
@@ -50,7 +51,7 @@ final class HierarchyTest {
                               .subtypesMentioning(store(project), "keep")
                               .map(TypeSymbol::qualifiedName))
                       .containsExactly("a.Disk");
-                  return project.parsedFiles();
+                  return ((JavaFrontend) project.frontend()).parsedFiles().size();
                 });
 
     assertThat(parsed).isEqualTo(2);
@@ -64,7 +65,7 @@ final class HierarchyTest {
                 project -> {
                   assertThat(store(project).resolveName("Disk").map(JavaType::name))
                       .contains("a.Disk");
-                  return project.parsedFiles();
+                  return ((JavaFrontend) project.frontend()).parsedFiles().size();
                 });
 
     assertThat(parsed).isEqualTo(1);

@@ -175,6 +175,11 @@ public final class SpringEnvironment {
     return complete;
   }
 
+  /** Returns this environment as one to which unknown sources add properties. */
+  public SpringEnvironment incomplete() {
+    return new SpringEnvironment(layers, imports, false, variables);
+  }
+
   private static boolean isSpringFile(ConfigFile file) {
     return Stream.concat(
             file.documents().stream().map(ConfigDocument::path),

@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.spi;
 
+import dev.eoslint.analyzer.source.SourceTree;
+
 /**
  * Support for one framework or library.
  *
@@ -10,6 +12,11 @@ public interface Dialect {
   /** Returns the words that make files and methods worth analysing for this dialect. */
   default Triggers triggers() {
     return Triggers.NONE;
+  }
+
+  /** Returns whether these files of one module start an application of the framework. */
+  default boolean launches(SourceTree module) {
+    return false;
   }
 
   /**

@@ -2,12 +2,14 @@ package dev.eoslint.analyzer.dialect.spi;
 
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.symbols.JavaProject;
 
 /**
  * What a dialect sees of the module under analysis.
  *
+ * @param unit the module and those that are analysed with it
  * @param project the sources on the module's class path
  * @param configurations the configuration that the module finds at run time
  * @param modules the module graph
@@ -15,6 +17,7 @@ import dev.eoslint.analyzer.symbols.JavaProject;
  * @param facts collects what the dialects find
  */
 public record ModuleContext(
+    AnalysisUnit unit,
     JavaProject project,
     Configurations configurations,
     Modules modules,

@@ -175,17 +175,14 @@ final class SpringApplication {
   }
 
   /** Adds the clients that configuration alone describes. */
-  public void addConfiguredClients() {
-    for (ApplicationModule module : modules.all()) {
-      String inside = module.root().isEmpty() ? "x" : module.root() + "/x";
-      if (modules.owning(inside).equals(module)) {
-        if (bootProducer(inside).isEmpty()) {
-          addPlainProducer(inside);
-        }
-        addBinder(inside);
-        addStreams(inside);
-      }
+  public void addConfiguredClients(ApplicationModule module) {
+    String inside = module.root().isEmpty() ? "x" : module.root() + "/x";
+
+    if (bootProducer(inside).isEmpty()) {
+      addPlainProducer(inside);
     }
+    addBinder(inside);
+    addStreams(inside);
   }
 
   /** The transactional producer of Spring Cloud Stream's binder, of which only the id is known. */

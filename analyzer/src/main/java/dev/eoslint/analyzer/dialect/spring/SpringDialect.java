@@ -8,7 +8,9 @@ import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.jdk.PropertiesLoading;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.source.Deferred;
+import dev.eoslint.analyzer.source.SourceTree;
 import java.util.List;
 
 /** Spring for Apache Kafka, with and without Spring Boot. */
@@ -34,6 +36,11 @@ public final class SpringDialect implements Dialect {
             "ConcurrentKafkaListenerContainerFactory",
             "KafkaStreamsConfiguration"),
         /* hints= */ List.of("Bean", "Transactional", "getContainerProperties"));
+  }
+
+  @Override
+  public boolean launches(SourceTree module) {
+    return !module.javaFilesContaining("SpringBootApplication").isEmpty();
   }
 
   @Override
@@ -66,12 +73,15 @@ public final class SpringDialect implements Dialect {
 
     @Override
     public void runEntryPoints(Interpreter interpreter) {
-      application.get().listeners().run(interpreter);
+      // The listeners of a shared library run in each application, with its configuration.
+      if (module.unit().kind() == AnalysisUnit.Kind.APPLICATION) {
+        application.get().listeners().run(interpreter);
+      }
     }
 
     @Override
     public void finish() {
-      application.get().addConfiguredClients();
+      application.get().addConfiguredClients(module.unit().main());
     }
   }
 }

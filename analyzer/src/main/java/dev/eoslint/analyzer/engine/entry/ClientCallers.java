@@ -31,20 +31,32 @@ public final class ClientCallers {
   private final Map<Callee, List<Member>> users = new HashMap<>();
   private final Map<TypeSymbol, Set<TypeSymbol>> relatives = new HashMap<>();
   private final Set<Member> leading = new HashSet<>();
-  private final Set<TypeSymbol> owners = new HashSet<>();
+  private final Map<TypeSymbol, Set<String>> owners = new HashMap<>();
   private final Deque<Member> open = new ArrayDeque<>();
 
   /** The field and all methods of one name. */
   private record Member(TypeSymbol owner, String name) {}
 
-  /** Finds them among the methods of {@code types}. */
-  ClientCallers(List<TypeSymbol> types, RelevanceFilter words) {
+  ClientCallers(RelevanceFilter words) {
     this.words = words;
+  }
+
+  /** Extends the search to the members of {@code types}, which may use those found before. */
+  void include(List<TypeSymbol> types) {
     types.forEach(this::addRelatives);
+    open.addAll(leading);
     types.forEach(this::addMembers);
     while (!open.isEmpty()) {
       passOn(open.remove());
     }
+  }
+
+  /**
+   * Returns the names under which other code uses the members of {@code type} that lead to a
+   * client.
+   */
+  Set<String> namesIn(TypeSymbol type) {
+    return owners.getOrDefault(type, Set.of());
   }
 
   public boolean contains(MethodSymbol method) {
@@ -52,7 +64,7 @@ public final class ClientCallers {
   }
 
   public boolean containsMemberOf(TypeSymbol type) {
-    return !Collections.disjoint(owners, type.lineage());
+    return !Collections.disjoint(owners.keySet(), type.lineage());
   }
 
   public boolean isClient(JavaType type) {
@@ -123,7 +135,12 @@ public final class ClientCallers {
   private void lead(Member member) {
     if (leading.add(member)) {
       open.add(member);
-      owners.add(member.owner());
+      owners
+          .computeIfAbsent(member.owner(), first -> new HashSet<>())
+          .add(
+              member.name().equals(Method.CONSTRUCTOR)
+                  ? member.owner().declaration().name()
+                  : member.name());
     }
   }
 }

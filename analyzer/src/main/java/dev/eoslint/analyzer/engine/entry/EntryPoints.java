@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.engine.entry;
 
-import dev.eoslint.analyzer.engine.interpreter.Interpreter;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -9,88 +9,97 @@ import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * Chooses the methods that execution starts from.
- *
- * <p>Main methods come first; then, again and again, methods that were not executed yet and that no
- * other such method seems to call. So a method is executed in the context of its callers wherever
- * they can be seen, and on its own only where they cannot.
+ * The methods that execution can start from: those that seem to lead to a Kafka client, in the
+ * files that use clients and in the files that call these.
  */
 public final class EntryPoints {
-
-  /** A type that more files than this mention is not worth reading all of them for. */
-  private static final int MOST_MENTIONS = 12;
-
   private final JavaProject project;
-  private final RelevanceFilter words;
-  private final List<TypeSymbol> types = new ArrayList<>();
-  private final Map<MethodSymbol, Set<String>> methods = new LinkedHashMap<>();
+  private final ClientCallers callers;
+  private final Map<SourceFile, List<TypeSymbol>> files = new LinkedHashMap<>();
 
-  private Optional<ClientCallers> callers = Optional.empty();
-
-  private EntryPoints(JavaProject project, RelevanceFilter words) {
-    this.words = words;
+  private EntryPoints(JavaProject project, RelevanceFilter filter) {
     this.project = project;
+    this.callers = new ClientCallers(filter);
   }
 
   /**
-   * Returns the roots in files that drive clients, and the methods that use those files' types.
+   * Finds the entry points of a class path.
    *
-   * @param drivingWords only files that can matter and hold one of these words drive a client;
-   *     others are read when a call leads there
+   * @param own the files in which callers are looked for
    */
-  public static EntryPoints of(JavaProject project, RelevanceFilter drivingWords) {
-    List<SourceFile> driving = drivingWords.filesOf(project);
-    project.parseAhead(driving);
-    EntryPoints roots = new EntryPoints(project, drivingWords);
-    driving.forEach(file -> roots.addAll(project.typesIn(file)));
-    Set<SourceFile> users = new LinkedHashSet<>();
-    for (SourceFile file : driving) {
-      project.typesIn(file).forEach(type -> users.addAll(usersOf(project, type)));
+  public static EntryPoints of(
+      JavaProject project, RelevanceFilter filter, Predicate<SourceFile> own) {
+    EntryPoints entries = new EntryPoints(project, filter);
+    ClientUsers users = new ClientUsers(project, entries.callers);
+    Predicate<SourceFile> unseen = own.and(file -> !entries.files.containsKey(file));
+    entries.include(filter.filesOf(project).stream());
+    entries.include(users.direct(entries.types(), unseen));
+    // Callers further out matter only if they add something, such as a transaction around the call.
+    Predicate<SourceFile> hinted = unseen.and(filter.hinted(project));
+    List<TypeSymbol> added = entries.types();
+    while (!added.isEmpty()) {
+      added = entries.include(users.virtual(added, hinted));
     }
-    driving.forEach(users::remove);
-    Set<String> used = roots.usedNames();
-    List<SourceFile> inOrder = inPathOrder(users);
-    project.parseAhead(inOrder);
-    inOrder.forEach(file -> project.typesIn(file).forEach(type -> roots.addUsers(type, used)));
-    return roots;
+    return entries;
   }
 
-  private static List<SourceFile> inPathOrder(Set<SourceFile> files) {
-    return files.stream().sorted(Comparator.comparing(SourceFile::path)).toList();
-  }
-
-  private static List<SourceFile> usersOf(JavaProject project, TypeSymbol type) {
-    if (type.declaration().name().length() < 3) {
-      return List.of();
+  @CanIgnoreReturnValue
+  private List<TypeSymbol> include(Stream<SourceFile> found) {
+    List<SourceFile> sorted =
+        found.distinct().sorted(Comparator.comparing(SourceFile::path)).toList();
+    project.parseAhead(sorted);
+    List<TypeSymbol> types = new ArrayList<>();
+    for (SourceFile file : sorted) {
+      types.addAll(files.computeIfAbsent(file, project::typesIn));
     }
-    List<SourceFile> users = project.filesContaining(type.declaration().name());
-    return users.size() > MOST_MENTIONS ? List.of() : users;
-  }
-
-  private void addAll(List<TypeSymbol> ofFile) {
-    Set<String> mentioned = new LinkedHashSet<>();
-    ofFile.forEach(type -> mentioned.addAll(CalledNames.in(type.declaration())));
-    ofFile.forEach(type -> addAll(type, mentioned));
-  }
-
-  private void addAll(TypeSymbol type, Set<String> mentioned) {
-    types.add(type);
-    for (Method method : type.declaration().methods()) {
-      if (!method.isGenerated()
-          && !isDead(method, mentioned)
-          && method.body().filter(body -> !body.statements().isEmpty()).isPresent()) {
-        methods.put(new MethodSymbol(type, method), CalledNames.in(method));
-      }
+    if (!types.isEmpty()) {
+      callers.include(types);
     }
+    return types;
+  }
+
+  /** Returns the files that can have entry points, those with clients first. */
+  public List<SourceFile> files() {
+    return List.copyOf(files.keySet());
+  }
+
+  /** Returns the types of those files. */
+  public List<TypeSymbol> types() {
+    return files.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** Returns the methods that seem to lead to a client. */
+  public ClientCallers callers() {
+    return callers;
+  }
+
+  /** Returns the entry points in one of {@link #files()}, in source order. */
+  public List<MethodSymbol> in(SourceFile file) {
+    List<TypeSymbol> types = files.getOrDefault(file, List.of());
+    Set<String> mentioned = new HashSet<>();
+    types.forEach(type -> mentioned.addAll(CalledNames.in(type.declaration())));
+    return types.stream()
+        .flatMap(
+            type ->
+                type.declaration().methods().stream()
+                    .filter(method -> hasCode(method) && !isDead(method, mentioned))
+                    .map(method -> new MethodSymbol(type, method)))
+        .filter(this::isNearClient)
+        .toList();
+  }
+
+  private static boolean hasCode(Method method) {
+    return !method.isGenerated()
+        && method.body().filter(body -> !body.statements().isEmpty()).isPresent();
   }
 
   /** Nothing runs a private method that its file does not mention, unless an annotation says so. */
@@ -101,87 +110,16 @@ public final class EntryPoints {
         && !mentioned.contains(method.name());
   }
 
-  /** Returns what a caller of the code in these roots must name: a method or a created type. */
-  private Set<String> usedNames() {
-    Set<String> names = new LinkedHashSet<>();
-    methods.keySet().forEach(method -> names.add(CalledNames.of(method)));
-    types.forEach(type -> names.add(CalledNames.ofCreation(type.declaration().name())));
-    return names;
-  }
-
-  private void addUsers(TypeSymbol type, Set<String> used) {
-    boolean added = false;
-    for (Method method : type.declaration().methods()) {
-      if (!method.isGenerated() && method.body().isPresent()) {
-        Set<String> called = CalledNames.in(method);
-        if (called.stream().anyMatch(used::contains)) {
-          methods.put(new MethodSymbol(type, method), called);
-          added = true;
-        }
-      }
-    }
-    if (added) {
-      types.add(type);
-    }
-  }
-
-  /** Returns the types whose methods are roots. */
-  public List<TypeSymbol> types() {
-    return List.copyOf(types);
-  }
-
-  /** Returns the project that the roots belong to. */
-  public JavaProject project() {
-    return project;
-  }
-
-  /** Returns the main methods, in path order. */
-  public List<MethodSymbol> mains() {
-    return methods.keySet().stream()
-        .filter(method -> method.declaration().name().equals("main"))
-        .filter(method -> method.declaration().isStatic())
-        .toList();
-  }
-
-  /**
-   * Executes what was not executed yet, callers before callees: everything while steps are plenty,
-   * and then what seems to lead to a client.
-   *
-   * @param run executes one method
-   */
-  public void runRemaining(Interpreter interpreter, Consumer<MethodSymbol> run) {
-    Worklist waiting = new Worklist(methods);
-    while (true) {
-      interpreter.takeNewlyEntered().forEach(waiting::remove);
-      Optional<MethodSymbol> next = waiting.next();
-      if (next.isEmpty()) {
-        return;
-      }
-      MethodSymbol method = next.get();
-      waiting.remove(method);
-      if (!interpreter.budget().isPlenty() && !isNearClient(method)) {
-        continue;
-      }
-      if (method.declaration().isConstructor()) {
-        interpreter.runConstruction(method.owner());
-      } else {
-        run.accept(method);
-      }
-    }
-  }
-
   /** What a class with clients closes can be one of them, whatever its declared type. */
   private boolean isNearClient(MethodSymbol method) {
-    return callers().contains(method)
-        || (methods.getOrDefault(method, Set.of()).contains("close")
-            && callers().containsMemberOf(method.owner()));
+    return callers.contains(method)
+        || isMain(method)
+        || (callers.containsMemberOf(method.owner())
+            && CalledNames.in(method.declaration()).contains("close"));
   }
 
-  /** Returns the methods that seem to lead to a client; small applications never ask. */
-  public ClientCallers callers() {
-    if (callers.isEmpty()) {
-      callers = Optional.of(new ClientCallers(types, words));
-    }
-    return callers.get();
+  /** Returns whether a program starts with {@code method}. */
+  public static boolean isMain(MethodSymbol method) {
+    return method.declaration().name().equals("main") && method.declaration().isStatic();
   }
 }

@@ -1,7 +1,5 @@
 package dev.eoslint.analyzer.engine.entry;
 
-import dev.eoslint.analyzer.frontend.java.scan.Preamble;
-import dev.eoslint.analyzer.frontend.java.scan.Tokens;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -10,6 +8,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The words by which code shows that it is worth executing.
@@ -28,17 +27,10 @@ public record RelevanceFilter(List<String> ofFiles, List<String> ofMethods) {
 
   /** Returns the files that can matter and have one of the words in their code, in path order. */
   List<SourceFile> filesOf(JavaProject project) {
-    return project.matteringContaining(ofFiles).stream()
-        .filter(file -> drives(Tokens.of(project.sources().text(file))))
+    Set<String> words = Set.copyOf(ofFiles);
+    return project.mattering().stream()
+        .filter(file -> project.frontend().usesOneOf(file, words))
         .toList();
-  }
-
-  private boolean drives(Tokens tokens) {
-    Set<String> words = new HashSet<>(ofFiles);
-    Preamble.of(tokens).imports().stream()
-        .filter(each -> isOfJdk(each.name()))
-        .forEach(each -> words.remove(each.simpleName()));
-    return tokens.containOneOf(words);
   }
 
   /** Returns whether one of the words is among {@code names}, which the code of a type holds. */
@@ -70,5 +62,19 @@ public record RelevanceFilter(List<String> ofFiles, List<String> ofMethods) {
 
   private static boolean isOfJdk(String qualifiedName) {
     return qualifiedName.startsWith("java.");
+  }
+
+  /**
+   * Returns a test for the files whose code has one of the types or annotations of {@link
+   * #ofMethods}.
+   */
+  Predicate<SourceFile> hinted(JavaProject project) {
+    List<String> types =
+        ofMethods.stream().filter(word -> Character.isUpperCase(word.charAt(0))).toList();
+    Set<String> words = Set.copyOf(types);
+    return project
+        .sources()
+        .perhapsContaining(types)
+        .and(file -> project.frontend().usesOneOf(file, words));
   }
 }

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Methods that were not executed yet, callers before callees as far as their names tell. */
-final class Worklist {
+public final class Worklist {
 
   private final Map<MethodSymbol, Entry> waiting = new LinkedHashMap<>();
   private final Map<String, List<Entry>> byName = new HashMap<>();
@@ -22,14 +22,11 @@ final class Worklist {
   /** Those that nothing else that waits seems to call, by their places in the given order. */
   private final NavigableMap<Integer, MethodSymbol> uncalled = new TreeMap<>();
 
-  /**
-   * Lets methods wait.
-   *
-   * @param calledNames the methods in their order, and what each of them calls
-   */
-  Worklist(Map<MethodSymbol, Set<String>> calledNames) {
-    calledNames.forEach(
-        (method, called) -> {
+  /** Queues {@code methods}; their order breaks ties. */
+  public Worklist(List<MethodSymbol> methods) {
+    methods.forEach(
+        method -> {
+          Set<String> called = CalledNames.in(method.declaration());
           Entry entry = new Entry(waiting.size(), method, CalledNames.of(method), called);
           waiting.put(method, entry);
           byName.computeIfAbsent(entry.name(), unused -> new ArrayList<>()).add(entry);
@@ -39,7 +36,7 @@ final class Worklist {
   }
 
   /** Takes a method out that does not wait any more. */
-  void remove(MethodSymbol method) {
+  public void remove(MethodSymbol method) {
     Entry removed = waiting.remove(method);
     if (removed != null) {
       uncalled.remove(removed.place());
@@ -62,7 +59,7 @@ final class Worklist {
    * Returns the first method that nothing else that waits seems to call. Where all are called, the
    * first one that code elsewhere can call comes first.
    */
-  Optional<MethodSymbol> next() {
+  public Optional<MethodSymbol> next() {
     if (!uncalled.isEmpty()) {
       return Optional.of(uncalled.firstEntry().getValue());
     }

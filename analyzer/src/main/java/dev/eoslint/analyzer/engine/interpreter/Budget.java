@@ -1,39 +1,30 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
 /**
- * How much work roots may cause, in steps: each one, and all of a run together.
+ * The work that one entry point may cause, in statements and expressions.
  *
- * <p>A root that is too large for its share is followed only in part. In trees with many such roots
- * the shares get smaller, so that the time of a run does not grow with what cannot be followed
- * anyway. Steps are counted and not timed, so that results do not depend on the machine.
+ * <p>Every entry point gets the same, whatever ran before it. Steps are counted, not timed, so
+ * results do not depend on the machine.
  */
 public final class Budget {
+  /** The steps of each entry point. */
+  public static final int STEPS = 30_000;
 
-  /** Enough for all but the largest roots of applications. */
-  static final int LARGEST_SHARE = 30_000;
+  /** Its first steps, in which no call is pruned. */
+  static final int UNPRUNED_STEPS = 10_000;
 
-  /** Enough for a method that calls few others. */
-  static final int SMALLEST_SHARE = 500;
+  private static final int UNLIMITED = Integer.MAX_VALUE;
 
-  /** Each root gets this part of what the roots before it have left. */
-  private static final int SHARES = 20;
+  private int taken;
+  private int callLimit = UNLIMITED;
 
-  /** Enough to execute all that has to do with the clients of most applications. */
-  static final int PLENTY = 10_000;
+  Budget() {}
 
-  private static final int NO_DETOUR = Integer.MIN_VALUE;
-
-  private int common = LARGEST_SHARE * SHARES;
-  private int share = LARGEST_SHARE;
-  private int left = LARGEST_SHARE;
-  private long taken;
-  private int endOfDetour = NO_DETOUR;
-
-  /** Ends the execution of a detour. */
-  static final class DetourTooLong extends RuntimeException {
+  /** Unwinds a call that is pruned. */
+  static final class CallTooLong extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private DetourTooLong() {
+    private CallTooLong() {
       super(null, null, false, false);
     }
   }
@@ -41,42 +32,33 @@ public final class Budget {
   /**
    * Takes one step; returns whether there was one left.
    *
-   * @throws DetourTooLong when it is one too many for the detour that execution is on
+   * @throws CallTooLong if the step is past the limit of the current call
    */
   boolean take() {
-    left--;
     taken++;
-    if (left < endOfDetour) {
-      throw new DetourTooLong();
+    if (taken > callLimit) {
+      throw new CallTooLong();
     }
-    return left > 0;
+    return !isSpent();
   }
 
-  void startDetour(int steps) {
-    endOfDetour = left - steps;
+  void limitCall(int steps) {
+    callLimit = Math.max(taken + steps, UNPRUNED_STEPS);
   }
 
-  void endDetour() {
-    endOfDetour = NO_DETOUR;
+  void liftCallLimit() {
+    callLimit = UNLIMITED;
   }
 
-  boolean isOnDetour() {
-    return endOfDetour != NO_DETOUR;
+  boolean limitsCall() {
+    return callLimit != UNLIMITED;
   }
 
   boolean isSpent() {
-    return left <= 0;
+    return taken >= STEPS;
   }
 
-  /** Returns whether so few steps were taken that there is no need to choose what to execute. */
-  public boolean isPlenty() {
-    return taken < PLENTY;
-  }
-
-  /** Gives the next root its share. */
   void refill() {
-    common = Math.max(common - (share - Math.max(left, 0)), 0);
-    share = Math.max(common / SHARES, SMALLEST_SHARE);
-    left = share;
+    taken = 0;
   }
 }

@@ -7,51 +7,42 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Keeps execution near the clients once steps are scarce.
+ * Keeps an entry point from spending its budget before it reaches a client.
  *
- * <p>A detour is a call or construction that does not seem to lead to a client, outside of
- * transactions and of the processing of records. All that it can bring is a value, such as a
- * setting, and those take few steps. One that takes many is given up as if it had never been
- * entered, and is not entered again. One that comes to a client after all is no detour.
+ * <p>A call that does not seem to lead to a client, outside transactions and record processing, can
+ * only contribute a value such as a setting, and those take few steps. If it takes many, it is
+ * undone, and its result and all it could change become unknown. A call that reaches a client after
+ * all is followed to its end.
  */
 final class CallPruning {
-
-  /** The steps of a detour at first. */
-  static final int LONGEST = 2_000;
-
-  /** Its steps after many were given up: enough to fill a map with forty settings. */
-  static final int SHORTEST = 250;
-
-  /** Each detour that is given up takes this part of the steps from the next ones. */
-  private static final int SHORTENING = 4;
+  /** The steps of such a call. */
+  static final int STEPS = 2_000;
 
   private final Budget budget;
-  private final Supplier<ClientCallers> callers;
-  private final Set<Site> givenUp = new LinkedHashSet<>();
-  private int length = LONGEST;
+  private final ClientCallers callers;
+  private final Set<Site> pruned = new HashSet<>();
 
-  CallPruning(Budget budget, Supplier<ClientCallers> callers) {
+  CallPruning(Budget budget, ClientCallers callers) {
     this.budget = budget;
     this.callers = callers;
   }
 
-  /** Runs the body of {@code method}; returns nothing, and changes nothing, if that is given up. */
+  /** Runs the body of {@code method}; returns nothing, and changes nothing, if that is pruned. */
   Optional<AbstractValue> call(
       MethodSymbol method,
       List<AbstractValue> arguments,
       ExecutionContext at,
       Supplier<AbstractValue> body) {
     boolean wanted =
-        budget.isPlenty()
-            || callers.get().contains(method)
-            || (!budget.isOnDetour() && holdCodeOrClient(arguments, at.state()));
+        callers.contains(method)
+            || (!budget.limitsCall() && holdCodeOrClient(arguments, at.state()));
     return run(method.declaration().nameSite(), wanted, at, body);
   }
 
@@ -61,32 +52,33 @@ final class CallPruning {
             .anyMatch(id -> !state.statuses(id).isEmpty());
   }
 
-  List<Site> givenUp() {
-    return List.copyOf(givenUp);
+  /** Forgets what the previous entry point pruned. */
+  void reset() {
+    pruned.clear();
   }
 
-  /** Runs the construction of an object from outside; changes nothing if that is given up. */
+  /** Runs the construction of an object from outside; changes nothing if that is pruned. */
   void construct(TypeSymbol type, ExecutionContext at, Supplier<AbstractValue> construction) {
-    boolean wanted = budget.isPlenty() || callers.get().containsMemberOf(type);
+    boolean wanted = callers.containsMemberOf(type);
     run(type.declaration().nameSite(), wanted, at, construction);
   }
 
   /** Says that a method of a library is about to be called. */
   void meet(JavaType library) {
-    if (budget.isOnDetour() && callers.get().isClient(library)) {
-      budget.endDetour();
+    if (budget.limitsCall() && callers.isClient(library)) {
+      budget.liftCallLimit();
     }
   }
 
   private Optional<AbstractValue> run(
       Site code, boolean wanted, ExecutionContext at, Supplier<AbstractValue> execution) {
     if (wanted || at.frame().isWatched() || at.state().watches(at.frame())) {
-      budget.endDetour();
+      budget.liftCallLimit();
       return Optional.of(execution.get());
-    } else if (givenUp.contains(code)) {
+    } else if (pruned.contains(code)) {
       return Optional.empty();
     }
-    return budget.isOnDetour()
+    return budget.limitsCall()
         ? Optional.of(execution.get())
         : attempt(code, at.state(), execution);
   }
@@ -94,16 +86,16 @@ final class CallPruning {
   private Optional<AbstractValue> attempt(
       Site code, State state, Supplier<AbstractValue> execution) {
     State before = state.fork();
-    budget.startDetour(length);
+    budget.limitCall(STEPS);
     try {
       return Optional.of(execution.get());
-    } catch (Budget.DetourTooLong tooLong) {
+    } catch (Budget.CallTooLong tooLong) {
       state.become(before);
-      givenUp.add(code);
-      length = Math.max(length - length / SHORTENING, SHORTEST);
+      pruned.add(code);
+
       return Optional.empty();
     } finally {
-      budget.endDetour();
+      budget.liftCallLimit();
     }
   }
 }

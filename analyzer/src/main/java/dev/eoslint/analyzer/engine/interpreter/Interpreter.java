@@ -4,7 +4,8 @@ import dev.eoslint.analyzer.engine.dispatch.CallTargets;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.domain.Scalars;
-import dev.eoslint.analyzer.engine.entry.EntryPoints;
+import dev.eoslint.analyzer.engine.entry.ClientCallers;
+import dev.eoslint.analyzer.engine.entry.Worklist;
 import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.engine.query.Thresholds;
@@ -47,7 +48,7 @@ public final class Interpreter {
   private final Switches switches = new Switches(this);
 
   private final Tries tries;
-  private final CallPruning detours;
+  private final CallPruning pruning;
   private final Expressions expressions = new Expressions(this);
   private final Names names = new Names(this);
   private final Calls calls = new Calls(this);
@@ -80,14 +81,18 @@ public final class Interpreter {
   /**
    * Creates an interpreter.
    *
-   * @param roots the code that execution starts from, in its project
+   * @param project the code to execute
+   * @param callers the methods that are never pruned
    * @param semantics what libraries do, in the order in which they are asked
    * @param framework what frameworks do around the code
    */
   public Interpreter(
-      EntryPoints roots, List<LibrarySemantics> semantics, FrameworkModel framework) {
-    this.project = roots.project();
-    this.detours = new CallPruning(budget, roots::callers);
+      JavaProject project,
+      ClientCallers callers,
+      List<LibrarySemantics> semantics,
+      FrameworkModel framework) {
+    this.project = project;
+    this.pruning = new CallPruning(budget, callers);
     this.semantics = List.copyOf(semantics);
     this.framework = framework;
     FieldChanges fieldChanges = new FieldChanges(framework.annotations(AnnotationRole.INITIALISER));
@@ -107,6 +112,7 @@ public final class Interpreter {
    */
   public void runRoot(MethodSymbol method, List<Frame.EnclosingScope> scopes) {
     guarded(method.declaration().nameSite(), method.displayName(), () -> follow(method, scopes));
+    noteExhaustion(method);
   }
 
   /** Code that the engine fails on leaves the rest of the application to be analysed. */
@@ -123,7 +129,7 @@ public final class Interpreter {
   }
 
   private void follow(MethodSymbol method, List<Frame.EnclosingScope> scopes) {
-    budget.refill();
+    startEntryPoint();
     State state = new State();
     Frame outside = Frame.root(method.owner(), Optional.empty(), new AbstractValue.Null());
     boolean known = entered.contains(method);
@@ -155,9 +161,6 @@ public final class Interpreter {
     }
     result.references().forEach(id -> state.changeStatuses(id, Typestate::afterUnseenUse));
     ended(state, exits, frame);
-    if (budget.isSpent()) {
-      exhausted.add(method);
-    }
   }
 
   /** Returns the conditions met so far that ask whether a number has reached another one. */
@@ -166,13 +169,49 @@ public final class Interpreter {
   }
 
   /** Constructs {@code type} as a container or an unseen caller would. */
-  public void runConstruction(TypeSymbol type) {
-    budget.refill();
+  private void runConstruction(MethodSymbol constructor) {
+    startEntryPoint();
+    TypeSymbol type = constructor.owner();
     Frame outside = Frame.root(type, Optional.empty(), new AbstractValue.Null());
     guarded(
         type.declaration().nameSite(),
         type.displayName(),
         () -> symbolicInputs.singleton(type, new State(), outside));
+    noteExhaustion(constructor);
+  }
+
+  private void startEntryPoint() {
+    budget.refill();
+    pruning.reset();
+  }
+
+  private void noteExhaustion(MethodSymbol entryPoint) {
+    if (budget.isSpent()) {
+      exhausted.add(entryPoint);
+    }
+  }
+
+  /**
+   * Executes those of {@code methods} that have not run yet, callers before callees. So a method
+   * runs in the context of its callers where there are any, and on its own only otherwise.
+   *
+   * @param beforeEach told that an execution starts
+   */
+  public void runRemaining(List<MethodSymbol> methods, Runnable beforeEach) {
+    Worklist worklist =
+        new Worklist(methods.stream().filter(method -> !entered.contains(method)).toList());
+    for (Optional<MethodSymbol> next = worklist.next(); next.isPresent(); next = worklist.next()) {
+      MethodSymbol method = next.get();
+      newlyEntered.clear();
+      beforeEach.run();
+      if (method.declaration().isConstructor()) {
+        runConstruction(method);
+      } else {
+        runRoot(method, List.of());
+      }
+      worklist.remove(method);
+      newlyEntered.forEach(worklist::remove);
+    }
   }
 
   /** Returns the methods that were executed so far. */
@@ -180,21 +219,9 @@ public final class Interpreter {
     return Collections.unmodifiableSet(entered);
   }
 
-  /** Returns the methods that were executed for the first time since this was asked last. */
-  public List<MethodSymbol> takeNewlyEntered() {
-    List<MethodSymbol> taken = List.copyOf(newlyEntered);
-    newlyEntered.clear();
-    return taken;
-  }
-
   /** Returns the roots that were given up because they cause too much work. */
   public List<MethodSymbol> exhaustedRoots() {
     return List.copyOf(exhausted);
-  }
-
-  /** Returns the names of the methods and classes that were given up as long detours, in order. */
-  public List<Site> longDetours() {
-    return detours.givenUp();
   }
 
   /** Returns where the engine itself failed. */
@@ -202,8 +229,9 @@ public final class Interpreter {
     return List.copyOf(faults);
   }
 
-  /** Returns the engine for code that no caller in view stands around. */
+  /** Returns the engine, with a fresh budget, for a dialect to run code between entry points. */
   public Engine engine() {
+    startEntryPoint();
     return new CallEngine(this, Exits.uncaught());
   }
 
@@ -254,7 +282,7 @@ public final class Interpreter {
   }
 
   Optional<AbstractValue> injected(Variable variable, TypeSymbol owner, State state, Frame frame) {
-    return framework.inject(variable, owner, state, frame, engine());
+    return framework.inject(variable, owner, state, frame, new CallEngine(this, Exits.uncaught()));
   }
 
   JavaProject project() {
@@ -269,12 +297,12 @@ public final class Interpreter {
     return framework;
   }
 
-  public Budget budget() {
+  Budget budget() {
     return budget;
   }
 
-  CallPruning detours() {
-    return detours;
+  CallPruning pruning() {
+    return pruning;
   }
 
   Statements statements() {

@@ -121,7 +121,7 @@ final class LibraryCalls {
       EvaluatedCall call,
       ExecutionContext at) {
     CallResults.forget(at.state());
-    type.ifPresent(interpreter.detours()::meet);
+    type.ifPresent(interpreter.pruning()::meet);
     Optional<AbstractValue> answer = interpreter.typeQuestions().answer(receiver, call, at);
     if (answer.isPresent()) {
       return answer;

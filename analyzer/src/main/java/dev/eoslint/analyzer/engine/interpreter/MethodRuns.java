@@ -62,7 +62,7 @@ final class MethodRuns {
         tooDeep || method.declaration().isUnreadable()
             ? Optional.empty()
             : interpreter
-                .detours()
+                .pruning()
                 .call(method, arguments, at, () -> run(method, self, arguments, site, at));
     if (result.isEmpty()) {
       havoc.assume(method, self, arguments, at.state());

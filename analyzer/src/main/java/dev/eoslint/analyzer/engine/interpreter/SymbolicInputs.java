@@ -89,7 +89,7 @@ final class SymbolicInputs {
     ExecutionContext at =
         new ExecutionContext(
             state, frame.within(type, self).inScope(new Frame.Startup()), Exits.uncaught());
-    interpreter.detours().construct(type, at, () -> start(type, self, at));
+    interpreter.pruning().construct(type, at, () -> start(type, self, at));
     interpreter.framework().fill(self, type, state);
     return self;
   }

@@ -50,7 +50,7 @@ final class ClientCallersTest {
         .with(CODE.replace("%s", statements))
         .read(
             project ->
-                EntryPoints.of(project, words)
+                EntryPoints.of(project, words, file -> true)
                     .callers()
                     .contains(project.type("Main").orElseThrow().methods("asked", 0).get(0)));
   }

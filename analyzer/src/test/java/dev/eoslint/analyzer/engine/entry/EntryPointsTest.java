@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.engine.Probe;
 import dev.eoslint.analyzer.engine.ProbedCode;
+import dev.eoslint.analyzer.symbols.JavaProject;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,12 +43,14 @@ final class EntryPointsTest {
                 }
                 """)
             .read(
-                project ->
-                    EntryPoints.of(project, new RelevanceFilter(List.of("see"), List.of()))
-                        .mains()
-                        .stream()
-                        .map(main -> main.owner().qualifiedName())
-                        .toList());
+                project -> {
+                  EntryPoints entries = entryPoints(project);
+                  return entries.files().stream()
+                      .flatMap(file -> entries.in(file).stream())
+                      .filter(EntryPoints::isMain)
+                      .map(main -> main.owner().qualifiedName())
+                      .toList();
+                });
 
     assertThat(mains).containsExactly("sample.First", "sample.Second");
   }
@@ -160,9 +163,7 @@ final class EntryPointsTest {
                 """)
             .read(
                 project ->
-                    EntryPoints.of(project, new RelevanceFilter(List.of("see"), List.of()))
-                        .types()
-                        .stream()
+                    entryPoints(project).types().stream()
                         .map(type -> type.qualifiedName())
                         .toList());
 
@@ -184,5 +185,9 @@ final class EntryPointsTest {
                 }
                 """))
         .containsExactly("constructed");
+  }
+
+  private static EntryPoints entryPoints(JavaProject project) {
+    return EntryPoints.of(project, new RelevanceFilter(List.of("see"), List.of()), file -> true);
   }
 }

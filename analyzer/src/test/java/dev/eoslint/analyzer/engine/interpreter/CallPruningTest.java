@@ -29,10 +29,10 @@ final class CallPruningTest {
       }
       """
           .formatted(
-              steps(CallPruning.LONGEST),
-              steps(CallPruning.LONGEST),
-              steps(CallPruning.LONGEST),
-              steps(Budget.PLENTY));
+              steps(CallPruning.STEPS),
+              steps(CallPruning.STEPS),
+              steps(CallPruning.STEPS),
+              steps(Budget.UNPRUNED_STEPS));
 
   @TempDir private Path root;
 

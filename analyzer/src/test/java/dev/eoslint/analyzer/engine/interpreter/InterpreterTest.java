@@ -80,14 +80,17 @@ final class InterpreterTest {
             project -> {
               Interpreter interpreter =
                   new Interpreter(
-                      EntryPoints.of(project, new RelevanceFilter(List.of(), List.of())),
+                      project,
+                      EntryPoints.of(
+                              project, new RelevanceFilter(List.of(), List.of()), file -> true)
+                          .callers(),
                       List.of(),
                       faulty);
               TypeSymbol main = project.type("Main").orElseThrow();
               interpreter.runRoot(main.methods("first", 0).get(0), List.of());
               interpreter.runRoot(main.methods("second", 0).get(0), List.of());
 
-              assertThat(interpreter.takeNewlyEntered())
+              assertThat(interpreter.enteredMethods())
                   .extracting(MethodSymbol::displayName)
                   .contains("Main.second");
               assertThat(interpreter.faults())
@@ -107,10 +110,13 @@ final class InterpreterTest {
 
   @Test
   void aRootThatCausesTooMuchWorkIsGivenUp() {
+    // Each method seems to lead to a client, so that none is pruned.
     StringBuilder methods = new StringBuilder();
     for (int depth = 0; depth < 9; depth++) {
       String call = "    next%d();\n".formatted(depth + 1);
-      methods.append("  static void next%d() {\n%s  }\n".formatted(depth, call.repeat(8)));
+      methods.append(
+          "  static void next%d() {\n if (false) see(0);\n%s  }\n"
+              .formatted(depth, call.repeat(8)));
     }
     Probe probe =
         ProbedCode.in(root)

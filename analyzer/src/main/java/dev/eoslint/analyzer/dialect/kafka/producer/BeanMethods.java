@@ -32,8 +32,7 @@ public final class BeanMethods {
           "jakarta.inject.Singleton",
           "javax.inject.Singleton");
 
-  /** A type that more files than this mention is not worth reading all of them for. */
-  private static final int MOST_MENTIONS = 12;
+  private static final List<String> MAKING = List.of("Bean", "Produces");
 
   private BeanMethods() {}
 
@@ -46,18 +45,15 @@ public final class BeanMethods {
    * Returns whether the beans of {@code type} are made by methods and one for the whole program.
    */
   static boolean makeOne(TypeSymbol type) {
-    List<SourceFile> mentioning = type.project().filesContaining(type.declaration().name());
-    return mentioning.size() <= MOST_MENTIONS
-        && areSingletons(makers(Set.of(type.qualifiedName()), mentioning, type.project()));
+    List<SourceFile> mentioning =
+        type.project().filesReferringTo(type, type.project().sources().perhapsContaining(MAKING));
+    return areSingletons(makers(Set.of(type.qualifiedName()), mentioning, type.project()));
   }
 
   /** Returns whether the producers that are beans are each made once for the whole program. */
   static boolean makeOneProducer(JavaProject project) {
     List<MethodSymbol> makers =
-        makers(
-            KafkaTypes.PRODUCER_TYPES,
-            project.matteringContaining(List.of("Bean", "Produces")),
-            project);
+        makers(KafkaTypes.PRODUCER_TYPES, project.matteringContaining(MAKING), project);
     return areSingletons(makers) && makers.stream().allMatch(BeanMethods::createsProducer);
   }
 

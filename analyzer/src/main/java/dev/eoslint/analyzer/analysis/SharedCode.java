@@ -1,0 +1,68 @@
+package dev.eoslint.analyzer.analysis;
+
+import dev.eoslint.analyzer.engine.entry.ClientCallers;
+import dev.eoslint.analyzer.engine.entry.EntryPoints;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The client code on a unit's class path that belongs to other units.
+ *
+ * <p>A unit analyses such a file as a whole once it uses any of it: one method may commit or close
+ * what another one began.
+ */
+final class SharedCode {
+  private final JavaProject project;
+  private final ClientCallers callers;
+  private final Predicate<SourceFile> own;
+  private final List<SourceFile> unused;
+  private final Set<SourceFile> extended;
+
+  SharedCode(JavaProject project, EntryPoints entries, Predicate<SourceFile> own) {
+    this.project = project;
+    this.callers = entries.callers();
+    this.own = own;
+    this.unused = new ArrayList<>(entries.files().stream().filter(own.negate()).toList());
+    this.extended = unused.stream().filter(this::callsBack).collect(Collectors.toSet());
+  }
+
+  /** Returns the files that the unit has called or extends, each of them only once. */
+  List<SourceFile> takeUsed(Set<MethodSymbol> executed) {
+    Set<String> called =
+        executed.stream()
+            .filter(callers::contains)
+            .map(method -> method.owner().file().path())
+            .collect(Collectors.toSet());
+    List<SourceFile> used =
+        unused.stream()
+            .filter(file -> called.contains(file.path()) || extended.contains(file))
+            .toList();
+    unused.removeAll(used);
+    return used;
+  }
+
+  /**
+   * A shared poll loop reaches the application through a subclass, or through a handler in a field.
+   */
+  private boolean callsBack(SourceFile file) {
+    return project.typesIn(file).stream()
+        .filter(callers::containsMemberOf)
+        .flatMap(type -> Stream.concat(Stream.of(JavaType.of(type)), fieldTypes(type)))
+        .anyMatch(type -> project.isExtendedIn(type, own));
+  }
+
+  private static Stream<JavaType> fieldTypes(TypeSymbol type) {
+    return type.declaration().fields().stream()
+        .map(field -> type.resolve(field.type()))
+        .map(declared -> declared.elementType().orElse(declared));
+  }
+}

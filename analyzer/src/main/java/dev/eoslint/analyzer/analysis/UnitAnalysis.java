@@ -1,0 +1,147 @@
+package dev.eoslint.analyzer.analysis;
+
+import dev.eoslint.analyzer.dialect.spi.DialectSession;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spi.Triggers;
+import dev.eoslint.analyzer.engine.entry.EntryPoints;
+import dev.eoslint.analyzer.engine.entry.RelevanceFilter;
+import dev.eoslint.analyzer.engine.interpreter.Budget;
+import dev.eoslint.analyzer.engine.interpreter.Interpreter;
+import dev.eoslint.analyzer.engine.jdk.JdkSemantics;
+import dev.eoslint.analyzer.engine.spi.CompositeFramework;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.link.ModelAssembly;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.project.AnalysisUnit;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Runs the dialects on one {@link AnalysisUnit}, with an interpreter and symbols of its own. */
+final class UnitAnalysis {
+  private final Workspace workspace;
+  private final FactCollector facts = new FactCollector();
+  private final List<LibrarySemantics> semantics = new ArrayList<>();
+  private final Configurations configurations;
+  private final JavaProject project;
+  private final Set<SourceFile> own;
+  private final ModuleContext context;
+
+  /**
+   * Prepares the analysis.
+   *
+   * @param claimed paths of the files that applications have covered
+   */
+  UnitAnalysis(AnalysisUnit unit, Workspace workspace, Set<String> claimed) {
+    this.workspace = workspace;
+    this.configurations =
+        new Configurations(
+            unit,
+            workspace.modules(),
+            workspace.files(),
+            workspace.configuration(),
+            workspace.environment(),
+            claimed);
+    this.project =
+        new JavaProject(
+            workspace.files().treeOf(unit.classPath()),
+            workspace.frontend(),
+            name -> semantics.stream().anyMatch(each -> each.knowsType(name)));
+    this.own =
+        workspace
+            .files()
+            .of(unit.members())
+            .filter(file -> !claimed.contains(file.path()))
+            .collect(Collectors.toSet());
+    this.context =
+        new ModuleContext(
+            unit, project, configurations, workspace.modules(), workspace.libraries(), facts);
+  }
+
+  UnitFacts run() {
+    List<DialectSession> sessions =
+        workspace.dialects().stream().map(dialect -> dialect.open(context)).toList();
+    sessions.forEach(session -> semantics.addAll(session.semantics()));
+    semantics.add(new JdkSemantics(configurations, configurations));
+    Triggers triggers = Dialects.triggers(workspace.dialects());
+    EntryPoints entries =
+        EntryPoints.of(
+            project, new RelevanceFilter(triggers.clients(), triggers.hints()), own::contains);
+    Interpreter interpreter =
+        new Interpreter(
+            project,
+            entries.callers(),
+            semantics,
+            new CompositeFramework(
+                sessions.stream().flatMap(session -> session.frameworks().stream()).toList()));
+
+    List<MethodSymbol> methods =
+        entries.files().stream()
+            .filter(own::contains)
+            .flatMap(file -> entries.in(file).stream())
+            .toList();
+    runMains(methods, interpreter);
+    sessions.forEach(session -> session.runEntryPoints(interpreter));
+    runRemaining(methods, interpreter);
+    Set<String> claimed = runSharedCode(entries, interpreter);
+    sessions.forEach(DialectSession::finish);
+
+    claimed.addAll(configurations.loadedByCode());
+    interpreter.exhaustedRoots().forEach(method -> facts.addGap(exhausted(method)));
+    return new UnitFacts(
+        new ModelAssembly(facts, workspace.modules())
+            .assemble(workspace.libraries().keys(), workspace.versions()),
+        Set.copyOf(claimed),
+        facts.gaps(),
+        interpreter.faults());
+  }
+
+  private void runMains(List<MethodSymbol> methods, Interpreter interpreter) {
+    for (MethodSymbol method : methods) {
+      if (EntryPoints.isMain(method)) {
+        facts.startExecution(Optional.of(method.owner().qualifiedName()));
+        interpreter.runRoot(method, List.of());
+      }
+    }
+  }
+
+  private void runRemaining(List<MethodSymbol> methods, Interpreter interpreter) {
+    interpreter.runRemaining(methods, () -> facts.startExecution(Optional.empty()));
+  }
+
+  /** Returns the paths of the shared files that were run. */
+  private Set<String> runSharedCode(EntryPoints entries, Interpreter interpreter) {
+    Set<String> paths = new HashSet<>();
+    SharedCode shared = new SharedCode(project, entries, own::contains);
+    List<SourceFile> used = shared.takeUsed(interpreter.enteredMethods());
+    while (!used.isEmpty()) {
+      used.forEach(file -> paths.add(file.path()));
+      List<MethodSymbol> methods =
+          used.stream().flatMap(file -> entries.in(file).stream()).toList();
+      runMains(methods, interpreter);
+      runRemaining(methods, interpreter);
+      used = shared.takeUsed(interpreter.enteredMethods());
+    }
+    return paths;
+  }
+
+  private static CoverageGap exhausted(MethodSymbol entryPoint) {
+    return new CoverageGap(
+        entryPoint.declaration().nameSite(),
+        CoverageGap.Kind.BUDGET_EXHAUSTED,
+        "Only the first "
+            + Budget.STEPS
+            + " steps of '"
+            + entryPoint.displayName()
+            + "' and the code it calls were checked.",
+        "Move its Kafka calls into a smaller method, or review them manually.");
+  }
+}

@@ -1,0 +1,22 @@
+package dev.eoslint.analyzer.analysis;
+
+import dev.eoslint.analyzer.config.ConfigurationFiles;
+import dev.eoslint.analyzer.dialect.spi.Dialect;
+import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
+import dev.eoslint.analyzer.infra.deployment.DeploymentEnvironment;
+import dev.eoslint.analyzer.model.KafkaVersions;
+import dev.eoslint.analyzer.project.ModuleFiles;
+import dev.eoslint.analyzer.project.Modules;
+import dev.eoslint.analyzer.symbols.Frontend;
+import java.util.List;
+
+/** What all units of a tree share. Safe to read from several threads. */
+record Workspace(
+    Modules modules,
+    ModuleFiles files,
+    ConfigurationFiles configuration,
+    Frontend frontend,
+    DeploymentEnvironment environment,
+    KafkaVersions versions,
+    KnownLibraries libraries,
+    List<Dialect> dialects) {}

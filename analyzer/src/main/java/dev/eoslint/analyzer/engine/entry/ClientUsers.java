@@ -1,0 +1,44 @@
+package dev.eoslint.analyzer.engine.entry;
+
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the files that call into code with Kafka clients, and so give it arguments and context. */
+final class ClientUsers {
+  private final JavaProject project;
+  private final ClientCallers callers;
+
+  ClientUsers(JavaProject project, ClientCallers callers) {
+    this.project = project;
+    this.callers = callers;
+  }
+
+  /** Returns the files that name one of {@code types} and a member of it that leads to a client. */
+  Stream<SourceFile> direct(List<TypeSymbol> types, Predicate<SourceFile> among) {
+    return types.stream().flatMap(type -> using(type, callers.namesIn(type), among));
+  }
+
+  /** Returns the same, and the files that use such a member through a supertype. */
+  Stream<SourceFile> virtual(List<TypeSymbol> types, Predicate<SourceFile> among) {
+    return types.stream()
+        .flatMap(
+            type ->
+                type.lineage().stream()
+                    .flatMap(declared -> using(declared, callers.namesIn(type), among)));
+  }
+
+  private Stream<SourceFile> using(
+      TypeSymbol type, Set<String> members, Predicate<SourceFile> among) {
+    if (members.isEmpty()) {
+      return Stream.empty();
+    }
+    Set<String> names = Set.copyOf(members);
+    return project.filesReferringTo(type, among).stream()
+        .filter(file -> project.frontend().usesOneOf(file, names));
+  }
+}

@@ -1,0 +1,45 @@
+package dev.eoslint.analyzer.environment;
+
+import dev.eoslint.analyzer.project.AnalysisUnit;
+import dev.eoslint.analyzer.project.ModuleFiles;
+import dev.eoslint.analyzer.source.SourceFile;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Decides which files of an application and its dependencies it sees at run time. */
+final class ClassPathResources {
+  private static final String FOLDER = "/resources/";
+
+  private ClassPathResources() {}
+
+  /**
+   * Returns the packaged files of the dependencies, then all files of the application. A resource
+   * hides those of the same name further along the class path.
+   */
+  static List<SourceFile> visible(
+      AnalysisUnit unit, ModuleFiles files, Predicate<SourceFile> wanted) {
+    List<SourceFile> own = files.of(List.of(unit.main())).filter(wanted).toList();
+    Set<String> taken = new HashSet<>();
+    own.forEach(file -> resourceName(file).ifPresent(taken::add));
+    List<SourceFile> visible = new ArrayList<>();
+    for (SourceFile file : files.of(unit.classPath()).filter(wanted).toList()) {
+      Optional<String> name = resourceName(file);
+      if (name.isPresent() && taken.add(name.get())) {
+        visible.add(file);
+      }
+    }
+    visible.addAll(own);
+    return visible;
+  }
+
+  private static Optional<String> resourceName(SourceFile file) {
+    int folder = file.path().lastIndexOf(FOLDER);
+    return folder < 0
+        ? Optional.empty()
+        : Optional.of(file.path().substring(folder + FOLDER.length()));
+  }
+}

@@ -1,0 +1,162 @@
+package dev.eoslint.analyzer.link;
+
+import dev.eoslint.analyzer.infra.broker.BrokerSide;
+import dev.eoslint.analyzer.kafka.ConfigKeys;
+import dev.eoslint.analyzer.model.AbandonedProducer;
+import dev.eoslint.analyzer.model.AbandonedTransaction;
+import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.model.AheadOffsets;
+import dev.eoslint.analyzer.model.CallbackCall;
+import dev.eoslint.analyzer.model.ConcurrentTransaction;
+import dev.eoslint.analyzer.model.Consumer;
+import dev.eoslint.analyzer.model.ConsumerCommit;
+import dev.eoslint.analyzer.model.ConsumerLoop;
+import dev.eoslint.analyzer.model.ConsumerProtocol;
+import dev.eoslint.analyzer.model.CreatedTopic;
+import dev.eoslint.analyzer.model.Deployment;
+import dev.eoslint.analyzer.model.DroppingHandler;
+import dev.eoslint.analyzer.model.GroupCall;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.KafkaVersions;
+import dev.eoslint.analyzer.model.OffsetRead;
+import dev.eoslint.analyzer.model.Pipeline;
+import dev.eoslint.analyzer.model.PlainConsuming;
+import dev.eoslint.analyzer.model.PollingFault;
+import dev.eoslint.analyzer.model.Producer;
+import dev.eoslint.analyzer.model.ProducerCall;
+import dev.eoslint.analyzer.model.ProducerState;
+import dev.eoslint.analyzer.model.ProtocolFaults;
+import dev.eoslint.analyzer.model.RedundantWait;
+import dev.eoslint.analyzer.model.RepeatedSend;
+import dev.eoslint.analyzer.model.Resend;
+import dev.eoslint.analyzer.model.Sending;
+import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.ShareConsumer;
+import dev.eoslint.analyzer.model.ShareUse;
+import dev.eoslint.analyzer.model.ShortLivedProducer;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.SpanningTransaction;
+import dev.eoslint.analyzer.model.StreamsApplication;
+import dev.eoslint.analyzer.model.StreamsUse;
+import dev.eoslint.analyzer.model.SwallowedFencing;
+import dev.eoslint.analyzer.model.TopologyOutput;
+import dev.eoslint.analyzer.model.TopologyStep;
+import dev.eoslint.analyzer.model.TransactionProtocol;
+import dev.eoslint.analyzer.model.TransactionScope;
+import dev.eoslint.analyzer.model.TransactionalOffsets;
+import dev.eoslint.analyzer.model.UncheckedSend;
+import dev.eoslint.analyzer.model.UnobservedSend;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Joins the models of all units and the infrastructure into the one model that rules judge. */
+public final class Linker {
+  private Linker() {}
+
+  /** Links {@code units}. A fact that several of them found in a shared library is kept once. */
+  public static KafkaApplication link(
+      List<KafkaApplication> units,
+      ConfigKeys keys,
+      KafkaVersions versions,
+      List<Deployment> deployments,
+      BrokerSide brokers,
+      List<Setting> brokerSettings) {
+    Parts<KafkaApplication> parts = new Parts<>(units);
+    return new KafkaApplication(
+        keys,
+        versions,
+        parts.merge(KafkaApplication::producers, Producer::creation),
+        parts.merge(KafkaApplication::consumers, Consumer::creation),
+        parts.merge(KafkaApplication::transactions, TransactionScope::begin),
+        parts.merge(KafkaApplication::pipelines, Pipeline::entry),
+        protocol(parts.map(KafkaApplication::protocol)),
+        consuming(parts.map(KafkaApplication::consuming)),
+        plainConsuming(parts.map(KafkaApplication::plainConsuming)),
+        parts.merge(KafkaApplication::resends, Resend::again),
+        sending(parts.map(KafkaApplication::sending)),
+        parts.merge(KafkaApplication::plainSends, Action.Send::site),
+        streams(parts.map(KafkaApplication::streams)),
+        deployments,
+        brokers.clusters(),
+        brokers.topics(),
+        brokers.transactionVersions(),
+        parts.merge(KafkaApplication::createdTopics, CreatedTopic::site),
+        brokerSettings);
+  }
+
+  private static TransactionProtocol protocol(Parts<TransactionProtocol> parts) {
+    return new TransactionProtocol(
+        parts.merge(TransactionProtocol::calls, ProducerCall::site),
+        parts.merge(TransactionProtocol::unclosed, ProducerState.Failed::call),
+        parts.merge(TransactionProtocol::offsets, TransactionalOffsets::site),
+        parts.merge(TransactionProtocol::pollingFaults, PollingFault::site),
+        parts.merge(TransactionProtocol::concurrentTransactions, ConcurrentTransaction::begin),
+        faults(parts.map(TransactionProtocol::faults)),
+        parts.merge(TransactionProtocol::shortLivedProducers, ShortLivedProducer::creation));
+  }
+
+  private static ProtocolFaults faults(Parts<ProtocolFaults> parts) {
+    return new ProtocolFaults(
+        parts.merge(ProtocolFaults::callbackCalls, CallbackCall::site),
+        parts.merge(ProtocolFaults::abandoned, AbandonedTransaction::site),
+        parts.merge(ProtocolFaults::uncheckedSends, UncheckedSend::site),
+        parts.merge(ProtocolFaults::swallowedFencings, SwallowedFencing::abort));
+  }
+
+  private static ConsumerProtocol consuming(Parts<ConsumerProtocol> parts) {
+    return new ConsumerProtocol(
+        parts.merge(ConsumerProtocol::groupCalls, GroupCall::site),
+        parts.merge(ConsumerProtocol::shareConsumers, ShareConsumer::creation),
+        parts.merge(ConsumerProtocol::shareUses, ShareUse::site),
+        parts.merge(ConsumerProtocol::spanningTransactions, SpanningTransaction::poll),
+        parts.merge(ConsumerProtocol::aheadOffsets, AheadOffsets::site));
+  }
+
+  private static PlainConsuming plainConsuming(Parts<PlainConsuming> parts) {
+    return new PlainConsuming(
+        parts.merge(PlainConsuming::loops, ConsumerLoop::poll),
+        parts.merge(PlainConsuming::commits, ConsumerCommit::site),
+        parts.merge(PlainConsuming::passedOn, Function.identity()));
+  }
+
+  private static Sending sending(Parts<Sending> parts) {
+    return new Sending(
+        parts.merge(Sending::unchecked, UnobservedSend::site),
+        parts.merge(Sending::repeated, RepeatedSend::site),
+        parts.merge(Sending::abandoned, AbandonedProducer::send),
+        parts.merge(Sending::redundantWaits, RedundantWait::site),
+        parts.merge(Sending::offsetReads, OffsetRead::site));
+  }
+
+  private static StreamsUse streams(Parts<StreamsUse> parts) {
+    return new StreamsUse(
+        parts.merge(StreamsUse::applications, StreamsApplication::creation),
+        parts.merge(StreamsUse::steps, TopologyStep::entry),
+        parts.merge(StreamsUse::guarantees, Setting::site),
+        parts.merge(StreamsUse::droppingHandlers, DroppingHandler::declaration),
+        parts.merge(StreamsUse::outputs, TopologyOutput::site));
+  }
+
+  /** The same part of the model of each unit. */
+  private record Parts<P>(List<P> all) {
+    <T> Parts<T> map(Function<P, T> part) {
+      return new Parts<>(all.stream().map(part).toList());
+    }
+
+    <T> List<T> merge(Function<P, List<T>> facts, Function<T, Site> site) {
+      Map<Site, List<T>> bySite = new TreeMap<>();
+      for (P part : all) {
+        for (T fact : facts.apply(part)) {
+          List<T> known = bySite.computeIfAbsent(site.apply(fact), first -> new ArrayList<>());
+          if (!known.contains(fact)) {
+            known.add(fact);
+          }
+        }
+      }
+      return bySite.values().stream().flatMap(List::stream).toList();
+    }
+  }
+}
