@@ -6,14 +6,13 @@ import dev.eoslint.analyzer.source.ignore.GitIgnores;
 import dev.eoslint.analyzer.source.ignore.TreePath;
 import dev.eoslint.analyzer.source.index.FileBuffer;
 import dev.eoslint.analyzer.source.index.FileBytes;
+import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -86,7 +85,8 @@ final class FolderWalk {
     GitIgnores ignores = GitIgnores.NONE;
     for (int length = 0; length < path.length(); length++) {
       TreePath folder = path.start(length);
-      ignores = withGitIgnoreOf(folder, request.root().resolve(folder.toString()), ignores);
+      ignores =
+          withGitIgnoreOf(folder, FileNames.resolve(request.root(), folder.toString()), ignores);
     }
     return ignores;
   }
@@ -116,12 +116,14 @@ final class FolderWalk {
 
   private Listing list(Folder folder) {
     Listing listing = new Listing();
-    String[] names = folder.location().toFile().list();
-    if (names == null) {
+    List<Path> locations;
+    try {
+      locations = FileNames.list(folder.location());
+    } catch (IOException unreadable) {
       notices.incomplete(folder.path().toString(), Notices.FOLDER_UNREADABLE);
       return listing;
     }
-    List<String> entries = Arrays.asList(names);
+    List<String> entries = locations.stream().map(FileNames::name).toList();
     Folder known =
         entries.contains(GitIgnore.FILE_NAME)
             ? folder.with(withGitIgnoreOf(folder.path(), folder.location(), folder.ignores()))
@@ -129,23 +131,24 @@ final class FolderWalk {
     boolean module = ProjectLayout.isModule(entries);
     boolean sourcesInside = entries.contains(ProjectLayout.SOURCE_FOLDER);
     Set<String> libraries = LibrarySources.in(folder);
-    for (String name : entries) {
+    for (Path location : locations) {
+      String name = FileNames.name(location);
       boolean skipped =
           ProjectLayout.isNeverRead(name)
               || ProjectLayout.isNeverAFolder(name)
               || (module && ProjectLayout.isBuildOutput(name))
               || libraries.contains(name);
       if (!skipped) {
-        addEntry(known, name, sourcesInside, listing);
+        addEntry(known, location, sourcesInside, listing);
       }
     }
     return listing;
   }
 
-  private void addEntry(Folder folder, String name, boolean besideSources, Listing listing) {
+  private void addEntry(Folder folder, Path location, boolean besideSources, Listing listing) {
+    String name = FileNames.name(location);
     TreePath path = folder.path().child(name);
     try {
-      Path location = folder.location().resolve(name);
       BasicFileAttributes attributes =
           Files.readAttributes(location, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
       if (folder.ignores().ignores(path, attributes.isDirectory())) {
@@ -160,8 +163,6 @@ final class FolderWalk {
       } else if (attributes.isSymbolicLink()) {
         checkLink(path, location);
       }
-    } catch (InvalidPathException inexpressible) {
-      tellUnreadable(path, name, Notices.NAME_UNREADABLE);
     } catch (IOException unreadable) {
       tellUnreadable(path, name, Notices.FILE_UNREADABLE);
     }

@@ -15,9 +15,6 @@ final class Notices {
       "The symbolic link leads to nothing or out of the root and was not followed.";
   static final String FOLDER_UNREADABLE = "The folder could not be read.";
   static final String FILE_UNREADABLE = "The file could not be read.";
-  static final String NAME_UNREADABLE =
-      "The name holds characters that this machine's locale cannot express: it was not read."
-          + " Choose a UTF-8 locale.";
   static final String IGNORE_FILE_UNREADABLE =
       "The file could not be read: what it ignores was analysed too.";
   static final String TOO_LARGE =

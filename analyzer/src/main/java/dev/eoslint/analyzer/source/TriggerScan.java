@@ -4,9 +4,9 @@ import dev.eoslint.analyzer.source.index.FileBuffer;
 import dev.eoslint.analyzer.source.index.FileBytes;
 import dev.eoslint.analyzer.source.index.WordFilter;
 import dev.eoslint.analyzer.source.index.WordMatcher;
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +71,7 @@ final class TriggerScan {
     WordMatcher matcher = triggerWords.matcher(found.kind());
     int overlap = Math.max(matcher.longest() - 1, 0);
     byte[] chunk = new byte[CHUNK + overlap];
-    try (InputStream stream = new FileInputStream(found.location().toFile())) {
+    try (InputStream stream = Files.newInputStream(found.location())) {
       int kept = 0;
       for (long searched = 0; searched < LARGEST_SEARCHED; searched += CHUNK) {
         int count = stream.readNBytes(chunk, kept, CHUNK);

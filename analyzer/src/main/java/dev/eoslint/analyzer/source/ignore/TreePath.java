@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source.ignore;
 
+import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.Path;
 import java.util.Arrays;
 
@@ -22,7 +23,7 @@ public final class TreePath {
     TreePath path = ROOT;
     if (!location.equals(root)) {
       for (Path name : root.relativize(location)) {
-        path = path.child(name.toString());
+        path = path.child(FileNames.toString(name));
       }
     }
     return path;

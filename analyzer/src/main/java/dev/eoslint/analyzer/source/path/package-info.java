@@ -1,0 +1,5 @@
+/** File names that do not depend on the locale. */
+@NullMarked
+package dev.eoslint.analyzer.source.path;
+
+import org.jspecify.annotations.NullMarked;
