@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * All that a run has to tell.
@@ -18,6 +19,8 @@ import java.util.List;
  * @param rules the rules that were active, in the order of their names
  * @param summary what the run looked at
  * @param sources the files, for code frames and fingerprints
+ * @param coverage what was understood and what was not checked
+ * @param docsUrl where reports link to for the rule pages; empty if the settings name no place
  */
 public record LintResult(
     Path root,
@@ -26,7 +29,9 @@ public record LintResult(
     List<Notice> notices,
     List<RuleDescription> rules,
     LintSummary summary,
-    SourceTree sources) {
+    SourceTree sources,
+    Coverage coverage,
+    Optional<DocsUrl> docsUrl) {
 
   /** Copies the lists. */
   public LintResult {
@@ -34,6 +39,27 @@ public record LintResult(
     suppressed = List.copyOf(suppressed);
     notices = List.copyOf(notices);
     rules = List.copyOf(rules);
+  }
+
+  /** Creates a result without coverage and without links to rule pages. */
+  public LintResult(
+      Path root,
+      List<Finding> findings,
+      List<SuppressedFinding> suppressed,
+      List<Notice> notices,
+      List<RuleDescription> rules,
+      LintSummary summary,
+      SourceTree sources) {
+    this(
+        root,
+        findings,
+        suppressed,
+        notices,
+        rules,
+        summary,
+        sources,
+        Coverage.EMPTY,
+        Optional.empty());
   }
 
   /** Returns whether something that matters was not analysed. */

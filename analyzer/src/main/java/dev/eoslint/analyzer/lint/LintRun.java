@@ -68,6 +68,8 @@ final class LintRun {
     notices.addAll(sources.notices());
     notices.addAll(read.notices());
     Suppressions.Divided divided = divide(judged, sources);
+    Coverage coverage =
+        new CoverageSurvey(sources, file -> true).of(read.application(), read.gaps(), notices);
     return new LintResult(
         sources.root(),
         divided.open().stream().filter(this::isSureEnough).sorted().toList(),
@@ -77,8 +79,10 @@ final class LintRun {
             .toList(),
         List.copyOf(notices),
         active,
-        summary(sources, read),
-        sources);
+        summary(sources, read, coverage),
+        sources,
+        coverage,
+        settings.docsUrl());
   }
 
   private List<Finding> judge(KafkaApplication application) {
@@ -149,9 +153,13 @@ final class LintRun {
     return finding.confidence().isAtLeast(settings.minimumConfidence());
   }
 
-  private static LintSummary summary(SourceTree sources, ReadApplication read) {
+  private static LintSummary summary(SourceTree sources, ReadApplication read, Coverage coverage) {
     int javaFiles = sources.files(FileKind.JAVA).size();
+    int otherSources = sources.files(FileKind.OTHER_JVM_SOURCE).size();
     return new LintSummary(
-        javaFiles, sources.files().size() - javaFiles, read.analyzedFiles(), read.usesKafka());
+        javaFiles,
+        sources.files().size() - javaFiles - otherSources,
+        read.analyzedFiles(),
+        read.usesKafka() || coverage.hasUnsupportedCode());
   }
 }

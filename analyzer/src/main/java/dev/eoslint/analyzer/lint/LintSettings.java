@@ -24,6 +24,8 @@ import java.util.Optional;
  * @param kafkaVersion the version of the Kafka clients; empty when the build files say it
  * @param rules what is said about single rules, by name
  * @param clients what is said about classes with effects outside of Kafka
+ * @param failOnGaps whether coverage gaps make the run fail
+ * @param docsUrl where the rule pages are published; empty if they are not
  */
 public record LintSettings(
     List<String> excludes,
@@ -32,13 +34,36 @@ public record LintSettings(
     Confidence minimumConfidence,
     Optional<KafkaVersion> kafkaVersion,
     Map<String, RuleSetting> rules,
-    List<DeclaredClient> clients) {
+    List<DeclaredClient> clients,
+    boolean failOnGaps,
+    Optional<DocsUrl> docsUrl) {
 
   /** Copies the collections. */
   public LintSettings {
     excludes = List.copyOf(excludes);
     rules = Map.copyOf(rules);
     clients = List.copyOf(clients);
+  }
+
+  /** Creates settings with the defaults for {@code failOnGaps} and {@code docsUrl}. */
+  public LintSettings(
+      List<String> excludes,
+      boolean includeTests,
+      FailingLevel failOn,
+      Confidence minimumConfidence,
+      Optional<KafkaVersion> kafkaVersion,
+      Map<String, RuleSetting> rules,
+      List<DeclaredClient> clients) {
+    this(
+        excludes,
+        includeTests,
+        failOn,
+        minimumConfidence,
+        kafkaVersion,
+        rules,
+        clients,
+        false,
+        Optional.empty());
   }
 
   /** Returns the settings of a project that says nothing. */
@@ -58,30 +83,63 @@ public record LintSettings(
     List<String> all = new ArrayList<>(excludes);
     all.addAll(more);
     return new LintSettings(
-        all, includeTests, failOn, minimumConfidence, kafkaVersion, rules, clients);
+        all,
+        includeTests,
+        failOn,
+        minimumConfidence,
+        kafkaVersion,
+        rules,
+        clients,
+        failOnGaps,
+        docsUrl);
   }
 
   /** Returns these settings with or without test sources. */
   public LintSettings withIncludeTests(boolean include) {
     return new LintSettings(
-        excludes, include, failOn, minimumConfidence, kafkaVersion, rules, clients);
+        excludes,
+        include,
+        failOn,
+        minimumConfidence,
+        kafkaVersion,
+        rules,
+        clients,
+        failOnGaps,
+        docsUrl);
   }
 
   /** Returns these settings with another failing level. */
   public LintSettings withFailOn(FailingLevel level) {
     return new LintSettings(
-        excludes, includeTests, level, minimumConfidence, kafkaVersion, rules, clients);
+        excludes,
+        includeTests,
+        level,
+        minimumConfidence,
+        kafkaVersion,
+        rules,
+        clients,
+        failOnGaps,
+        docsUrl);
   }
 
   /** Returns these settings with another minimum of confidence. */
   public LintSettings withMinimumConfidence(Confidence minimum) {
-    return new LintSettings(excludes, includeTests, failOn, minimum, kafkaVersion, rules, clients);
+    return new LintSettings(
+        excludes, includeTests, failOn, minimum, kafkaVersion, rules, clients, failOnGaps, docsUrl);
   }
 
   /** Returns these settings for an application that runs with this version of Kafka's clients. */
   public LintSettings withKafkaVersion(KafkaVersion version) {
     return new LintSettings(
-        excludes, includeTests, failOn, minimumConfidence, Optional.of(version), rules, clients);
+        excludes,
+        includeTests,
+        failOn,
+        minimumConfidence,
+        Optional.of(version),
+        rules,
+        clients,
+        failOnGaps,
+        docsUrl);
   }
 
   /** Returns these settings with {@code setting} for one rule. */
@@ -89,7 +147,15 @@ public record LintSettings(
     Map<String, RuleSetting> all = new LinkedHashMap<>(rules);
     all.put(name, setting);
     return new LintSettings(
-        excludes, includeTests, failOn, minimumConfidence, kafkaVersion, all, clients);
+        excludes,
+        includeTests,
+        failOn,
+        minimumConfidence,
+        kafkaVersion,
+        all,
+        clients,
+        failOnGaps,
+        docsUrl);
   }
 
   /** Returns these settings with what is said about one more class. */
@@ -97,7 +163,43 @@ public record LintSettings(
     List<DeclaredClient> all = new ArrayList<>(clients);
     all.add(client);
     return new LintSettings(
-        excludes, includeTests, failOn, minimumConfidence, kafkaVersion, rules, all);
+        excludes,
+        includeTests,
+        failOn,
+        minimumConfidence,
+        kafkaVersion,
+        rules,
+        all,
+        failOnGaps,
+        docsUrl);
+  }
+
+  /** Returns these settings with coverage gaps failing the run, or not. */
+  public LintSettings withFailOnGaps(boolean fail) {
+    return new LintSettings(
+        excludes,
+        includeTests,
+        failOn,
+        minimumConfidence,
+        kafkaVersion,
+        rules,
+        clients,
+        fail,
+        docsUrl);
+  }
+
+  /** Returns these settings with reports linking to the rule pages at {@code url}. */
+  public LintSettings withDocsUrl(DocsUrl url) {
+    return new LintSettings(
+        excludes,
+        includeTests,
+        failOn,
+        minimumConfidence,
+        kafkaVersion,
+        rules,
+        clients,
+        failOnGaps,
+        Optional.of(url));
   }
 
   /** Returns these settings with only the named rules running; severities stay as they are set. */

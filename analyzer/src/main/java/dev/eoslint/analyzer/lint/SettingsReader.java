@@ -20,9 +20,11 @@ final class SettingsReader {
 
   private static final List<String> KEYS =
       List.of(
+          "docsUrl",
           "effects",
           "exclude",
           "failOn",
+          "failOnGaps",
           "includeTests",
           "kafkaVersion",
           "minimumConfidence",
@@ -92,8 +94,22 @@ final class SettingsReader {
       case "minimumConfidence" ->
           value(entry, CONFIDENCES, Confidence::of)
               .ifPresent(minimum -> settings = settings.withMinimumConfidence(minimum));
+      case "failOnGaps" ->
+          value(entry, TRUTH_VALUES, SettingsReader::truth)
+              .ifPresent(fail -> settings = settings.withFailOnGaps(fail));
+      case "docsUrl" -> readDocsUrl(entry);
       default -> readKafkaVersion(entry);
     }
+  }
+
+  private void readDocsUrl(ConfigEntry entry) {
+    DocsUrl.parse(entry.value())
+        .ifPresentOrElse(
+            url -> settings = settings.withDocsUrl(url),
+            () ->
+                complain(
+                    entry.valueSite(),
+                    "'docsUrl' takes an HTTP or HTTPS URL without credentials."));
   }
 
   private void readKafkaVersion(ConfigEntry entry) {

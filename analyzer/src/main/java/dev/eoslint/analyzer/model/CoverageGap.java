@@ -34,6 +34,8 @@ public record CoverageGap(Site site, Kind kind, String reason, String remedy)
     /** The factory that creates a client or listener container is missing or ambiguous. */
     UNRESOLVED_FACTORY,
     /** A file is malformed, inaccessible or past a limit. */
-    UNREADABLE_FILE
+    UNREADABLE_FILE,
+    /** A rule or the analysis failed because of a bug in eoslint. */
+    INTERNAL_ERROR
   }
 }

@@ -20,7 +20,9 @@ public enum FileKind {
    * Gradle build scripts and version catalogues: {@code .gradle}, {@code .gradle.kts}, {@code
    * .versions.toml}.
    */
-  GRADLE;
+  GRADLE,
+  /** Kotlin, Scala and Groovy source, which is searched for Kafka imports but not analyzed. */
+  OTHER_JVM_SOURCE;
 
   /**
    * Returns the kind of a file.
@@ -38,6 +40,7 @@ public enum FileKind {
       case "json" -> Optional.of(JSON);
       case "sh", "bash" -> Optional.of(SHELL);
       case "gradle" -> Optional.of(GRADLE);
+      case "kt", "scala", "groovy" -> Optional.of(OTHER_JVM_SOURCE);
       case "kts" -> gradle(fileName, ".gradle.kts");
       case "toml" -> gradle(fileName, ".versions.toml");
       default -> Optional.empty();

@@ -14,6 +14,8 @@ import java.util.Comparator;
  */
 public record Notice(Level level, Site site, String message) implements Comparable<Notice> {
 
+  private static final String PLEASE_REPORT = "Please report this fault of eoslint.";
+
   private static final Comparator<Notice> ORDER =
       Comparator.comparing(Notice::site)
           .thenComparing(Notice::level)
@@ -34,8 +36,12 @@ public record Notice(Level level, Site site, String message) implements Comparab
     return new Notice(
         Level.INCOMPLETE,
         site,
-        "%s: %s%s. Please report this fault of eoslint."
-            .formatted(consequence, fault.getClass().getName(), place));
+        "%s: %s%s. %s".formatted(consequence, fault.getClass().getName(), place, PLEASE_REPORT));
+  }
+
+  /** Returns whether the cause is a bug in eoslint rather than the input. */
+  public boolean isFault() {
+    return message.endsWith(PLEASE_REPORT);
   }
 
   /** Orders by path, position, level and message. */

@@ -173,8 +173,8 @@ final class SettingsFileTest {
   void listsTheKeysWhenNoneIsNear() {
     assertComplaint(
         "profile: strict\n",
-        "eoslint.yml:1:1: There is no setting 'profile'. Allowed: effects, exclude, failOn,"
-            + " includeTests, kafkaVersion, minimumConfidence, rules.");
+        "eoslint.yml:1:1: There is no setting 'profile'. Allowed: docsUrl, effects, exclude,"
+            + " failOn, failOnGaps, includeTests, kafkaVersion, minimumConfidence, rules.");
   }
 
   @Test

@@ -31,7 +31,7 @@ final class FileKindTest {
       strings = {
         "Relay.java.tmpl",
         "Relay.java.vm",
-        "Relay.kt",
+        "Relay.py",
         "Relay.JAVA",
         "java",
         "main.kts",

@@ -14,9 +14,11 @@ import dev.eoslint.analyzer.infra.workload.ManifestView;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.Workloads;
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,7 +45,8 @@ public final class DeploymentReader {
   }
 
   private Deployments read() {
-    List<Workload> workloads = Workloads.assembled(parts());
+    HelmReader charts = HelmReader.of(files);
+    List<Workload> workloads = Workloads.assembled(parts(charts));
     Map<Workload, ApplicationModule> matched = ModuleMatching.match(workloads, modules);
     Map<ApplicationModule, List<Workload>> running = new LinkedHashMap<>();
     List<Deployment> deployments = new ArrayList<>();
@@ -63,7 +66,41 @@ public final class DeploymentReader {
     return new Deployments(
         distinct,
         DeploymentEnvironment.of(running, possible(workloads, matched, running)),
-        containers);
+        containers,
+        gaps(charts));
+  }
+
+  private List<CoverageGap> gaps(HelmReader charts) {
+    return files.ofKind(FileKind.YAML).stream()
+        .filter(file -> describesDeployment(file, charts))
+        .flatMap(file -> gap(file).stream())
+        .toList();
+  }
+
+  private boolean describesDeployment(SourceFile file, HelmReader charts) {
+    if (charts.owns(file)
+        && (file.name().startsWith("values") || file.name().equals("Chart.yaml"))) {
+      return true;
+    }
+    // An application's own configuration can have a top-level 'services' key too.
+    boolean applicationConfig =
+        file.name().startsWith("application") || file.name().startsWith("bootstrap");
+    return !applicationConfig && mayBeManifest(file);
+  }
+
+  private Optional<CoverageGap> gap(SourceFile file) {
+    return files.read(file).stream()
+        .flatMap(content -> content.notices().stream())
+        .filter(notice -> notice.level() == Notice.Level.INCOMPLETE)
+        .findFirst()
+        .map(
+            notice ->
+                new CoverageGap(
+                    notice.site(),
+                    CoverageGap.Kind.UNREADABLE_FILE,
+                    notice.message(),
+                    "Fix the file so that its replicas and environment are checked, or exclude"
+                        + " it."));
   }
 
   /** The workloads that may run the only application of a tree when none certainly does. */
@@ -91,8 +128,7 @@ public final class DeploymentReader {
         module);
   }
 
-  private List<Workload> parts() {
-    HelmReader charts = HelmReader.of(files);
+  private List<Workload> parts(HelmReader charts) {
     KubernetesReader manifests = KubernetesReader.ofManifests();
     List<Workload> parts = new ArrayList<>();
     for (SourceFile file : files.ofKind(FileKind.YAML)) {

@@ -1,0 +1,134 @@
+package dev.eoslint.analyzer.lint;
+
+import dev.eoslint.analyzer.coverage.UnsupportedCode;
+import dev.eoslint.analyzer.model.Client;
+import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Pipeline;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.source.Notice;
+import dev.eoslint.analyzer.source.SourceTree;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Works out the {@link Coverage} of the files that a run reports on. */
+final class CoverageSurvey {
+
+  /**
+   * The keys that decide the guarantee. An address or password from the environment hides nothing
+   * from the rules.
+   */
+  private static final List<String> GUARANTEE_KEYS =
+      List.of(
+          "acks",
+          "enable.auto.commit",
+          "enable.idempotence",
+          "isolation.level",
+          "processing.guarantee",
+          "transactional.id");
+
+  private final SourceTree sources;
+  private final Predicate<String> reported;
+
+  /** Creates a survey of the files whose root-relative path passes {@code reported}. */
+  CoverageSurvey(SourceTree sources, Predicate<String> reported) {
+    this.sources = sources;
+    this.reported = reported;
+  }
+
+  /**
+   * Returns the coverage.
+   *
+   * @param analysisGaps the gaps that the analysis recorded
+   * @param notices the notices that the run reports; each incomplete one is a gap too
+   */
+  Coverage of(
+      KafkaApplication application, List<CoverageGap> analysisGaps, Collection<Notice> notices) {
+    List<Client> producers = reported(application.producers());
+    List<Client> consumers = reported(application.consumers());
+    List<Client> streams = reported(application.streams().applications());
+    long pipelines =
+        application.pipelines().stream()
+            .map(Pipeline::entry)
+            .filter(this::isReported)
+            .distinct()
+            .count();
+    int partlyKnown =
+        Stream.of(producers, consumers, streams)
+            .mapToInt(clients -> count(clients.stream().filter(CoverageSurvey::isPartlyKnown)))
+            .sum();
+    return new Coverage(
+        count(producers.stream()),
+        count(consumers.stream()),
+        count(streams.stream()),
+        (int) pipelines,
+        partlyKnown,
+        gaps(analysisGaps, notices));
+  }
+
+  private List<Client> reported(List<? extends Client> clients) {
+    return clients.stream()
+        .filter(client -> isReported(client.creation()))
+        .map(Client.class::cast)
+        .toList();
+  }
+
+  private boolean isReported(Site site) {
+    return reported.test(site.file());
+  }
+
+  /** The model has a client for each route to its creation; a reader sees one in the source. */
+  private static int count(Stream<Client> clients) {
+    return (int) clients.map(Client::creation).distinct().count();
+  }
+
+  private static boolean isPartlyKnown(Client client) {
+    return client.configs().stream().anyMatch(CoverageSurvey::isPartlyKnown);
+  }
+
+  private static boolean isPartlyKnown(ClientConfig config) {
+    return !config.complete()
+        || GUARANTEE_KEYS.stream()
+            .flatMap(key -> config.lastSetting(key).stream())
+            .anyMatch(
+                setting ->
+                    setting.conditional()
+                        || setting.value().hasPart(Value.Unknown.class)
+                        || setting.value().hasPart(Value.External.class));
+  }
+
+  private List<CoverageGap> gaps(List<CoverageGap> analysisGaps, Collection<Notice> notices) {
+    List<CoverageGap> gaps = new ArrayList<>(analysisGaps);
+    gaps.removeIf(gap -> !isReported(gap.site()));
+    Set<Site> recorded = gaps.stream().map(CoverageGap::site).collect(Collectors.toSet());
+    notices.stream()
+        .filter(
+            notice ->
+                notice.level() == Notice.Level.INCOMPLETE && !recorded.contains(notice.site()))
+        .map(CoverageSurvey::gap)
+        .forEach(gaps::add);
+    gaps.addAll(UnsupportedCode.gaps(sources, reported));
+    return gaps;
+  }
+
+  private static CoverageGap gap(Notice notice) {
+    return notice.isFault()
+        ? new CoverageGap(
+            notice.site(),
+            CoverageGap.Kind.INTERNAL_ERROR,
+            notice.message(),
+            "Review this code yourself until eoslint is fixed.")
+        : new CoverageGap(
+            notice.site(),
+            CoverageGap.Kind.UNREADABLE_FILE,
+            notice.message(),
+            "Fix the file, or exclude it if it is not part of the application.");
+  }
+}
