@@ -10,12 +10,24 @@ import java.util.List;
  * @param name simple or qualified name without type arguments; {@code var} and primitive names too
  * @param arguments type arguments; wildcards are given by their bound
  * @param arrayDepth number of array dimensions
+ * @param wildcard whether it is the bound of a wildcard
  */
-public record TypeName(Site site, String name, List<TypeName> arguments, int arrayDepth) {
+public record TypeName(
+    Site site, String name, List<TypeName> arguments, int arrayDepth, boolean wildcard) {
 
   /** Copies the arguments. */
   public TypeName {
     arguments = List.copyOf(arguments);
+  }
+
+  /** Creates a type that is not a wildcard. */
+  public TypeName(Site site, String name, List<TypeName> arguments, int arrayDepth) {
+    this(site, name, arguments, arrayDepth, false);
+  }
+
+  /** Returns the wildcard that has this type as its bound. */
+  public TypeName asWildcard() {
+    return new TypeName(site, name, arguments, arrayDepth, true);
   }
 
   /** Returns the last part of the name. */

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.frontend.java.parse;
 
 import com.github.javaparser.ast.NodeList;
 import com.github.javaparser.ast.body.AnnotationDeclaration;
+import com.github.javaparser.ast.body.AnnotationMemberDeclaration;
 import com.github.javaparser.ast.body.BodyDeclaration;
 import com.github.javaparser.ast.body.CallableDeclaration;
 import com.github.javaparser.ast.body.ClassOrInterfaceDeclaration;
@@ -144,6 +145,8 @@ final class DeclarationReader {
     private void add(BodyDeclaration<?> member) {
       if (member instanceof FieldDeclaration field) {
         addFields(field);
+      } else if (member instanceof AnnotationMemberDeclaration element) {
+        addElement(element);
       } else if (member instanceof MethodDeclaration method) {
         methods.add(method(method));
       } else if (member instanceof ConstructorDeclaration constructor) {
@@ -165,6 +168,20 @@ final class DeclarationReader {
               conversion.site(constant),
               constant.getNameAsString(),
               conversion.expressions().readAll(constant.getArguments())));
+    }
+
+    /**
+     * The element of an annotation type is kept as a field, with its default as the initialiser.
+     */
+    private void addElement(AnnotationMemberDeclaration element) {
+      fields.add(
+          new Variable(
+              conversion.site(element),
+              element.getNameAsString(),
+              conversion.types().read(element.getType()),
+              element.getDefaultValue().map(conversion.expressions()::read),
+              Set.of(),
+              conversion.types().annotations(element.getAnnotations())));
     }
 
     private void addComponent(Parameter component) {

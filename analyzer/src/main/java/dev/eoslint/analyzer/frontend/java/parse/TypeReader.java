@@ -40,7 +40,8 @@ final class TypeReader {
           .getExtendedType()
           .or(wildcard::getSuperType)
           .map(this::read)
-          .orElseGet(() -> new TypeName(site, "Object", List.of(), 0));
+          .orElseGet(() -> new TypeName(site, "Object", List.of(), 0))
+          .asWildcard();
     } else if (type instanceof IntersectionType intersection) {
       return read(intersection.getElements().get(0));
     }
