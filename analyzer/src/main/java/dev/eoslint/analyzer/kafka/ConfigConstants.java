@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -51,5 +52,20 @@ public final class ConfigConstants {
    */
   public Optional<String> value(String typeName, String field) {
     return Optional.ofNullable(values.get(typeName + "." + field));
+  }
+
+  /** Returns the constant for a key of a client, such as {@code ProducerConfig.ACKS_CONFIG}. */
+  public Optional<String> nameOf(ClientRole role, String key) {
+    String owner =
+        switch (role) {
+          case PRODUCER -> ".ProducerConfig.";
+          case CONSUMER -> ".ConsumerConfig.";
+          case STREAMS -> ".StreamsConfig.";
+          case ADMIN -> ".AdminClientConfig.";
+        };
+    return values.entrySet().stream()
+        .filter(entry -> entry.getValue().equals(key) && entry.getKey().contains(owner))
+        .map(entry -> entry.getKey().substring(entry.getKey().indexOf(owner) + 1))
+        .min(Comparator.naturalOrder());
   }
 }

@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param profile the framework profile that this configuration holds in; empty for the base
  * @param beginning where the code begins that writes the settings of this client, and where one
  *     that is missing belongs; absent when no such code is seen
+ * @param naming how the framework's configuration file names the keys; absent when the application
+ *     passes Kafka's own keys to the client
  */
 public record ClientConfig(
     ClientRole role,
@@ -25,13 +27,40 @@ public record ClientConfig(
     List<FrameworkDefault> frameworkDefaults,
     boolean complete,
     Optional<String> profile,
-    Optional<Site> beginning) {
+    Optional<Site> beginning,
+    Optional<KeyNaming> naming) {
 
   /** Copies the lists. */
   public ClientConfig {
     settings = List.copyOf(settings);
     ignored = List.copyOf(ignored);
     frameworkDefaults = List.copyOf(frameworkDefaults);
+  }
+
+  /** Creates a configuration that is written with Kafka's own keys. */
+  public ClientConfig(
+      ClientRole role,
+      List<Setting> settings,
+      List<IgnoredSetting> ignored,
+      List<FrameworkDefault> frameworkDefaults,
+      boolean complete,
+      Optional<String> profile,
+      Optional<Site> beginning) {
+    this(
+        role, settings, ignored, frameworkDefaults, complete, profile, beginning, Optional.empty());
+  }
+
+  /** Returns this configuration as one that a framework reads from its own file. */
+  public ClientConfig withNaming(KeyNaming keys) {
+    return new ClientConfig(
+        role,
+        settings,
+        ignored,
+        frameworkDefaults,
+        complete,
+        profile,
+        beginning,
+        Optional.of(keys));
   }
 
   /** Returns a configuration of which nothing is known. */
@@ -42,7 +71,8 @@ public record ClientConfig(
 
   /** Returns this configuration when something unseen may add to it. */
   public ClientConfig asIncomplete() {
-    return new ClientConfig(role, settings, ignored, frameworkDefaults, false, profile, beginning);
+    return new ClientConfig(
+        role, settings, ignored, frameworkDefaults, false, profile, beginning, naming);
   }
 
   /**

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "fixed-transactional-id-with-replicas",
-    title = "Constant transactional id with several instances",
+    title = "Replicas share a hard-coded transactional id",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -44,15 +44,14 @@ public final class FixedTransactionalIdWithReplicas implements Rule {
     TransactionalIdentity identity = identified.identity();
     return Problem.at(
             identity.site(),
-            ("The %s '%s' is the same in all instances, and the %s '%s' runs %d of them. The"
-                    + " instances fence one another, and each fenced one loses its transaction; add"
-                    + " a part that differs per instance, such as the pod name.")
+            "%s is shared by %s instances of %s '%s'."
                 .formatted(
-                    identity.prefix() ? "transaction id prefix" : "transactional id",
-                    identity.value().display(),
+                    IdentityText.subject(identity),
+                    deployment.instances(),
                     deployment.kind(),
-                    deployment.name(),
-                    deployment.instances()))
+                    deployment.name()))
+        .withWhy("The instances fence each other, which aborts their open transactions.")
+        .withFix(IdentityText.perInstanceFix(identity))
         .withRelated(deployment.site(), "runs " + deployment.instances() + " instances")
         .withRelated(identified.producer().creation(), "the producer");
   }

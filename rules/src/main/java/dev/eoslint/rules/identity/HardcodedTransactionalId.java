@@ -16,7 +16,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "hardcoded-transactional-id",
-    title = "Constant transactional id",
+    title = "Hard-coded transactional id",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -43,13 +43,11 @@ public final class HardcodedTransactionalId implements Rule {
     TransactionalIdentity identity = identified.identity();
     return Problem.at(
             identity.site(),
-            ("The %s '%s' is the same in every instance of this application. That is right while"
-                    + " one instance runs; as soon as a second one starts, the two fence one"
-                    + " another and lose transactions, so add a part that differs per instance,"
-                    + " such as the pod name.")
-                .formatted(
-                    identity.prefix() ? "transaction id prefix" : "transactional id",
-                    identity.value().display()))
+            "%s is the same in every instance.".formatted(IdentityText.subject(identity)))
+        .withWhy(
+            "As soon as two instances run, even during a rolling update, they fence each"
+                + " other and their open transactions abort.")
+        .withFix(IdentityText.perInstanceFix(identity))
         .withRelated(identified.producer().creation(), "the producer");
   }
 }

@@ -121,7 +121,7 @@ final class Identities {
                             each,
                             new Copies.Several(
                                 twin.identity().site(),
-                                "another producer of the same application has it too"))));
+                                "another producer in the application uses the same id"))));
       }
     }
     return shared;

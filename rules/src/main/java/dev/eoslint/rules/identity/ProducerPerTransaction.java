@@ -45,12 +45,15 @@ public final class ProducerPerTransaction implements Rule {
   private static Problem problem(ShortLivedProducer seen) {
     return Problem.at(
             seen.creation(),
-            ("A transactional producer is created and initialised anew %s. Each time it opens new"
-                    + " connections, waits for the coordinator, and fences any other producer with"
-                    + " its id that is still at work; create one producer and use it for all"
-                    + " transactions.")
-                .formatted(seen.occasion()))
-        .withRelated(seen.cause(), "happens again and again")
+            "A new transactional producer is created %s.".formatted(seen.occasion()))
+        .withWhy(
+            "Each one opens new connections, waits for the transaction coordinator, and"
+                + " fences any running producer with the same id.")
+        .withFix(
+            "Create the producer and call initTransactions() once, then reuse it."
+                + " Concurrent threads need a lock around each transaction, or a producer and"
+                + " id each.")
+        .withRelated(seen.cause(), "runs repeatedly")
         .withRelated(seen.begin(), "begins the transaction")
         .withPath(seen.path());
   }

@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingFix;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +27,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "random-transactional-id",
-    title = "Transactional id that is new at each start",
+    title = "Transactional id changes on every restart",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
@@ -35,6 +36,12 @@ public final class RandomTransactionalId implements Rule {
 
   /** The timeout that Kafka Streams sets, in milliseconds ({@code StreamsConfig}). */
   private static final long SHORT = 10_000;
+
+  private static final String BLOCKS_CONSUMERS =
+      "A transaction left open by a crash blocks read_committed consumers until it" + " times out.";
+  private static final String USE_STABLE_ID =
+      "Use an id that is unique to each instance and survives restarts, such as a"
+          + " StatefulSet pod name";
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -89,11 +96,10 @@ public final class RandomTransactionalId implements Rule {
     TransactionalIdentity identity = identified.identity();
     return Problem.at(
             identity.site(),
-            ("The %s '%s' holds the name of the pod, and each pod that replaces one of '%s' gets"
-                    + " another name. Nothing ends the transaction that a failed pod left open"
-                    + " before it times out; run the application as a StatefulSet, or set"
-                    + " 'transaction.timeout.ms' to %d or less.")
-                .formatted(noun(identity), identity.value().display(), deployment.name(), SHORT))
+            "%s changes whenever a pod of '%s' is replaced."
+                .formatted(IdentityText.subject(identity), deployment.name()))
+        .withWhy(BLOCKS_CONSUMERS)
+        .withFix("Run the application as a StatefulSet" + orShortenTimeout(identified.producer()))
         .withSeverity(Severity.INFO)
         .withConfidence(Confidence.MEDIUM)
         .withRelated(deployment.site(), "the deployment")
@@ -155,18 +161,6 @@ public final class RandomTransactionalId implements Rule {
                     .isEmpty());
   }
 
-  private static Problem fencedByGroup(Identities.Identified identified) {
-    TransactionalIdentity identity = identified.identity();
-    return problem(
-            identified,
-            ("The %s '%s' is new at each start. The group of the consumer fences a predecessor, but"
-                    + " nothing ends the transaction that it left open before it times out; use an"
-                    + " id that an instance keeps over restarts, or set 'transaction.timeout.ms' to"
-                    + " %d or less.")
-                .formatted(noun(identity), identity.value().display(), SHORT))
-        .withSeverity(Severity.INFO);
-  }
-
   /** What another file makes random is reported where it does. */
   private static Problem problem(Identities.Identified identified, String message) {
     Site setting = identified.identity().site();
@@ -179,18 +173,30 @@ public final class RandomTransactionalId implements Rule {
         .withRelated(producer, "the producer");
   }
 
-  private static String noun(TransactionalIdentity identity) {
-    return identity.prefix() ? "transaction id prefix" : "transactional id";
+  private static Problem fencedByGroup(Identities.Identified identified) {
+    return problem(
+            identified,
+            "%s changes on every restart.".formatted(IdentityText.subject(identified.identity())))
+        .withWhy(BLOCKS_CONSUMERS + " The consumer group still fences zombies.")
+        .withFix(USE_STABLE_ID + orShortenTimeout(identified.producer()))
+        .withSeverity(Severity.INFO);
   }
 
   private static Problem unfenced(Identities.Identified identified) {
     TransactionalIdentity identity = identified.identity();
     String evidence = randomPart(identity).map(Value.Random::evidence).orElse("");
     return problem(
-        identified,
-        ("The %s '%s' is new at each start because of '%s'. After a crash nothing fences the"
-                + " predecessor or ends its open transaction, so that 'read_committed' readers"
-                + " wait until it times out; use an id that an instance keeps over restarts.")
-            .formatted(noun(identity), identity.value().display(), evidence));
+            identified, "%s changes on every restart.".formatted(IdentityText.subject(identity)))
+        .withWhy(
+            "With %s in the id, a restart does not fence the old producer. %s"
+                .formatted(evidence, BLOCKS_CONSUMERS))
+        .withFix(USE_STABLE_ID + ".");
+  }
+
+  private static String orShortenTimeout(Producer producer) {
+    SettingFix timeout =
+        SettingFix.set(producer, producer.configs().get(0), Keys.TRANSACTION_TIMEOUT, SHORT);
+    return ", or %s if every transaction finishes well within that time."
+        .formatted(timeout.clause());
   }
 }

@@ -25,7 +25,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "static-member-id-shared",
-    title = "Static member id of several consumers",
+    title = "Consumers share a group.instance.id",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -35,6 +35,10 @@ public final class StaticMemberIdShared implements Rule {
 
   /** Older clients have no such key. */
   private static final KafkaVersion FIRST_WITH_KEY = KafkaVersion.of(2, 3);
+
+  private static final String WHY =
+      "Each consumer that joins the group fences the previous one, which fails with"
+          + " FencedInstanceIdException.";
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -87,11 +91,12 @@ public final class StaticMemberIdShared implements Rule {
   private static Problem problem(Setting id, Consumer consumer, Copies.Several several) {
     return Problem.at(
             id.site(),
-            ("'%s' is '%s' for several consumers of one process: %s. Each of them that joins the"
-                    + " group fences the one before it, whose next commit fails with a"
-                    + " FencedInstanceIdException; add a part that differs per consumer, such as"
-                    + " its number.")
-                .formatted(id.spelling(), id.value().display(), several.explanation()))
+            "Static member id '%s' is shared by several consumers in one process."
+                .formatted(id.value().display()))
+        .withWhy(WHY)
+        .withFix(
+            "Make %s unique to each consumer, for example by appending the worker index."
+                .formatted(id.spelling()))
         .withRelated(several.site(), several.explanation())
         .withRelated(consumer.creation(), "the consumer");
   }
@@ -99,17 +104,17 @@ public final class StaticMemberIdShared implements Rule {
   private static Problem problem(Setting id, Consumer consumer, Deployment deployment) {
     return Problem.at(
             id.site(),
-            ("'%s' is '%s' in all instances, and the %s '%s' runs %d of them. Each instance that"
-                    + " joins the group fences the one before it, whose next commit fails with a"
-                    + " FencedInstanceIdException; add a part that differs per instance, such as"
-                    + " the"
-                    + " pod name.")
+            "Static member id '%s' is shared by %s instances of %s '%s'."
                 .formatted(
-                    id.spelling(),
                     id.value().display(),
+                    deployment.instances(),
                     deployment.kind(),
-                    deployment.name(),
-                    deployment.instances()))
+                    deployment.name()))
+        .withWhy(WHY)
+        .withFix(
+            ("Build %s from a stable instance name, such as a StatefulSet pod name, or"
+                    + " remove it.")
+                .formatted(id.spelling()))
         .withRelated(deployment.site(), "runs " + deployment.instances() + " instances")
         .withRelated(consumer.creation(), "the consumer");
   }

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "transactional-id-reused-across-files",
-    title = "One transactional id in several services",
+    title = "Services share a transactional id",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -46,14 +46,14 @@ public final class TransactionalIdReusedAcrossFiles implements Rule {
     TransactionalIdentity identity = identified.identity();
     Problem problem =
         Problem.at(
-            identity.site(),
-            ("The %s '%s' is also the one of another service, in '%s'. When both run on one"
-                    + " cluster, each start of one fences the other, which loses its transaction;"
-                    + " put the name of the service into the id.")
-                .formatted(
-                    identity.prefix() ? "transaction id prefix" : "transactional id",
-                    identity.value().display(),
-                    other.identity().site().file()));
+                identity.site(),
+                "%s is also used by another service.".formatted(IdentityText.subject(identity)))
+            .withWhy(
+                ("On one cluster, this service and the one configured in '%s' fence each"
+                        + " other, which aborts their open transactions.")
+                    .formatted(other.identity().site().file()))
+            .withFix(
+                "Build the id from the service name and a part that is unique to each instance.");
     return problem
         .withSeverity(deployed ? Severity.ERROR : Severity.WARNING)
         .withConfidence(deployed ? Confidence.HIGH : Confidence.MEDIUM)

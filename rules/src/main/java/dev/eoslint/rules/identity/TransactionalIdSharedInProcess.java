@@ -16,7 +16,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "transactional-id-shared-in-process",
-    title = "One transactional id on several producers of a process",
+    title = "Producers in one process share a transactional id",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -33,14 +33,17 @@ public final class TransactionalIdSharedInProcess implements Rule {
     TransactionalIdentity identity = shared.identified().identity();
     return Problem.at(
             identity.site(),
-            ("Several producers of one process use the %s '%s': %s. Each 'initTransactions' fences"
-                    + " the earlier producer, which loses its transaction; give each producer an id"
-                    + " of its own.")
-                .formatted(
-                    identity.prefix() ? "transaction id prefix" : "transactional id",
-                    identity.value().display(),
-                    shared.several().explanation()))
-        .withRelated(shared.several().site(), "here: " + shared.several().explanation())
+            "%s is shared by several producers in one process."
+                .formatted(IdentityText.subject(identity)))
+        .withWhy(
+            "Each new producer fences the previous one and aborts its transaction: %s."
+                .formatted(shared.several().explanation()))
+        .withFix(
+            identity.prefix()
+                ? "Give each producer factory its own prefix, or use a single factory."
+                : "Give each producer its own transactional.id, for example by appending the"
+                    + " worker index.")
+        .withRelated(shared.several().site(), shared.several().explanation())
         .withRelated(shared.identified().producer().creation(), "the producer");
   }
 }

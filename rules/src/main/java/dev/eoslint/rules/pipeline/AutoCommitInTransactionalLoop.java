@@ -1,9 +1,7 @@
 package dev.eoslint.rules.pipeline;
 
-import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
-import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
@@ -11,7 +9,6 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.AutoCommit;
-import dev.eoslint.rules.setting.Profiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +21,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "auto-commit-in-transactional-loop",
-    title = "Auto-commit on the consumer of a transactional pipeline",
+    title = "Auto-commit in a transactional pipeline",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -49,23 +46,25 @@ public final class AutoCommitInTransactionalLoop implements Rule {
   private static Problem problem(AutoCommit auto, TransactionScope transaction) {
     return Problem.at(
             auto.site(),
-            auto.setting()
-                    .map(setting -> explicit(setting, auto.config()))
-                    .orElseGet(() -> byDefault(auto.config()))
-                + " Its offsets move outside the transaction, so that records count as done although"
-                + " their transaction aborts; set it to 'false'.")
+            "Transactional pipeline auto-commits offsets: %s.".formatted(auto.phrase()))
+        .withWhy(
+            "Offsets are committed outside the transaction, so the records of an aborted"
+                + " transaction can be lost.")
+        .withFix(fix(auto, transaction))
         .withRelated(auto.consumer().creation(), "the consumer")
         .withRelated(transaction.begin(), transaction.kind().phrase());
   }
 
-  private static String explicit(Setting setting, ClientConfig config) {
-    return "'%s' is 'true'%s on the consumer of a transactional pipeline."
-        .formatted(setting.spelling(), Profiles.inProfile(config));
-  }
-
-  private static String byDefault(ClientConfig config) {
-    return ("The consumer of a transactional pipeline does not set 'enable.auto.commit'%s, which is"
-            + " 'true' by default because 'group.id' is set.")
-        .formatted(Profiles.inProfile(config));
+  /** Without auto-commit, a poll loop that sends no offsets would commit none at all. */
+  private static String fix(AutoCommit auto, TransactionScope transaction) {
+    boolean commitsNothing =
+        transaction.kind() == TransactionScope.Kind.PRODUCER_CALLS
+            && transaction.offsetCommits().isEmpty();
+    return commitsNothing
+        ? auto.disable()
+            .text(
+                ", and call sendOffsetsToTransaction(offsets, consumer.groupMetadata())"
+                    + " before commitTransaction().")
+        : auto.disable().text();
   }
 }

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.rules.setting.Keys;
 import dev.eoslint.rules.setting.Profiles;
+import dev.eoslint.rules.setting.SettingFix;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -17,11 +18,17 @@ import java.util.Optional;
  * A consumer that reads records of open and aborted transactions.
  *
  * @param site the place to report
- * @param statement a full sentence that says how the sources show it
+ * @param consumer the consumer
+ * @param config the configuration in which it reads uncommitted records
  * @param explicit whether the application asks for it, and does not merely leave it open
  * @param unread where the application asks for committed records without any effect
  */
-record Isolation(Site site, String statement, boolean explicit, Optional<Setting> unread) {
+record Isolation(
+    Site site,
+    Consumer consumer,
+    ClientConfig config,
+    boolean explicit,
+    Optional<IgnoredSetting> unread) {
 
   private static final String READ_UNCOMMITTED = "read_uncommitted";
 
@@ -33,16 +40,12 @@ record Isolation(Site site, String statement, boolean explicit, Optional<Setting
     Effective effective = application.effective(consumer, config, Keys.ISOLATION_LEVEL);
     if (effective instanceof Effective.SetHere set) {
       return isUncommitted(set.setting().value().text())
-          ? Optional.of(explicit(set.setting(), config))
+          ? Optional.of(
+              new Isolation(set.setting().site(), consumer, config, true, Optional.empty()))
           : Optional.empty();
     } else if (effective instanceof Effective.DefaultApplies byDefault
         && isUncommitted(Optional.of(byDefault.value()))) {
-      return Optional.of(
-          config
-              .ignoredSetting(Keys.ISOLATION_LEVEL)
-              .filter(IgnoredSetting::misplaced)
-              .map(ignored -> ineffective(ignored, config))
-              .orElseGet(() -> missing(consumer, config, byDefault)));
+      return Optional.of(byDefault(consumer, config));
     }
     return Optional.empty();
   }
@@ -55,53 +58,42 @@ record Isolation(Site site, String statement, boolean explicit, Optional<Setting
         .isPresent();
   }
 
-  private static Isolation explicit(Setting setting, ClientConfig config) {
+  private static Isolation byDefault(Consumer consumer, ClientConfig config) {
+    Optional<IgnoredSetting> ignored = config.ignoredSetting(Keys.ISOLATION_LEVEL);
+    Site site =
+        ignored
+            .filter(IgnoredSetting::misplaced)
+            .map(misplaced -> misplaced.setting().site())
+            .orElseGet(() -> config.siteOfMissing(consumer.creation()));
     return new Isolation(
-        setting.site(),
-        "'%s' is 'read_uncommitted'%s.".formatted(setting.spelling(), Profiles.inProfile(config)),
-        true,
-        Optional.empty());
-  }
-
-  private static Isolation ineffective(IgnoredSetting ignored, ClientConfig config) {
-    return new Isolation(
-        ignored.setting().site(),
-        "'%s' has no effect on this consumer%s: %s"
-            .formatted(ignored.setting().spelling(), Profiles.inProfile(config), ignored.reason()),
-        false,
-        Optional.of(ignored.setting()).filter(Isolation::asksForCommitted));
-  }
-
-  private static Isolation missing(
-      Consumer consumer, ClientConfig config, Effective.DefaultApplies byDefault) {
-    String missing =
-        "The consumer does not set 'isolation.level'%s, so that it is 'read_uncommitted' (%s)"
-            .formatted(Profiles.inProfile(config), byDefault.explanation());
-    Optional<IgnoredSetting> outOfReach =
-        config
-            .ignoredSetting(Keys.ISOLATION_LEVEL)
-            .filter(ignored -> asksForCommitted(ignored.setting()));
-    return new Isolation(
-        config.siteOfMissing(consumer.creation()),
-        outOfReach
-            .map(
-                ignored ->
-                    "%s; '%s' has no effect on it: %s"
-                        .formatted(missing, ignored.setting().spelling(), ignored.reason()))
-            .orElseGet(() -> missing + "."),
-        false,
-        outOfReach.map(IgnoredSetting::setting));
+        site, consumer, config, false, ignored.filter(each -> asksForCommitted(each.setting())));
   }
 
   private static boolean asksForCommitted(Setting setting) {
     return setting.value().text().isPresent() && !isUncommitted(setting.value().text());
   }
 
-  /** Returns {@code problem} with the place that asks for committed records in vain. */
-  Problem explained(Problem problem) {
+  /**
+   * Returns the problem of this consumer.
+   *
+   * @param reader the subject of the message
+   * @param consequence the harm; a user who already asked for read_committed is told instead why
+   *     that has no effect
+   */
+  Problem problem(String reader, String consequence) {
+    String verb = explicit || unread.isPresent() ? "is" : "defaults to";
+    Problem problem =
+        Problem.at(
+                site,
+                "%s reads aborted records: isolation.level %s read_uncommitted%s."
+                    .formatted(reader, verb, Profiles.inProfile(config)))
+            .withWhy(unread.map(IgnoredSetting::reason).orElse(consequence))
+            .withFix(
+                SettingFix.set(consumer, config, Keys.ISOLATION_LEVEL, "read_committed").text());
     return unread
-        .filter(setting -> !setting.site().equals(site))
-        .map(setting -> problem.withRelated(setting.site(), "does not reach the consumer"))
-        .orElse(problem);
+        .map(
+            ignored -> problem.withRelated(ignored.setting().site(), "does not reach the consumer"))
+        .orElse(problem)
+        .withRelated(consumer.creation(), "the consumer");
   }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 @RuleInfo(
     name = "pipeline-reads-uncommitted",
-    title = "Transactional pipeline that reads uncommitted records",
+    title = "Transactional pipeline without read_committed",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -38,16 +38,17 @@ public final class PipelineReadsUncommitted implements Rule {
       Optional<TransactionScope> output = Output.transaction(pipeline);
       if (!plainInput && output.isPresent()) {
         isolations(pipeline, application)
-            .map(isolation -> withOutput(isolation, output.get(), pipeline))
+            .map(isolation -> problem(isolation, output.get()))
             .forEach(problems::add);
       } else if (!plainInput && !readsAny(transactional, pipeline)) {
+        // A container that sends nothing is reported only if the user asked for read_committed.
         pipeline
             .transaction()
             .ifPresent(
                 transaction ->
                     isolations(pipeline, application)
                         .filter(isolation -> isolation.unread().isPresent())
-                        .map(isolation -> withoutOutput(isolation, transaction, pipeline))
+                        .map(isolation -> problem(isolation, transaction))
                         .forEach(problems::add));
       }
     }
@@ -67,37 +68,13 @@ public final class PipelineReadsUncommitted implements Rule {
         .anyMatch(topics::contains);
   }
 
-  private static Problem withOutput(
-      Isolation isolation, TransactionScope transaction, Pipeline pipeline) {
-    return problem(
-        isolation,
-        " This transactional pipeline therefore also processes records of open and aborted"
-            + " transactions and commits results of them; set 'isolation.level' to"
-            + " 'read_committed'.",
-        transaction,
-        pipeline);
-  }
-
-  /** A container that sends nothing is judged only where the application asks for more. */
-  private static Problem withoutOutput(
-      Isolation isolation, TransactionScope transaction, Pipeline pipeline) {
-    return problem(
-        isolation,
-        " This transactional container therefore also reads records of open and aborted"
-            + " transactions; set 'isolation.level' to 'read_committed' where this consumer gets"
-            + " it.",
-        transaction,
-        pipeline);
-  }
-
-  private static Problem problem(
-      Isolation isolation, String consequence, TransactionScope transaction, Pipeline pipeline) {
-    Problem problem =
-        Problem.at(isolation.site(), isolation.statement() + consequence)
-            .withSeverity(isolation.explicit() ? Severity.ERROR : Severity.WARNING);
+  private static Problem problem(Isolation isolation, TransactionScope transaction) {
     return isolation
-        .explained(problem)
-        .withRelated(pipeline.consumer().creation(), "the consumer")
+        .problem(
+            "Transactional pipeline",
+            "If the input is written in transactions, the pipeline commits results for"
+                + " records that were rolled back.")
+        .withSeverity(isolation.explicit() ? Severity.ERROR : Severity.WARNING)
         .withRelated(transaction.begin(), transaction.kind().phrase());
   }
 }

@@ -31,7 +31,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "pipeline-spans-clusters",
-    title = "Transactional pipeline between two clusters",
+    title = "Transactional pipeline spans two clusters",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -39,6 +39,12 @@ import java.util.Optional;
 public final class PipelineSpansClusters implements Rule {
 
   private static final String MAIN_CONSUMER_SERVERS = "main.consumer." + Keys.BOOTSTRAP_SERVERS;
+  private static final String WHY =
+      "A transaction cannot span clusters: the offsets go to the producer's"
+          + " cluster, so the consumer group never advances.";
+  private static final String FIX =
+      "Read from and write to one cluster. Otherwise commit offsets through the"
+          + " consumer after the output is committed, and deduplicate downstream.";
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -115,13 +121,11 @@ public final class PipelineSpansClusters implements Rule {
             pair ->
                 related(
                     Problem.at(
-                        transaction.get().begin(),
-                        ("The container reads from '%s', but its transactions belong to a producer"
-                                + " of '%s'. No transaction spans clusters: the offsets are sent to"
-                                + " the producer's cluster, which does not know the consumer, so"
-                                + " that every transaction fails; use one cluster, or do without"
-                                + " the transaction.")
-                            .formatted(display(pair.consumer()), display(pair.producer()))),
+                            transaction.get().begin(),
+                            "Listener reads from '%s', but its transactions run on '%s'."
+                                .formatted(display(pair.consumer()), display(pair.producer())))
+                        .withWhy(WHY)
+                        .withFix(FIX),
                     pair))
         .toList();
   }
@@ -129,21 +133,19 @@ public final class PipelineSpansClusters implements Rule {
   private static Problem problem(TransactionalOffsets offsets, Pair pair) {
     return related(
             Problem.at(
-                offsets.site(),
-                ("The offsets of a consumer of '%s' are sent to a transaction of a producer of"
-                        + " '%s'. No transaction spans clusters: the offsets go to the producer's"
-                        + " cluster, where they are rejected or stored uselessly, and the group of"
-                        + " the consumer never advances; use one cluster, or do without the"
-                        + " transaction.")
-                    .formatted(display(pair.consumer()), display(pair.producer()))),
+                    offsets.site(),
+                    "Offsets from '%s' are sent to a transaction on '%s'."
+                        .formatted(display(pair.consumer()), display(pair.producer())))
+                .withWhy(WHY)
+                .withFix(FIX),
             pair)
         .withPath(offsets.path());
   }
 
   private static Problem related(Problem problem, Pair pair) {
     return pair.weighed(problem)
-        .withRelated(pair.consumer().site(), "the cluster of the consumer")
-        .withRelated(pair.producer().site(), "the cluster of the producer");
+        .withRelated(pair.consumer().site(), "the consumer's cluster")
+        .withRelated(pair.producer().site(), "the producer's cluster");
   }
 
   private static String display(Setting servers) {
@@ -170,15 +172,16 @@ public final class PipelineSpansClusters implements Rule {
     return pair.weighed(
         Problem.at(
                 pair.consumer().site(),
-                ("The main consumer of this exactly-once application reads from '%s'%s, its"
-                        + " producer belongs to '%s'. No transaction spans clusters: the offsets"
-                        + " are sent to the producer's cluster, which does not know the consumer;"
-                        + " remove the setting, and copy the topics to one cluster.")
+                "Exactly-once application reads from '%s'%s but writes to '%s'."
                     .formatted(
                         display(pair.consumer()),
                         Profiles.inProfile(config),
                         display(pair.producer())))
-            .withRelated(pair.producer().site(), "the cluster of the producer")
+            .withWhy(WHY)
+            .withFix(
+                "Mirror the input topics to the producer's cluster, then remove %s."
+                    .formatted(pair.consumer().spelling()))
+            .withRelated(pair.producer().site(), "the producer's cluster")
             .withRelated(streams.creation(), "the Kafka Streams application"));
   }
 }

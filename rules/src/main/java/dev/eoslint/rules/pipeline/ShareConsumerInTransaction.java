@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "share-consumer-in-transaction",
-    title = "Records of a share group in a transaction",
+    title = "Share consumer in a transaction",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -47,18 +47,22 @@ public final class ShareConsumerInTransaction implements Rule {
   }
 
   private static Problem problem(ShareUse use) {
-    String message =
-        use.kind() == ShareUse.Kind.RECORDS
-            ? "Records of a share group are processed in a transaction, which cannot hold their"
-                + " acknowledgement. They are delivered again after the results were committed, or"
-                + " are acknowledged although the transaction aborts; read them with a consumer"
-                + " group."
-            : "Offsets are sent to a transaction for records of a share group, which has none that"
-                + " a transaction could hold. The transaction fails, or the offsets have no effect;"
-                + " read the records with a consumer group.";
-    return Problem.at(use.poll(), message)
+    boolean records = use.kind() == ShareUse.Kind.RECORDS;
+    return Problem.at(
+            use.poll(),
+            records
+                ? "Records from a share group are processed in a transaction."
+                : "Offsets of share group records are sent to a transaction.")
+        .withWhy(
+            records
+                ? "Acknowledgements are not transactional: a record can be redelivered after a"
+                    + " commit, or acknowledged despite an abort."
+                : "A share group has no committed offsets, so the call fails or has no effect.")
+        .withFix(
+            "Read with a KafkaConsumer in a consumer group, and commit its offsets with"
+                + " sendOffsetsToTransaction().")
         .withRelated(use.begin(), "the transaction")
-        .withRelated(use.site(), use.kind() == ShareUse.Kind.RECORDS ? "sends" : "sends offsets");
+        .withRelated(use.site(), records ? "sends" : "sends offsets");
   }
 
   private static Optional<Setting> set(String key, ShareConsumer consumer) {
@@ -67,15 +71,13 @@ public final class ShareConsumerInTransaction implements Rule {
 
   private static Problem rejected(Setting setting, ShareConsumer consumer) {
     return Problem.at(
-            setting.site(),
-            ("'%s' is set for a consumer of a share group, which rejects it with a"
-                    + " ConfigException. %s")
-                .formatted(
-                    setting.spelling(),
-                    setting.key().equals(Keys.ISOLATION_LEVEL)
-                        ? "What a share group reads is said by the group configuration"
-                            + " 'share.isolation.level'."
-                        : "A share group has no committed offsets; remove the setting."))
-        .withRelated(consumer.creation(), "the consumer of the share group");
+            setting.site(), "%s is not allowed on a share consumer.".formatted(setting.spelling()))
+        .withWhy("The KafkaShareConsumer constructor throws ConfigException.")
+        .withFix(
+            setting.key().equals(Keys.AUTO_COMMIT)
+                ? "Remove %s.".formatted(setting.spelling())
+                : "Remove %s and set the group configuration share.%s instead."
+                    .formatted(setting.spelling(), setting.key()))
+        .withRelated(consumer.creation(), "the share consumer");
   }
 }

@@ -16,7 +16,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "transaction-across-rebalance",
-    title = "Transaction over several polls without a rebalance listener",
+    title = "Transaction spans polls without a rebalance listener",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -33,10 +33,15 @@ public final class TransactionAcrossRebalance implements Rule {
   private static Problem problem(SpanningTransaction spanning) {
     return Problem.at(
             spanning.subscription(),
-            "The consumer is subscribed without a rebalance listener, but a transaction with its"
-                + " records stays open while it polls again. A rebalance in that poll takes"
-                + " partitions away whose records and offsets are part of the transaction; end the"
-                + " transaction in 'onPartitionsRevoked', or before each poll.")
+            "A transaction stays open across poll(), but the consumer has no rebalance"
+                + " listener.")
+        .withWhy(
+            "A rebalance can revoke partitions whose records are in the open transaction,"
+                + " and their new owner processes them again.")
+        .withFix(
+            "Commit the transaction before each poll(), or pass subscribe() a"
+                + " ConsumerRebalanceListener that commits it in onPartitionsRevoked() and"
+                + " aborts it in onPartitionsLost().")
         .withRelated(spanning.poll(), "polls while the transaction is open")
         .withRelated(spanning.begin(), "begins the transaction");
   }

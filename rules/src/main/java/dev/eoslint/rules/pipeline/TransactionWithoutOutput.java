@@ -20,7 +20,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "transaction-without-output",
-    title = "Transaction that only stores offsets",
+    title = "Transaction only commits offsets",
     since = "0.1.0",
     severity = Severity.INFO,
     confidence = Confidence.MEDIUM,
@@ -67,20 +67,19 @@ public final class TransactionWithoutOutput implements Rule {
   private static Problem problem(TransactionScope transaction) {
     boolean effects = !transaction.effects().isEmpty();
     Problem problem =
-        Problem.at(
-            transaction.begin(),
-            "This transaction stores offsets and sends no record. "
-                + (effects
-                    ? "What it does outside of Kafka is no part of it and is done again after a"
-                        + " failure all the same; "
-                    : "It costs several requests and makes nothing else one with the offsets; ")
-                + "'commitSync' behind the work does the same without a transaction.");
+        Problem.at(transaction.begin(), "The transaction commits offsets but sends no records.")
+            .withWhy(
+                effects
+                    ? "Work outside Kafka is not part of the transaction and is still repeated"
+                        + " after a failure."
+                    : "It costs extra requests and guarantees no more than a plain offset commit.")
+            .withFix("Replace the transaction with consumer.commitSync() after processing.");
     for (Action.OffsetCommit commit : transaction.offsetCommits()) {
-      problem = problem.withRelated(commit.site(), "stores offsets");
+      problem = problem.withRelated(commit.site(), "commits offsets");
     }
     if (effects) {
       problem =
-          problem.withRelated(transaction.effects().get(0).site(), "happens outside of Kafka");
+          problem.withRelated(transaction.effects().get(0).site(), "not part of the transaction");
     }
     return problem;
   }

@@ -63,17 +63,11 @@ public final class TransactionalTopicReadUncommitted implements Rule {
 
   private static Problem problem(Isolation isolation, Consumer consumer, Action.Send send) {
     String topic = send.topic().display();
-    Problem problem =
-        Problem.at(
-            isolation.site(),
-            isolation.statement()
-                + (" It reads topic '%s', which this project writes in transactions, and so also"
-                        + " sees records of open and aborted transactions; set 'isolation.level' to"
-                        + " 'read_committed'.")
-                    .formatted(topic));
     return isolation
-        .explained(problem)
-        .withRelated(consumer.creation(), "the consumer")
+        .problem(
+            "%s on '%s'".formatted(consumer.framework().readerNoun(), topic),
+            "The topic is written in transactions, so this consumer processes records"
+                + " that were rolled back, and again when they are retried.")
         .withRelated(send.site(), "sends to '" + topic + "' in a transaction");
   }
 }

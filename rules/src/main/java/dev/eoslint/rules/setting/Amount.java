@@ -40,8 +40,8 @@ public record Amount(String key, long number, String remark, Optional<Stated> st
     return stated.map(Stated::isFixed).orElse(true);
   }
 
-  /** Returns {@code "'linger.ms' of '5' (the default in version 4.0.0)"}. */
+  /** Returns {@code "linger.ms=5 (the default in version 4.0.0)"}. */
   public String phrase() {
-    return "'%s' of '%d'%s".formatted(key, number, remark);
+    return "%s=%d%s".formatted(key, number, remark);
   }
 }

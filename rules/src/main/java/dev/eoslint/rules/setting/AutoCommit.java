@@ -64,10 +64,13 @@ public record AutoCommit(Consumer consumer, ClientConfig config, Optional<Settin
   /** Returns a clause for messages. */
   public String phrase() {
     return setting
-            .map(set -> "'%s' is 'true'".formatted(set.spelling()))
-            .orElse(
-                "'enable.auto.commit' is not set, and it is 'true' by default because 'group.id' is"
-                    + " set")
+            .map(set -> "%s is true".formatted(set.spelling()))
+            .orElse("enable.auto.commit defaults to true")
         + Profiles.inProfile(config);
+  }
+
+  /** Returns the fix that turns auto-commit off. */
+  public SettingFix disable() {
+    return SettingFix.set(consumer, config, Keys.AUTO_COMMIT, false);
   }
 }

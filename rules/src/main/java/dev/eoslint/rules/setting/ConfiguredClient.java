@@ -156,7 +156,7 @@ public record ConfiguredClient(
     return alsoInBase ? "" : Profiles.inProfile(config);
   }
 
-  /** Returns {@code "'acks' is '1' in profile 'x'"}. */
+  /** Returns {@code "acks is 1 in profile 'x'"}. */
   public String phrase(Stated stated) {
     return stated.phrase() + inProfile(stated.setting());
   }
@@ -166,6 +166,11 @@ public record ConfiguredClient(
     return Problem.at(stated.setting().site(), message)
         .withSeverity(stated.severity(severity))
         .withRelated(creation(), label());
+  }
+
+  /** Returns the fix that gives {@code key} this value. */
+  public SettingFix set(String key, Object value) {
+    return SettingFix.set(client, config, key, value);
   }
 
   /** Returns whether it is a part of an application of Kafka Streams. */
@@ -186,7 +191,7 @@ public record ConfiguredClient(
   private static String label(Setting setting) {
     Value value = setting.value();
     return value instanceof Value.Unknown
-        ? "sets '%s'".formatted(setting.spelling())
-        : "sets '%s' to '%s'".formatted(setting.spelling(), value.display());
+        ? "sets %s".formatted(setting.spelling())
+        : "sets %s to '%s'".formatted(setting.spelling(), value.display());
   }
 }

@@ -57,10 +57,13 @@ public record Stated(Setting setting, String text, Optional<String> variable) {
         : OptionalLong.empty();
   }
 
-  /** Returns {@code "'acks' is '1'"}. */
+  /** Returns {@code "acks is 1"}. */
   public String phrase() {
-    return "'%s' is '%s'".formatted(setting.spelling(), text)
-        + variable.map(" unless '%s' is set"::formatted).orElse("");
+    String shown = text.matches("[\\w-]+") ? text : "'" + text + "'";
+    return setting.spelling()
+        + " is "
+        + shown
+        + variable.map(" unless %s is set"::formatted).orElse("");
   }
 
   /** Returns the severity of a problem with this value: one level less for a mere default. */

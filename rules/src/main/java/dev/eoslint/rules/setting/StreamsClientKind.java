@@ -86,7 +86,8 @@ enum StreamsClientKind {
         List.of(),
         config.complete(),
         config.profile(),
-        config.beginning());
+        config.beginning(),
+        config.naming());
   }
 
   /** Returns what the client gets of a setting, which is nothing when it is replaced. */

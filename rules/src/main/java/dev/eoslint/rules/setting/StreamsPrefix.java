@@ -1,5 +1,6 @@
 package dev.eoslint.rules.setting;
 
+import dev.eoslint.analyzer.kafka.ClientRole;
 import java.util.Arrays;
 
 /**
@@ -36,6 +37,20 @@ enum StreamsPrefix {
         .filter(prefix -> prefix != NONE && key.startsWith(prefix.text))
         .findFirst()
         .orElse(NONE);
+  }
+
+  /** Returns the prefix for all clients of a role. */
+  static StreamsPrefix of(ClientRole role) {
+    return switch (role) {
+      case PRODUCER -> PRODUCER;
+      case CONSUMER -> CONSUMER;
+      case ADMIN -> ADMIN;
+      case STREAMS -> NONE;
+    };
+  }
+
+  String addedTo(String key) {
+    return text + key;
   }
 
   /** Returns {@code key}, which has this prefix, without it. */

@@ -240,7 +240,8 @@ final class SpringListeners {
         config.frameworkDefaults(),
         config.complete(),
         config.profile(),
-        config.beginning());
+        config.beginning(),
+        config.naming());
   }
 
   private static List<IgnoredSetting> lost(ConfigMap map) {
@@ -249,8 +250,8 @@ final class SpringListeners {
             setting ->
                 new IgnoredSetting(
                     setting,
-                    "consumer properties of a container factory are not passed on to the"
-                        + " containers that it creates.",
+                    "A container factory does not pass its consumer properties on to its"
+                        + " containers.",
                     true))
         .toList();
   }

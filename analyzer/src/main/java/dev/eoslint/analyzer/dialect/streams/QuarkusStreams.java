@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
+import dev.eoslint.analyzer.model.KeyNaming;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.source.SourceFile;
 import java.util.ArrayList;
@@ -88,7 +89,11 @@ final class QuarkusStreams {
                     Framework.KAFKA_CLIENTS,
                     List.of(),
                     Optional.empty(),
-                    configs(byProfile)));
+                    configs(byProfile).stream()
+                        .map(
+                            config ->
+                                config.withNaming(new KeyNaming(first.file(), PASSED_ON, Map.of())))
+                        .toList()));
   }
 
   /** What holds in a profile comes behind what holds everywhere. */

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.FrameworkDefault;
 import dev.eoslint.analyzer.model.IgnoredSetting;
+import dev.eoslint.analyzer.model.KeyNaming;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
@@ -104,13 +105,15 @@ public final class BootSettings {
         .map(
             view ->
                 new ClientConfig(
-                    ClientRole.PRODUCER,
-                    withCommonServers(settings(view, PRODUCER, PRODUCER_FIELDS, List.of()), view),
-                    List.of(),
-                    List.of(),
-                    isComplete(view, environment),
-                    view.profile(),
-                    Optional.empty()))
+                        ClientRole.PRODUCER,
+                        withCommonServers(
+                            settings(view, PRODUCER, PRODUCER_FIELDS, List.of()), view),
+                        List.of(),
+                        List.of(),
+                        isComplete(view, environment),
+                        view.profile(),
+                        Optional.empty())
+                    .withNaming(naming(view, PRODUCER, PRODUCER_FIELDS)))
         .toList();
   }
 
@@ -124,9 +127,10 @@ public final class BootSettings {
         .map(
             view ->
                 streams(
-                    withCommonServers(settings(view, STREAMS, STREAMS_FIELDS, List.of()), view),
-                    environment.complete(),
-                    view))
+                        withCommonServers(settings(view, STREAMS, STREAMS_FIELDS, List.of()), view),
+                        environment.complete(),
+                        view)
+                    .withNaming(naming(view, STREAMS, STREAMS_FIELDS)))
         .toList();
   }
 
@@ -151,11 +155,12 @@ public final class BootSettings {
         .map(
             view ->
                 streams(
-                    view.under(BINDER).stream()
-                        .map(each -> setting(each.key(), each, BINDER + "." + each.key()))
-                        .toList(),
-                    false,
-                    view))
+                        view.under(BINDER).stream()
+                            .map(each -> setting(each.key(), each, BINDER + "." + each.key()))
+                            .toList(),
+                        false,
+                        view)
+                    .withNaming(new KeyNaming(mainFile(view), BINDER + ".", Map.of())))
         .toList();
   }
 
@@ -181,13 +186,29 @@ public final class BootSettings {
 
   private static ClientConfig consumer(SpringProperties view, SpringEnvironment environment) {
     return new ClientConfig(
-        ClientRole.CONSUMER,
-        settings(view, "spring.kafka.consumer", CONSUMER_FIELDS, List.of(ISOLATION)),
-        deadIsolation(view),
-        List.of(CONTAINER_AUTO_COMMIT, BOOT_ISOLATION),
-        isComplete(view, environment),
-        view.profile(),
-        Optional.empty());
+            ClientRole.CONSUMER,
+            settings(view, "spring.kafka.consumer", CONSUMER_FIELDS, List.of(ISOLATION)),
+            deadIsolation(view),
+            List.of(CONTAINER_AUTO_COMMIT, BOOT_ISOLATION),
+            isComplete(view, environment),
+            view.profile(),
+            Optional.empty())
+        .withNaming(naming(view, "spring.kafka.consumer", CONSUMER_FIELDS));
+  }
+
+  private static KeyNaming naming(SpringProperties view, String role, Map<String, String> fields) {
+    Map<String, String> dedicated = new LinkedHashMap<>();
+    fields.forEach((field, key) -> dedicated.put(key, role + "." + field));
+    return new KeyNaming(mainFile(view), role + ".properties.", dedicated);
+  }
+
+  /** Properties also come from deployment files, whose format says nothing about Boot's files. */
+  private static String mainFile(SpringProperties view) {
+    return view.under("spring").stream()
+        .map(property -> property.site().file())
+        .filter(file -> file.startsWith("application", file.lastIndexOf('/') + 1))
+        .max(Comparator.naturalOrder())
+        .orElse("application.properties");
   }
 
   /**
@@ -202,8 +223,8 @@ public final class BootSettings {
             setting ->
                 new IgnoredSetting(
                     setting,
-                    "the application makes the consumer factory itself, and Spring Boot's settings"
-                        + " do not reach it.",
+                    "%s does not apply to a consumer factory that the application builds itself."
+                        .formatted(setting.spelling()),
                     false))
         .toList();
   }
@@ -242,8 +263,8 @@ public final class BootSettings {
             property ->
                 new IgnoredSetting(
                     setting(ISOLATION, property, COMMON + "." + ISOLATION),
-                    "Spring Boot overwrites it with 'spring.kafka.consumer.isolation-level', which"
-                        + " is 'read_uncommitted' when it is not set.",
+                    "Spring Boot overrides spring.kafka.properties.isolation.level with its"
+                        + " consumer default.",
                     true))
         .toList();
   }

@@ -1,0 +1,130 @@
+package dev.eoslint.rules.setting;
+
+import dev.eoslint.analyzer.kafka.ClientRole;
+import dev.eoslint.analyzer.kafka.ConfigConstants;
+import dev.eoslint.analyzer.model.Client;
+import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.StreamsApplication;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A value to give to a key, spelled for the user's framework and file format.
+ *
+ * @param file the file to edit
+ * @param syntax how the setting is written there
+ * @param name the key as it is written there
+ * @param value the new value
+ */
+public record SettingFix(String file, Syntax syntax, String name, String value) {
+
+  private static final ConfigConstants CONSTANTS = ConfigConstants.load();
+
+  /** The ways to write a setting. */
+  public enum Syntax {
+    /** A line of a properties file. */
+    PROPERTIES,
+    /** An entry of a YAML mapping. */
+    YAML,
+    /** A new entry of a map in Java code. */
+    JAVA,
+    /** Only the value is replaced: an argument, a constant, an annotation or a variable. */
+    VALUE;
+
+    /** Returns the syntax of a new setting in {@code file}. */
+    public static Syntax of(String file) {
+      if (file.endsWith(".java")) {
+        return JAVA;
+      }
+      return file.endsWith(".yml") || file.endsWith(".yaml") ? YAML : PROPERTIES;
+    }
+  }
+
+  /**
+   * Changes the setting of {@code key} that takes effect, or adds one where the client reads it.
+   */
+  public static SettingFix set(Client client, ClientConfig config, String key, Object value) {
+    return config
+        .lastSetting(key)
+        .map(setting -> change(setting, value))
+        .orElseGet(() -> add(client, config, prefixed(client, config, key), value.toString()));
+  }
+
+  /** Changes an existing setting of a client, broker or topic. */
+  public static SettingFix change(Setting setting, Object value) {
+    String file = setting.site().file();
+    // Under Kafka's own key, the value may come from a property of the application with any name.
+    boolean frameworkKey =
+        !setting.spelling().equals(setting.key()) && setting.spelling().contains(".");
+    Syntax syntax = frameworkKey && Syntax.of(file) != Syntax.JAVA ? Syntax.of(file) : Syntax.VALUE;
+    return new SettingFix(file, syntax, setting.spelling(), value.toString());
+  }
+
+  /** Returns the whole fix. A line that can be copied into a file has no final period. */
+  public String text() {
+    return syntax == Syntax.YAML || syntax == Syntax.PROPERTIES ? "Set " + target() : text(".");
+  }
+
+  /** Returns the fix continued by {@code rest}, such as {@code ", or remove it."}. */
+  public String text(String rest) {
+    return "Set " + target() + rest;
+  }
+
+  /** Returns the fix as a clause inside a sentence: {@code "set acks=all"}. */
+  public String clause() {
+    return "set " + target();
+  }
+
+  private String target() {
+    return switch (syntax) {
+      case PROPERTIES -> name + "=" + value;
+      case YAML -> name + ": " + value;
+      case JAVA ->
+          "%s to \"%s\" in %s".formatted(name, value, file.substring(file.lastIndexOf('/') + 1));
+      case VALUE ->
+          name
+              + " to "
+              + (Syntax.of(file) == Syntax.JAVA && !isCount() ? '"' + value + '"' : value);
+    };
+  }
+
+  private boolean isCount() {
+    return value.matches("\\d+");
+  }
+
+  private static String prefixed(Client client, ClientConfig config, String key) {
+    return client instanceof StreamsApplication
+        ? StreamsPrefix.of(config.role()).addedTo(key)
+        : key;
+  }
+
+  private static SettingFix add(Client client, ClientConfig config, String key, String value) {
+    if (config.naming().isPresent()) {
+      String file = config.naming().get().file();
+      return new SettingFix(file, Syntax.of(file), config.naming().get().propertyFor(key), value);
+    }
+    String file = clientFile(config).orElse(config.siteOfMissing(client.creation()).file());
+    Syntax syntax = Syntax.of(file);
+    return new SettingFix(
+        file, syntax, syntax == Syntax.JAVA ? javaKey(config.role(), key) : key, value);
+  }
+
+  /** Returns the properties file that holds the whole configuration under Kafka's own keys. */
+  private static Optional<String> clientFile(ClientConfig config) {
+    List<String> files = config.settings().stream().map(s -> s.site().file()).distinct().toList();
+    boolean ownKeys = config.settings().stream().allMatch(s -> s.spelling().equals(s.key()));
+    boolean whole = config.mentions("key.serializer") || config.mentions("key.deserializer");
+    return files.size() == 1 && ownKeys && whole ? Optional.of(files.get(0)) : Optional.empty();
+  }
+
+  private static String javaKey(ClientRole role, String key) {
+    StreamsPrefix prefix = StreamsPrefix.of(key);
+    String bare = prefix.removedFrom(key);
+    return switch (prefix) {
+      case PRODUCER -> "StreamsConfig.producerPrefix(" + javaKey(ClientRole.PRODUCER, bare) + ")";
+      case CONSUMER -> "StreamsConfig.consumerPrefix(" + javaKey(ClientRole.CONSUMER, bare) + ")";
+      default -> CONSTANTS.nameOf(role, key).orElse('"' + key + '"');
+    };
+  }
+}
