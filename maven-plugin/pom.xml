@@ -45,7 +45,6 @@
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-model</artifactId>
-      <version>${version.maven}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -61,7 +60,6 @@
     <dependency>
       <groupId>org.codehaus.plexus</groupId>
       <artifactId>plexus-utils</artifactId>
-      <version>3.6.1</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

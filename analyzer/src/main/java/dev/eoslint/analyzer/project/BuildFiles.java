@@ -1,99 +1,112 @@
 package dev.eoslint.analyzer.project;
 
-import dev.eoslint.analyzer.project.gradle.GradleBuildFile;
-import dev.eoslint.analyzer.project.gradle.GradleCatalogue;
-import dev.eoslint.analyzer.project.maven.MavenProjectFile;
+import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.project.gradle.GradleProjects;
+import dev.eoslint.analyzer.project.maven.MavenProjects;
+import dev.eoslint.analyzer.project.model.BuildProject;
+import dev.eoslint.analyzer.project.model.BuildSources;
+import dev.eoslint.analyzer.project.model.ResourceFilter;
 import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceLayout;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/** The build files of a tree, each read once. */
+/** What the Maven and Gradle files of a tree declare. Safe for use from several threads. */
 public final class BuildFiles {
+  private static final String STANDARD_SOURCES = "/src/main/java/";
 
-  private static final Set<String> GRADLE_SCRIPTS = Set.of("build.gradle", "build.gradle.kts");
-  private static final Set<String> GRADLE_SETTINGS =
-      Set.of("settings.gradle", "settings.gradle.kts");
+  private final Map<String, List<BuildProject>> projects = new TreeMap<>();
+  private final Map<String, List<ResourceFilter>> filters = new HashMap<>();
+  private final Set<String> moduleFolders = new TreeSet<>();
+  private final List<CoverageGap> gaps;
 
-  private final Map<String, MavenProjectFile> maven = new TreeMap<>();
-  private final Map<String, List<GradleBuildFile>> gradle = new TreeMap<>();
-  private final Set<String> gradleBuilds = new TreeSet<>();
-
-  private BuildFiles() {}
+  private BuildFiles(SourceTree tree) {
+    BuildSources sources = new BuildSources(tree);
+    MavenProjects.read(sources).forEach(this::add);
+    for (SourceFile file : sources.files(FileKind.JAVA)) {
+      int end = file.path().indexOf(STANDARD_SOURCES);
+      if (end > 0) {
+        moduleFolders.add(file.path().substring(0, end));
+      }
+    }
+    moduleFolders.removeAll(projects.keySet());
+    GradleProjects.read(sources, moduleFolders).forEach(this::add);
+    moduleFolders.addAll(projects.keySet());
+    moduleFolders.add("");
+    gaps = sources.gaps();
+  }
 
   /** Reads the build files of {@code sources}, without those of tests. */
   public static BuildFiles read(SourceTree sources) {
-    BuildFiles files = new BuildFiles();
-    Map<String, GradleCatalogue> catalogues = catalogues(sources);
-    for (SourceFile file : sources.files()) {
-      if (file.test()) {
-        continue;
-      }
-      if (file.kind() == FileKind.XML && file.name().equals("pom.xml")) {
-        MavenProjectFile.parse(sources.text(file).content())
-            .ifPresent(project -> files.maven.put(file.folder(), project));
-      } else if (file.kind() == FileKind.GRADLE && GRADLE_SCRIPTS.contains(file.name())) {
-        files.add(file, GradleBuildFile.parse(expanded(file, sources, catalogues)));
-      } else if (file.kind() == FileKind.GRADLE && GRADLE_SETTINGS.contains(file.name())) {
-        files.gradleBuilds.add(file.folder());
-        files.add(file, GradleBuildFile.parseSettings(expanded(file, sources, catalogues)));
-      }
-    }
-    return files;
+    return new BuildFiles(sources);
   }
 
-  private void add(SourceFile file, GradleBuildFile script) {
-    gradle.computeIfAbsent(file.folder(), folder -> new ArrayList<>()).add(script);
+  private void add(BuildProject project) {
+    projects.computeIfAbsent(project.folder(), folder -> new ArrayList<>()).add(project);
+    project
+        .filters()
+        .forEach(
+            filter ->
+                filters.computeIfAbsent(filter.folder(), folder -> new ArrayList<>()).add(filter));
   }
 
-  /** Returns the catalogues by the folder of the build that they belong to. */
-  private static Map<String, GradleCatalogue> catalogues(SourceTree sources) {
-    Map<String, GradleCatalogue> catalogues = new TreeMap<>();
-    for (SourceFile file : sources.files(FileKind.GRADLE)) {
-      if (GradleCatalogue.isOne(file.name())) {
-        String folder = file.folder();
-        int parent = folder.lastIndexOf('/');
-        catalogues.putIfAbsent(
-            parent < 0 ? "" : folder.substring(0, parent),
-            GradleCatalogue.parse(file.name(), sources.text(file).content()));
-      }
-    }
-    return catalogues;
+  /** Returns a gap for each build file that is malformed or past a limit, sorted by place. */
+  public List<CoverageGap> gaps() {
+    return gaps;
   }
 
-  /** The catalogue of the innermost build around a script is the one that it names. */
-  private static String expanded(
-      SourceFile script, SourceTree sources, Map<String, GradleCatalogue> catalogues) {
-    String content = sources.text(script).content();
-    return catalogues.entrySet().stream()
-        .filter(each -> each.getKey().isEmpty() || isInside(script.folder(), each.getKey()))
-        .max(Comparator.comparing(each -> each.getKey().length()))
-        .map(each -> each.getValue().expand(content))
-        .orElse(content);
+  /** Returns what the build does to the values in a resource file; empty if it copies the file. */
+  public Optional<UnaryOperator<String>> filterOf(SourceFile file) {
+    return Folders.upwardsFrom(file.folder()).stream()
+        .flatMap(folder -> filters.getOrDefault(folder, List.of()).stream())
+        .filter(filter -> filter.appliesTo(file.path()))
+        .findFirst()
+        .map(filter -> filter::apply);
   }
 
-  private static boolean isInside(String folder, String outer) {
-    return folder.equals(outer) || folder.startsWith(outer + "/");
+  SourceLayout layout() {
+    return new SourceLayout(
+        projects.values().stream()
+            .flatMap(List::stream)
+            .flatMap(
+                project ->
+                    Stream.concat(
+                        Stream.of(
+                            new SourceLayout.Root(project.folder(), SourceLayout.Role.MODULE)),
+                        project.roots().stream()))
+            .toList());
   }
 
-  /** Returns the Maven projects by folder, empty for the root. */
-  Map<String, MavenProjectFile> maven() {
-    return maven;
+  /** Returns the root, the folders of projects and those with {@code src/main/java}, sorted. */
+  Set<String> moduleFolders() {
+    return Collections.unmodifiableSet(moduleFolders);
   }
 
-  /** Returns the Gradle scripts by folder, empty for the root. */
-  Map<String, List<GradleBuildFile>> gradle() {
-    return gradle;
+  /** Returns the projects in a folder: more than one if both Maven and Gradle build it. */
+  List<BuildProject> projectsIn(String folder) {
+    return projects.getOrDefault(folder, List.of());
   }
 
-  /** Returns the folders of Gradle builds: those with settings, empty for the root. */
-  Set<String> gradleBuilds() {
-    return gradleBuilds;
+  /** Returns the libraries of modules, those of the first module first. */
+  ModuleDependencies dependenciesOf(Collection<ApplicationModule> modules) {
+    return new ModuleDependencies(
+        modules.stream()
+            .flatMap(module -> projectsIn(module.root()).stream())
+            .map(BuildProject::libraries)
+            .toList());
   }
 }

@@ -4,10 +4,10 @@ import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.model.ApplicationModule;
-import dev.eoslint.analyzer.project.gradle.GradleBuildFile;
-import dev.eoslint.analyzer.project.maven.MavenProjectFile;
+import dev.eoslint.analyzer.project.model.BuildProject;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceLayout;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -21,26 +21,23 @@ import java.util.TreeSet;
 /** Finds the modules of a tree, what they are called and which of them use which. */
 final class ModuleDiscovery {
 
-  private static final String MAVEN_SOURCES = "src/main/java/";
   private static final List<FileKind> CONFIGURATION = List.of(FileKind.PROPERTIES, FileKind.YAML);
   private static final List<String> APPLICATION_NAMES =
       List.of("spring.application.name", "quarkus.application.name", "micronaut.application.name");
 
   private final BuildFiles buildFiles;
   private final ConfigurationFiles files;
-  private final Set<String> roots = new TreeSet<>();
+  private final Set<String> roots;
 
   ModuleDiscovery(BuildFiles buildFiles, ConfigurationFiles files) {
     this.buildFiles = buildFiles;
     this.files = files;
+    this.roots = buildFiles.moduleFolders();
   }
 
   Modules modules() {
-    roots.add("");
-    roots.addAll(buildFiles.maven().keySet());
-    roots.addAll(buildFiles.gradle().keySet());
+
     List<SourceFile> java = files.ofKind(FileKind.JAVA);
-    java.forEach(file -> sourceRoot(file.path()).ifPresent(roots::add));
     Map<String, Set<String>> names = new TreeMap<>();
     roots.forEach(root -> names.put(root, buildNames(root)));
     applicationNames(names);
@@ -55,14 +52,7 @@ final class ModuleDiscovery {
     }
     Map<ApplicationModule, Set<ApplicationModule>> dependencies = new HashMap<>();
     modules.forEach((root, module) -> dependencies.put(module, dependencies(root, modules)));
-    return new Modules(List.copyOf(modules.values()), withSources, dependencies);
-  }
-
-  private static Optional<String> sourceRoot(String path) {
-    int start = path.indexOf(MAVEN_SOURCES);
-    return start > 0 && path.charAt(start - 1) == '/'
-        ? Optional.of(path.substring(0, start - 1))
-        : Optional.empty();
+    return new Modules(List.copyOf(modules.values()), withSources, dependencies, buildFiles);
   }
 
   /** Returns the innermost root that holds {@code folder}. */
@@ -84,24 +74,14 @@ final class ModuleDiscovery {
   }
 
   private boolean isAggregator(String root) {
-    return Optional.ofNullable(buildFiles.maven().get(root))
-        .filter(MavenProjectFile::isAggregator)
-        .isPresent();
+    return buildFiles.projectsIn(root).stream().anyMatch(BuildProject::aggregator);
   }
 
   /** What the build calls a module comes before the name of its folder. */
   private Set<String> buildNames(String root) {
     Set<String> names = new LinkedHashSet<>();
-    MavenProjectFile project = buildFiles.maven().get(root);
-    if (project != null) {
-      names.add(project.artifactId());
-      for (String output : project.outputNames()) {
-        outputName(output.replaceAll("\\$\\{(?:project\\.)?artifactId}", project.artifactId()))
-            .ifPresent(names::add);
-      }
-    }
-    for (GradleBuildFile script : buildFiles.gradle().getOrDefault(root, List.of())) {
-      script.names().forEach(name -> outputName(name).ifPresent(names::add));
+    for (BuildProject project : buildFiles.projectsIn(root)) {
+      project.names().forEach(name -> outputName(name).ifPresent(names::add));
     }
     if (!root.isEmpty()) {
       names.add(root.substring(root.lastIndexOf('/') + 1));
@@ -143,28 +123,12 @@ final class ModuleDiscovery {
 
   private Set<ApplicationModule> dependencies(String root, Map<String, ApplicationModule> modules) {
     Set<ApplicationModule> used = new LinkedHashSet<>();
-    MavenProjectFile project = buildFiles.maven().get(root);
-    if (project != null) {
-      Set<String> artifacts = new HashSet<>();
-      project.dependencies().forEach(dependency -> artifacts.add(dependency.artifactId()));
-      buildFiles
-          .maven()
-          .forEach(
-              (folder, other) -> {
-                if (artifacts.contains(other.artifactId())) {
-                  used.add(modules.get(folder));
-                }
-              });
-    }
-    for (GradleBuildFile script : buildFiles.gradle().getOrDefault(root, List.of())) {
-      for (String path : script.projectDependencies()) {
-        modules.forEach(
-            (folder, module) -> {
-              if (folder.equals(path) || folder.endsWith("/" + path)) {
-                used.add(module);
-              }
-            });
-      }
+    for (BuildProject project : buildFiles.projectsIn(root)) {
+      project.projectDependencies().forEach(folder -> used.add(modules.get(folder)));
+      // A source root in another module's folder is compiled into this module too.
+      project.roots().stream()
+          .filter(each -> each.role() == SourceLayout.Role.SOURCES)
+          .forEach(each -> used.add(modules.get(owner(each.folder()))));
     }
     used.remove(modules.get(root));
     return used;

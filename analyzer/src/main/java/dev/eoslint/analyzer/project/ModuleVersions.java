@@ -8,28 +8,27 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The versions of the Kafka clients that the modules of a tree are built with. */
 public final class ModuleVersions {
 
   private final Modules modules;
-  private final GradleProjects gradle;
+  private final BuildFiles buildFiles;
   private final Map<String, Optional<KafkaVersion>> builtWith;
 
   private ModuleVersions(
-      Modules modules, GradleProjects gradle, Map<String, Optional<KafkaVersion>> builtWith) {
+      Modules modules, BuildFiles buildFiles, Map<String, Optional<KafkaVersion>> builtWith) {
     this.modules = modules;
-    this.gradle = gradle;
+    this.buildFiles = buildFiles;
     this.builtWith = builtWith;
   }
 
   /** Reads the versions from build files. */
   public static ModuleVersions read(
       BuildFiles buildFiles, ConfigurationFiles files, Modules modules) {
-    GradleProjects gradle = GradleProjects.of(buildFiles, files);
-    return new ModuleVersions(
-        modules, gradle, KafkaVersionDetection.detect(buildFiles, gradle, modules));
+    return new ModuleVersions(modules, buildFiles, KafkaVersionDetection.detect(buildFiles));
   }
 
   /**
@@ -44,7 +43,7 @@ public final class ModuleVersions {
       List<Optional<KafkaVersion>> used = wanted.isPresent() ? List.of(wanted) : used(module);
       if (!used.isEmpty()) {
         versions.put(module, lowest(used));
-      } else if (gradle.contains(module.root())) {
+      } else if (!buildFiles.projectsIn(module.root()).isEmpty()) {
         versions.put(module, Optional.empty());
       }
     }
@@ -66,11 +65,19 @@ public final class ModuleVersions {
   /** What its own build file does not bring in comes with the modules that it is built with. */
   private List<Optional<KafkaVersion>> used(ApplicationModule module) {
     Optional<KafkaVersion> own = builtWith.get(module.root());
-    return own != null
-        ? List.of(own)
-        : modules.partsOf(module).stream()
-            .filter(part -> builtWith.containsKey(part.root()))
-            .map(part -> builtWith.getOrDefault(part.root(), Optional.empty()))
+    if (own != null) {
+      return List.of(own);
+    }
+    List<Optional<KafkaVersion>> transitive =
+        modules.partsOf(module).stream()
+            .map(part -> builtWith.get(part.root()))
+            .filter(Objects::nonNull)
             .toList();
+    // The module's dependency management also applies to transitive dependencies.
+    Optional<KafkaVersion> managed =
+        buildFiles.projectsIn(module.root()).stream()
+            .flatMap(project -> project.libraries().kafkaVersion().stream())
+            .findFirst();
+    return managed.isPresent() && !transitive.isEmpty() ? List.of(managed) : transitive;
   }
 }

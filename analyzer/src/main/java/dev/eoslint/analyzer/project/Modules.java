@@ -24,6 +24,7 @@ public final class Modules {
   private final Map<String, ApplicationModule> byRoot = new HashMap<>();
   private final List<ApplicationModule> withSources;
   private final List<ApplicationModule> applications;
+  private final BuildFiles buildFiles;
   private final Map<ApplicationModule, Set<ApplicationModule>> parts = new HashMap<>();
 
   /**
@@ -36,7 +37,9 @@ public final class Modules {
   Modules(
       List<ApplicationModule> modules,
       Set<ApplicationModule> withSources,
-      Map<ApplicationModule, Set<ApplicationModule>> dependencies) {
+      Map<ApplicationModule, Set<ApplicationModule>> dependencies,
+      BuildFiles buildFiles) {
+    this.buildFiles = buildFiles;
     this.all = modules.stream().sorted(Comparator.comparing(ApplicationModule::root)).toList();
     all.forEach(module -> byRoot.put(module.root(), module));
     this.withSources = all().stream().filter(withSources::contains).toList();
@@ -82,7 +85,7 @@ public final class Modules {
           used.addAll(added);
           dependencies.put(module, used);
         });
-    return new Modules(all, Set.copyOf(withSources), dependencies);
+    return new Modules(all, Set.copyOf(withSources), dependencies, buildFiles);
   }
 
   /** Returns the innermost module that {@code file} belongs to. */
@@ -126,6 +129,11 @@ public final class Modules {
    */
   public List<ApplicationModule> applications() {
     return applications;
+  }
+
+  /** Returns the libraries of {@code module} and of the modules it depends on. */
+  public ModuleDependencies dependenciesOf(ApplicationModule module) {
+    return buildFiles.dependenciesOf(partsOf(module));
   }
 
   /** Returns the modules whose code runs when {@code module} runs: itself and what it uses. */

@@ -1,8 +1,6 @@
 package dev.eoslint.analyzer.project;
 
-import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
-import dev.eoslint.analyzer.source.SourceTree;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -14,11 +12,7 @@ final class DetectedVersions {
 
   /** Returns the versions by the folder of the project. */
   static Map<String, Optional<KafkaVersion>> in(TreeOnDisk tree) {
-    SourceTree sources = tree.sources();
-    BuildFiles buildFiles = BuildFiles.read(sources);
-    ConfigurationFiles files = new ConfigurationFiles(sources);
-    return KafkaVersionDetection.detect(
-        buildFiles, GradleProjects.of(buildFiles, files), Modules.of(buildFiles, files));
+    return KafkaVersionDetection.detect(BuildFiles.read(tree.sources()));
   }
 
   /** Returns the lowest version. */

@@ -158,7 +158,9 @@ final class MavenVersionDetectionTest {
   void theManagementOfAnotherProjectCanBeImported() {
     String imported =
         "<dependencyManagement>"
-            + dependencies(dependency("com.acme", "platform", "1"))
+            + dependencies(
+                dependency("com.acme", "platform", "1")
+                    .replace("</version>", "</version><type>pom</type><scope>import</scope>"))
             + "</dependencyManagement>";
     tree.withPom(
             "platform",

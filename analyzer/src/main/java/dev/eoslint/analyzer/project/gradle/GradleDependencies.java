@@ -1,103 +1,108 @@
 package dev.eoslint.analyzer.project.gradle;
 
+import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.project.version.Libraries;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * What a Gradle script, or a block of one, lets projects depend on.
- *
- * @param libraries dependencies on libraries, {@code group:artifact} to the version as written,
- *     which is empty when it is managed elsewhere
- * @param springBootVersions the versions of Spring Boot's plugin and dependency management
- */
-public record GradleDependencies(Map<String, String> libraries, List<String> springBootVersions) {
+/** The dependencies of a Gradle project's main code, and the sources of their versions. */
+final class GradleDependencies {
+  private final @Nullable GradleDependencies parent;
+  private final Set<String> projects = new LinkedHashSet<>();
+  private final List<GradleDependencies> platforms = new ArrayList<>();
+  private final Set<String> artifacts = new HashSet<>();
+  private final Map<String, String> requested = new HashMap<>();
+  private final Map<String, String> forced = new HashMap<>();
+  private final Map<String, String> managed = new HashMap<>();
+  private final Map<String, String> plugins = new HashMap<>();
 
-  private static final String QUOTED = "[\"']([^\"'\\n]+)[\"']";
-
-  private static final Pattern LIBRARY =
-      Pattern.compile("[\"']([\\w.-]+):([\\w.-]+)(?::([^\"'@:\\n]+))?[^\"'\\n]*[\"']");
-
-  private static final Pattern CONCATENATED_VERSION =
-      Pattern.compile("[\"']([\\w.-]+):([\\w.-]+):[\"']\\s*\\+\\s*([\\w.]+)");
-
-  /** {@code group: '...', name: '...', version: '...'}, in Kotlin with equals signs. */
-  private static final Pattern NAMED_PARTS =
-      Pattern.compile(
-          "\\bgroup\\s*[:=]\\s*"
-              + QUOTED
-              + "\\s*,\\s*name\\s*[:=]\\s*"
-              + QUOTED
-              + "(?:\\s*,\\s*version\\s*[:=]\\s*(?:"
-              + QUOTED
-              + "|([A-Za-z][\\w.]*)))?");
-
-  private static final Pattern BOOT_PLUGIN =
-      Pattern.compile(
-          "[\"']org\\.springframework\\.boot[\"']\\s*\\)?\\s*version\\s*\\(?\\s*" + QUOTED);
-
-  /** Copies the collections. */
-  public GradleDependencies {
-    libraries = Map.copyOf(libraries);
-    springBootVersions = List.copyOf(springBootVersions);
+  GradleDependencies(@Nullable GradleDependencies parent) {
+    this.parent = parent;
   }
 
-  /** Reads a script without comments, or a part of one. */
-  static GradleDependencies parse(String script) {
-    Map<String, String> libraries = libraries(script);
-    List<String> boot = new ArrayList<>(pluginVersions(script, libraries));
-    boot.addAll(bootVersion("spring-boot-dependencies", libraries));
-    return new GradleDependencies(libraries, boot);
+  void addProject(String folder) {
+    projects.add(folder);
   }
 
-  /**
-   * Returns what a script without comments says of the plugins that it loads. All projects below
-   * its own can apply these without a version.
-   */
-  static GradleDependencies ofPlugins(String script) {
-    return new GradleDependencies(Map.of(), pluginVersions(script, libraries(script)));
+  void addPlatform(GradleDependencies platform) {
+    platforms.add(platform);
   }
 
-  private static List<String> pluginVersions(String script, Map<String, String> libraries) {
-    List<String> versions = new ArrayList<>();
-    BOOT_PLUGIN.matcher(script).results().map(match -> match.group(1)).forEach(versions::add);
-    versions.addAll(bootVersion("spring-boot-gradle-plugin", libraries));
-    return versions;
-  }
-
-  private static List<String> bootVersion(String artifact, Map<String, String> libraries) {
-    String version = libraries.getOrDefault("org.springframework.boot:" + artifact, "");
-    return version.isEmpty() ? List.of() : List.of(version);
-  }
-
-  private static Map<String, String> libraries(String script) {
-    Map<String, String> libraries = new LinkedHashMap<>();
-    Matcher plain = LIBRARY.matcher(script);
-    while (plain.find()) {
-      String version = plain.group(3) == null ? "" : plain.group(3);
-      libraries.merge(plain.group(1) + ":" + plain.group(2), version, GradleDependencies::stated);
+  /** Adds {@code group:artifact[:version[:classifier]][@extension]}; ignores any other notation. */
+  void add(Kind kind, String notation) {
+    String[] parts = notation.split("[:@]");
+    if (parts.length < 2) {
+      return;
     }
-    Matcher named = NAMED_PARTS.matcher(script);
-    while (named.find()) {
-      String version =
-          named.group(4) == null
-              ? Optional.ofNullable(named.group(3)).orElse("")
-              : "${" + named.group(4) + "}";
-      libraries.merge(named.group(1) + ":" + named.group(2), version, GradleDependencies::stated);
+    String artifact = parts[0] + ":" + parts[1];
+    if (kind == Kind.DEPENDENCY) {
+      artifacts.add(artifact);
     }
-    Matcher concatenated = CONCATENATED_VERSION.matcher(script);
-    while (concatenated.find()) {
-      libraries.put(
-          concatenated.group(1) + ":" + concatenated.group(2), "${" + concatenated.group(3) + "}");
+    if (parts.length > 2 && !parts[2].isEmpty()) {
+      versions(parts[2].endsWith("!!") ? Kind.FORCED : kind)
+          .merge(artifact, parts[2].replace("!!", ""), GradleDependencies::higher);
     }
-    return libraries;
   }
 
-  private static String stated(String known, String next) {
-    return known.isEmpty() ? next : known;
+  private Map<String, String> versions(Kind kind) {
+    return switch (kind) {
+      case DEPENDENCY, CONSTRAINT -> requested;
+      case FORCED -> forced;
+      case MANAGED -> managed;
+      case PLUGIN -> plugins;
+    };
+  }
+
+  /** Gradle resolves a conflict to the highest version, which an unknown one may be. */
+  private static String higher(String left, String right) {
+    Optional<KafkaVersion> first = KafkaVersion.parse(left);
+    Optional<KafkaVersion> second = KafkaVersion.parse(right);
+    return first.isEmpty() || (second.isPresent() && first.get().compareTo(second.get()) >= 0)
+        ? left
+        : right;
+  }
+
+  List<String> projects() {
+    return List.copyOf(projects);
+  }
+
+  Libraries libraries(UnaryOperator<String> expand) {
+    return Libraries.of(artifacts, artifact -> version(artifact).map(expand), expand);
+  }
+
+  private Optional<String> version(String artifact) {
+    return Optional.ofNullable(forced.get(artifact))
+        .or(
+            () ->
+                Stream.concat(Stream.of(this), platforms.stream())
+                    .map(each -> each.requested.get(artifact))
+                    .filter(Objects::nonNull)
+                    .reduce(GradleDependencies::higher))
+        .or(() -> Optional.ofNullable(managed.get(artifact)))
+        .or(() -> pluginVersion(artifact));
+  }
+
+  private Optional<String> pluginVersion(String artifact) {
+    return Optional.ofNullable(plugins.get(artifact))
+        .or(() -> Optional.ofNullable(parent).flatMap(outer -> outer.pluginVersion(artifact)));
+  }
+
+  /** How a script mentions an artifact. */
+  enum Kind {
+    DEPENDENCY,
+    CONSTRAINT,
+    FORCED,
+    MANAGED,
+    PLUGIN
   }
 }

@@ -8,7 +8,7 @@ import java.util.Arrays;
 public final class TreePath {
 
   /** The root itself, which has no names. */
-  static final TreePath ROOT = new TreePath(new String[0], "");
+  public static final TreePath ROOT = new TreePath(new String[0], "");
 
   private final String[] names;
   private final String text;

@@ -1,20 +1,22 @@
 package dev.eoslint.analyzer.project.maven;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.eoslint.analyzer.project.model.BuildFileException;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class MavenProjectFileTest {
+final class PomReaderTest {
 
   @Test
   void theProjectIsToldApartFromItsParentAndDependencies() {
-    MavenProjectFile project =
-        MavenProjectFile.parse(
+    Pom pom =
+        new Pom(
+            "",
+            PomReader.read(
                 """
                 <project xmlns="http://maven.apache.org/POM/4.0.0">
                   <parent>
@@ -43,16 +45,14 @@ final class MavenProjectFileTest {
                     </profile>
                   </profiles>
                 </project>
-                """)
-            .orElseThrow();
+                """));
+    EffectivePom project = new EffectivePom(List.of(pom));
 
-    assertThat(project.artifactId()).isEqualTo("orders");
-    assertThat(project.isAggregator()).isTrue();
-    assertThat(project.parent())
-        .contains(new MavenArtifact("com.acme", "parent", Optional.of("1.0")));
-    assertThat(project.properties()).containsOnly(Map.entry("a.b", "c"));
-    assertThat(project.dependencies())
-        .isEqualTo(List.of(new MavenArtifact("g", "x", Optional.empty())));
+    assertThat(pom.coordinates()).isEqualTo("com.acme:orders");
+    assertThat(pom.model().getPackaging()).isEqualTo("pom");
+    assertThat(project.externalParentVersion("com.acme:parent")).contains("1.0");
+    assertThat(project.property("a.b")).contains("c");
+    assertThat(project.dependencies()).containsOnlyKeys("g:x");
   }
 
   @ParameterizedTest
@@ -63,9 +63,9 @@ final class MavenProjectFileTest {
         "<project>",
         "<project><groupId>g</groupId></project>",
         "<settings><artifactId>a</artifactId></settings>",
-        "<!DOCTYPE x [<!ENTITY e SYSTEM \"file:///etc/passwd\">]><project>&e;</project>"
+        "<!DOCTYPE x [<!ENTITY e SYSTEM \"entity.txt\">]><project>&e;</project>"
       })
   void otherTextIsNoProject(String text) {
-    assertThat(MavenProjectFile.parse(text)).isEmpty();
+    assertThatThrownBy(() -> PomReader.read(text)).isInstanceOf(BuildFileException.class);
   }
 }

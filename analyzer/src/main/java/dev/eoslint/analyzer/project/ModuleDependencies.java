@@ -1,0 +1,45 @@
+package dev.eoslint.analyzer.project;
+
+import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.project.version.Libraries;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The libraries of a module and of the modules it depends on, as {@code group:artifact}. Test
+ * dependencies are excluded.
+ */
+public final class ModuleDependencies {
+  private final List<Libraries> nearestFirst;
+
+  ModuleDependencies(List<Libraries> nearestFirst) {
+    this.nearestFirst = nearestFirst;
+  }
+
+  /**
+   * Returns the declared, managed or implied version of an artifact, which need not be a
+   * dependency.
+   */
+  public Optional<KafkaVersion> version(String artifact) {
+    return nearestFirst.stream()
+        .flatMap(libraries -> libraries.version(artifact).stream())
+        .findFirst();
+  }
+
+  /**
+   * Returns whether an artifact is known to be a dependency. If not, it may still be a transitive
+   * one.
+   */
+  public boolean contains(String artifact) {
+    return nearestFirst.stream().anyMatch(libraries -> libraries.artifacts().contains(artifact));
+  }
+
+  /** Returns the known dependencies. */
+  public Set<String> artifacts() {
+    return nearestFirst.stream()
+        .flatMap(libraries -> libraries.artifacts().stream())
+        .collect(Collectors.toUnmodifiableSet());
+  }
+}

@@ -1,0 +1,95 @@
+package dev.eoslint.analyzer.project.gradle;
+
+import dev.eoslint.analyzer.project.model.ResourceFilter;
+import dev.eoslint.analyzer.source.Folders;
+import dev.eoslint.analyzer.source.SourceLayout.Role;
+import dev.eoslint.analyzer.source.SourceLayout.Root;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The source, resource and output folders of a Gradle project. */
+final class SourceSets {
+  private static final Pattern DIRECTORIES =
+      Pattern.compile("\\b(setSrcDirs|srcDirs? ?(?:\\+?=)?) ?(.*)");
+  private static final Pattern MAIN = Pattern.compile("\\bmain\\b");
+  private static final Pattern TEST =
+      Pattern.compile("\\btest|Test|\\bit\\b(?!\\.)|\\bintegration");
+
+  private final String folder;
+  private final List<Root> roots = new ArrayList<>();
+  private final List<List<String>> expanded = new ArrayList<>();
+
+  SourceSets(String folder) {
+    this.folder = folder;
+    roots.add(new Root(folder, Role.MODULE));
+    add(Role.SOURCES, "src/main/java");
+    add(Role.RESOURCES, "src/main/resources");
+    add(Role.OUTPUT, "build");
+  }
+
+  void add(Role role, String path) {
+    Folders.resolve(folder, path).ifPresent(resolved -> roots.add(new Root(resolved, role)));
+  }
+
+  /**
+   * Reads a statement that configures {@code sourceSets}.
+   *
+   * @param context the heads of the enclosing blocks
+   */
+  void configure(String context, Statement statement, Function<String, List<String>> evaluate) {
+    Matcher directories = DIRECTORIES.matcher(statement.text());
+    if (!directories.find()) {
+      statement
+          .body()
+          .forEach(inner -> configure(context + " " + statement.text(), inner, evaluate));
+      return;
+    }
+    roleOf(context + " " + statement.text().substring(0, directories.start()))
+        .ifPresent(role -> evaluate.apply(directories.group(2)).forEach(path -> add(role, path)));
+  }
+
+  private static Optional<Role> roleOf(String sourceSet) {
+    if (MAIN.matcher(sourceSet).find()) {
+      return Optional.of(sourceSet.contains("resources") ? Role.RESOURCES : Role.SOURCES);
+    }
+    return TEST.matcher(sourceSet).find() ? Optional.of(Role.TESTS) : Optional.empty();
+  }
+
+  /**
+   * Reads the {@code processResources} task, or a part of it that is limited to {@code includes}.
+   */
+  void processResources(Statement statement, List<String> includes) {
+    if (statement.name().equals("expand")
+        && statement.arguments().matches("[( ]*project\\.properties[ )]*")) {
+      expanded.add(includes);
+    }
+    List<String> matching =
+        statement.name().equals("filesMatching") ? Expressions.strings(statement.text()) : includes;
+    statement.body().forEach(inner -> processResources(inner, matching));
+  }
+
+  List<Root> roots() {
+    return List.copyOf(roots);
+  }
+
+  List<ResourceFilter> filters(Function<String, Optional<String>> variables) {
+    return roots.stream()
+        .filter(root -> root.role() == Role.RESOURCES)
+        .flatMap(
+            root ->
+                expanded.stream()
+                    .map(
+                        includes ->
+                            new ResourceFilter(
+                                root.folder(),
+                                includes,
+                                List.of(),
+                                List.of(ResourceFilter.Delimiter.DOLLAR),
+                                name -> Expressions.variable(name).flatMap(variables))))
+        .toList();
+  }
+}

@@ -1,0 +1,207 @@
+package dev.eoslint.analyzer.project.maven;
+
+import dev.eoslint.analyzer.project.model.ResourceFilter;
+import dev.eoslint.analyzer.project.model.ResourceFilter.Delimiter;
+import dev.eoslint.analyzer.source.Folders;
+import dev.eoslint.analyzer.source.SourceLayout.Role;
+import dev.eoslint.analyzer.source.SourceLayout.Root;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.maven.model.Build;
+import org.apache.maven.model.BuildBase;
+import org.apache.maven.model.ConfigurationContainer;
+import org.apache.maven.model.Plugin;
+import org.apache.maven.model.Profile;
+import org.apache.maven.model.Resource;
+import org.codehaus.plexus.util.xml.Xpp3Dom;
+
+/** The effective {@code build} element of a POM: folders, resource filtering and output names. */
+final class BuildSection {
+  private static final String RESOURCES = "src/main/resources";
+
+  /** Where the Jib, Spring Boot and Docker plugins name the image that they build. */
+  private static final List<String> IMAGE_NAMES =
+      List.of("to/image", "image/name", "images/image/name");
+
+  private final EffectivePom pom;
+  private final List<BuildBase> builds;
+
+  /** This parent filters {@code application*} files, and only between at signs. */
+  private final boolean bootParent;
+
+  BuildSection(EffectivePom pom) {
+    this.pom = pom;
+    this.builds = pom.lineage().stream().flatMap(BuildSection::buildsOf).toList();
+    this.bootParent =
+        pom.externalParentVersion("org.springframework.boot:spring-boot-starter-parent")
+            .isPresent();
+  }
+
+  private static Stream<BuildBase> buildsOf(Pom pom) {
+    return pom.sections().stream()
+        .map(
+            section ->
+                section instanceof Profile profile ? profile.getBuild() : pom.model().getBuild())
+        .filter(Objects::nonNull);
+  }
+
+  /** Inherited names are left out: they would not tell sibling modules apart. */
+  List<String> names() {
+    List<String> names = new ArrayList<>(List.of(pom.pom().model().getArtifactId()));
+    for (BuildBase build : buildsOf(pom.pom()).toList()) {
+      Optional.ofNullable(build.getFinalName()).ifPresent(names::add);
+      plugins(build)
+          .flatMap(BuildSection::configurations)
+          .forEach(each -> IMAGE_NAMES.forEach(path -> values(each, path).forEach(names::add)));
+    }
+    return names.stream().map(pom::expand).toList();
+  }
+
+  List<Root> roots() {
+    return Stream.of(
+            pom.pom().modules().stream().map(folder -> new Root(folder, Role.MODULE)),
+            roots(Role.OUTPUT, directory(Build::getDirectory, "target")),
+            roots(Role.SOURCES, directory(Build::getSourceDirectory, "src/main/java")),
+            roots(Role.SOURCES, addedSources("add-source")),
+            roots(Role.RESOURCES, resources().stream().map(Resource::getDirectory)),
+            roots(Role.TESTS, directory(Build::getTestSourceDirectory, "src/test/java")),
+            roots(Role.TESTS, addedSources("add-test-source")),
+            roots(
+                Role.TESTS,
+                declared(BuildBase::getTestResources).stream()
+                    .map(Resource::getDirectory)
+                    .filter(path -> path.contains("test"))))
+        .flatMap(Function.identity())
+        .toList();
+  }
+
+  private Stream<Root> roots(Role role, Stream<String> paths) {
+    return paths.flatMap(path -> resolve(path).stream()).map(folder -> new Root(folder, role));
+  }
+
+  private Optional<String> resolve(String path) {
+    return Folders.resolve(pom.pom().folder(), pom.expand(path));
+  }
+
+  private Stream<String> directory(Function<Build, String> element, String standard) {
+    return Stream.of(
+        builds.stream()
+            .filter(Build.class::isInstance)
+            .map(Build.class::cast)
+            .map(element)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(standard));
+  }
+
+  private Stream<String> addedSources(String goal) {
+    return plugin("build-helper-maven-plugin")
+        .flatMap(
+            plugin ->
+                plugin.getExecutions().stream()
+                    .filter(execution -> execution.getGoals().contains(goal))
+                    .flatMap(
+                        execution ->
+                            values(
+                                execution.getConfiguration() == null ? plugin : execution,
+                                "sources/source")));
+  }
+
+  private List<Resource> declared(Function<BuildBase, List<Resource>> element) {
+    return builds.stream()
+        .map(element)
+        .filter(list -> !list.isEmpty())
+        .limit(1)
+        .flatMap(List::stream)
+        .filter(resource -> resource.getDirectory() != null)
+        .toList();
+  }
+
+  private List<Resource> resources() {
+    List<Resource> declared = declared(BuildBase::getResources);
+    if (!declared.isEmpty()) {
+      return declared;
+    }
+    Resource standard = new Resource();
+    standard.setDirectory(RESOURCES);
+    standard.setFiltering(bootParent);
+    standard.addInclude("**/application*.*");
+    return List.of(standard);
+  }
+
+  List<ResourceFilter> filters() {
+    return resources().stream()
+        .filter(
+            resource -> Boolean.parseBoolean(pom.expand(String.valueOf(resource.getFiltering()))))
+        .flatMap(
+            resource ->
+                resolve(resource.getDirectory())
+                    .map(
+                        folder ->
+                            new ResourceFilter(
+                                folder,
+                                resource.getIncludes(),
+                                resource.getExcludes(),
+                                delimiters(),
+                                pom::fixedProperty))
+                    .stream())
+        .toList();
+  }
+
+  private List<Delimiter> delimiters() {
+    boolean defaults =
+        resourceOption("useDefaultDelimiters")
+            .findFirst()
+            .map(Boolean::parseBoolean)
+            .orElse(!bootParent);
+    List<String> custom = resourceOption("delimiters/delimiter").toList();
+    if (custom.isEmpty() && bootParent) {
+      custom = List.of(pom.property("resource.delimiter").orElse("@"));
+    }
+    List<Delimiter> delimiters = new ArrayList<>();
+    if (defaults || custom.contains("${*}")) {
+      delimiters.add(Delimiter.DOLLAR);
+    }
+    if (defaults || custom.contains("@")) {
+      delimiters.add(Delimiter.AT);
+    }
+    return delimiters;
+  }
+
+  private Stream<String> resourceOption(String path) {
+    return plugin("maven-resources-plugin")
+        .flatMap(plugin -> values(plugin, path))
+        .map(pom::expand);
+  }
+
+  private Stream<Plugin> plugin(String artifactId) {
+    return builds.stream()
+        .flatMap(BuildSection::plugins)
+        .filter(plugin -> artifactId.equals(plugin.getArtifactId()));
+  }
+
+  private static Stream<Plugin> plugins(BuildBase build) {
+    return Stream.concat(
+        build.getPlugins().stream(),
+        Stream.ofNullable(build.getPluginManagement())
+            .flatMap(managed -> managed.getPlugins().stream()));
+  }
+
+  private static Stream<ConfigurationContainer> configurations(Plugin plugin) {
+    return Stream.concat(Stream.of(plugin), plugin.getExecutions().stream());
+  }
+
+  private static Stream<String> values(ConfigurationContainer container, String path) {
+    Stream<Xpp3Dom> elements =
+        container.getConfiguration() instanceof Xpp3Dom root ? Stream.of(root) : Stream.empty();
+    for (String name : path.split("/")) {
+      elements = elements.flatMap(element -> Arrays.stream(element.getChildren(name)));
+    }
+    return elements.map(Xpp3Dom::getValue).filter(Objects::nonNull);
+  }
+}

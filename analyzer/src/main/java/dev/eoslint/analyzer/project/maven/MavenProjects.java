@@ -1,0 +1,146 @@
+package dev.eoslint.analyzer.project.maven;
+
+import dev.eoslint.analyzer.project.model.BuildFileException;
+import dev.eoslint.analyzer.project.model.BuildProject;
+import dev.eoslint.analyzer.project.model.BuildSources;
+import dev.eoslint.analyzer.project.version.Libraries;
+import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.Folders;
+import dev.eoslint.analyzer.source.SourceFile;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.maven.model.Dependency;
+import org.apache.maven.model.Parent;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the Maven projects of a tree. Parents and BOMs outside the tree are not resolved. */
+public final class MavenProjects {
+  private final Map<String, Pom> poms;
+  private final PomIndex index;
+
+  private MavenProjects(Map<String, Pom> poms) {
+    this.poms = poms;
+    this.index = new PomIndex(poms.values());
+  }
+
+  /** Returns a project for each {@code pom.xml}, including those that cannot be read. */
+  public static List<BuildProject> read(BuildSources sources) {
+    Map<String, BuildProject> projects = new TreeMap<>();
+    Map<String, Pom> poms = new TreeMap<>();
+    for (SourceFile file : sources.files(FileKind.XML)) {
+      if (file.name().equals(Pom.FILE_NAME)) {
+        projects.put(file.folder(), BuildProject.unknown(file.folder()));
+        sources
+            .parse(file.path(), PomReader::read)
+            .ifPresent(model -> poms.put(file.folder(), new Pom(file.folder(), model)));
+      }
+    }
+    MavenProjects reader = new MavenProjects(poms);
+    reader.forEach(
+        sources, each -> reader.index.add(each.expand(each.pom().coordinates()), each.pom()));
+    reader.forEach(sources, each -> projects.put(each.pom().folder(), reader.project(each)));
+    return List.copyOf(projects.values());
+  }
+
+  private void forEach(BuildSources sources, Consumer<EffectivePom> action) {
+    for (Pom pom : poms.values()) {
+      try {
+        action.accept(effective(pom));
+      } catch (BuildFileException problem) {
+        sources.refuse(Folders.child(pom.folder(), Pom.FILE_NAME), problem);
+      }
+    }
+  }
+
+  private EffectivePom effective(Pom pom) {
+    Set<Pom> lineage = new LinkedHashSet<>();
+    Optional<Pom> next = Optional.of(pom);
+    while (next.isPresent() && lineage.add(next.get())) {
+      Pom child = next.get();
+      next = child.parent().flatMap(parent -> find(parent, child));
+    }
+    return new EffectivePom(List.copyOf(lineage));
+  }
+
+  private Optional<Pom> find(Parent parent, Pom child) {
+    String coordinates = Objects.toString(parent.getGroupId(), "") + ":" + parent.getArtifactId();
+    return child
+        .projectFolder(parent.getRelativePath())
+        .map(poms::get)
+        .filter(pom -> pom.coordinates().equals(coordinates))
+        .or(() -> index.find(coordinates, child));
+  }
+
+  private BuildProject project(EffectivePom effective) {
+    Pom pom = effective.pom();
+    Map<Pom, EffectivePom> boms = new LinkedHashMap<>();
+    addWithImports(effective, boms);
+    Management management = new Management(effective, List.copyOf(boms.values()));
+    Map<String, Dependency> dependencies = effective.dependencies();
+    dependencies
+        .entrySet()
+        .removeIf(entry -> management.isTestScoped(entry.getKey(), entry.getValue()));
+    List<String> projects = new ArrayList<>();
+    Set<String> external = new HashSet<>();
+    for (String artifact : dependencies.keySet()) {
+      index
+          .find(artifact, pom)
+          .ifPresentOrElse(found -> projects.add(found.folder()), () -> external.add(artifact));
+    }
+    BuildSection build = new BuildSection(effective);
+    return new BuildProject(
+        pom.folder(),
+        build.names(),
+        pom.model().getPackaging().equals("pom"),
+        List.copyOf(projects),
+        Libraries.of(
+            external,
+            artifact -> management.version(artifact, dependencies.get(artifact)),
+            effective::expand),
+        build.roots(),
+        build.filters());
+  }
+
+  private void addWithImports(EffectivePom bom, Map<Pom, EffectivePom> boms) {
+    if (boms.putIfAbsent(bom.pom(), bom) == null) {
+      bom.lineage().stream()
+          .flatMap(pom -> pom.imports().stream())
+          .flatMap(entry -> index.find(bom.coordinates(entry), bom.pom()).stream())
+          .forEach(imported -> addWithImports(effective(imported), boms));
+    }
+  }
+
+  /** The dependency management of a project: its own, then that of the BOMs it imports. */
+  private record Management(EffectivePom project, List<EffectivePom> boms) {
+    boolean isTestScoped(String artifact, Dependency declared) {
+      return field(artifact, declared, Dependency::getScope).filter("test"::equals).isPresent();
+    }
+
+    Optional<String> version(String artifact, @Nullable Dependency declared) {
+      return field(artifact, declared, Dependency::getVersion)
+          .or(() -> first(bom -> bom.externalParentVersion(artifact)));
+    }
+
+    private Optional<String> field(
+        String artifact, @Nullable Dependency declared, Function<Dependency, String> field) {
+      return Optional.ofNullable(declared)
+          .map(field)
+          .map(project::expand)
+          .or(() -> first(bom -> bom.managed(artifact, field)));
+    }
+
+    private Optional<String> first(Function<EffectivePom, Optional<String>> lookup) {
+      return boms.stream().map(lookup).flatMap(Optional::stream).findFirst();
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package dev.eoslint.analyzer.project.model;
+
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceTree;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** Gives build readers their files, and records a gap for each file that they refuse. */
+public final class BuildSources {
+
+  /** How deeply elements or blocks of a build file can be nested. */
+  public static final int MAX_DEPTH = 100;
+
+  private static final int MAX_LENGTH = 1_000_000;
+
+  private final SourceTree tree;
+  private final Set<CoverageGap> gaps = new TreeSet<>();
+
+  /** Creates a view of {@code tree} without gaps. */
+  public BuildSources(SourceTree tree) {
+    this.tree = tree;
+  }
+
+  /** Returns the files of a kind that do not belong to tests, sorted by path. */
+  public List<SourceFile> files(FileKind kind) {
+    return tree.files(kind).stream().filter(file -> !file.test()).toList();
+  }
+
+  /** Parses a file; returns nothing if it is missing or too long, or the parser refuses it. */
+  public <T> Optional<T> parse(String path, Function<String, T> parser) {
+    try {
+      return tree.file(path).map(this::content).map(parser);
+    } catch (BuildFileException problem) {
+      refuse(path, problem);
+      return Optional.empty();
+    }
+  }
+
+  private String content(SourceFile file) {
+    String content = tree.text(file).content();
+    if (content.length() > MAX_LENGTH) {
+      throw new BuildFileException("it is longer than " + MAX_LENGTH + " characters");
+    }
+    return content;
+  }
+
+  /** Records that a file cannot be used. */
+  public void refuse(String path, BuildFileException problem) {
+    gaps.add(problem.gapIn(path));
+  }
+
+  /** Returns the gaps so far, sorted by place. */
+  public List<CoverageGap> gaps() {
+    return List.copyOf(gaps);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.eoslint.analyzer.project.model;
+
+import dev.eoslint.analyzer.source.ignore.Excludes;
+import dev.eoslint.analyzer.source.ignore.TreePath;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The replacement of build properties in the resources of one folder.
+ *
+ * @param includes Ant patterns relative to {@code folder}; none means all files
+ * @param excludes Ant patterns of the files that are copied unchanged
+ * @param properties the properties that are the same in every build of the project
+ */
+public record ResourceFilter(
+    String folder,
+    List<String> includes,
+    List<String> excludes,
+    List<Delimiter> delimiters,
+    Function<String, Optional<String>> properties) {
+
+  /** Returns whether the build filters {@code file}, which lies in {@link #folder}. */
+  public boolean appliesTo(String file) {
+    TreePath path = TreePath.ROOT;
+    for (String name : file.substring(folder.isEmpty() ? 0 : folder.length() + 1).split("/")) {
+      path = path.child(name);
+    }
+    return (includes.isEmpty() || matches(includes, path)) && !matches(excludes, path);
+  }
+
+  private static boolean matches(List<String> patterns, TreePath path) {
+    Excludes matcher = new Excludes(patterns);
+    return matcher.excludesFile(path) || matcher.excludesFolderAbove(path);
+  }
+
+  /**
+   * Returns {@code value} as the build writes it, or unchanged if its expansion is past a limit.
+   */
+  public String apply(String value) {
+    try {
+      String filtered = value;
+      for (Delimiter delimiter : delimiters) {
+        filtered =
+            delimiter == Delimiter.DOLLAR
+                ? Interpolator.expand(filtered, properties)
+                : Interpolator.expandAtSigns(filtered, properties);
+      }
+      return filtered;
+    } catch (BuildFileException pastLimit) {
+      return value;
+    }
+  }
+
+  /** How a resource refers to a property. */
+  public enum Delimiter {
+    /** {@code ${name}}. */
+    DOLLAR,
+    /** The name between two at signs. */
+    AT
+  }
+}

@@ -1,0 +1,76 @@
+package dev.eoslint.analyzer.project.version;
+
+import dev.eoslint.analyzer.kafka.KafkaVersion;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The versions that frameworks imply for other artifacts, from {@code managed-versions.txt}. */
+final class ManagedVersions {
+  private static final List<Row> ROWS = load();
+  private static final Set<String> SOURCES =
+      ROWS.stream()
+          .flatMap(row -> Stream.of(row.artifact(), row.source()))
+          .collect(Collectors.toUnmodifiableSet());
+
+  private ManagedVersions() {}
+
+  /** Returns all artifacts and properties in the table. */
+  static Set<String> sources() {
+    return SOURCES;
+  }
+
+  /**
+   * Returns the version of an artifact as text. A stated version that is not a number, such as a
+   * range, is returned too: it overrides what a framework implies.
+   */
+  static Optional<String> versionOf(String artifact, Map<String, String> stated) {
+    return Optional.ofNullable(stated.get(artifact))
+        .or(
+            () ->
+                ROWS.stream()
+                    .filter(row -> row.artifact().equals(artifact))
+                    .flatMap(row -> versionOf(row.source(), stated).flatMap(row::implied).stream())
+                    .findFirst());
+  }
+
+  private static List<Row> load() {
+    try (InputStream table =
+        Objects.requireNonNull(ManagedVersions.class.getResourceAsStream("managed-versions.txt"))) {
+      return new String(table.readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .filter(line -> !line.isBlank() && !line.startsWith("#"))
+          .map(Row::parse)
+          .toList();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private record Row(String artifact, String source, NavigableMap<KafkaVersion, String> pairs) {
+    static Row parse(String line) {
+      String[] cells = line.split("[ =]+");
+      NavigableMap<KafkaVersion, String> pairs = new TreeMap<>();
+      for (int index = 2; index < cells.length; index += 2) {
+        pairs.put(KafkaVersion.parse(cells[index]).orElseThrow(), cells[index + 1]);
+      }
+      return new Row(cells[0], cells[1], pairs);
+    }
+
+    Optional<String> implied(String sourceVersion) {
+      return pairs.isEmpty()
+          ? Optional.of(sourceVersion)
+          : KafkaVersion.parse(sourceVersion).map(pairs::floorEntry).map(Map.Entry::getValue);
+    }
+  }
+}

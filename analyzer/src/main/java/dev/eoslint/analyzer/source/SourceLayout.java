@@ -1,0 +1,81 @@
+package dev.eoslint.analyzer.source;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The folders that a build declares. They take precedence over what their names suggest. */
+public final class SourceLayout {
+
+  /** The layout of a tree without build files. */
+  public static final SourceLayout NONE = new SourceLayout(List.of());
+
+  private final Map<String, Role> roles = new HashMap<>();
+  private final Set<String> required = new HashSet<>();
+
+  /** Creates a layout. A folder with several roles gets the first in the order of {@link Role}. */
+  public SourceLayout(List<Root> roots) {
+    roots.forEach(
+        root -> roles.merge(root.folder(), root.role(), (a, b) -> a.compareTo(b) < 0 ? a : b));
+    // Source roots in build output hold generated code, which exists only after a build.
+    roles
+        .keySet()
+        .removeAll(roles.keySet().stream().filter(this::isGenerated).collect(Collectors.toSet()));
+    roles.forEach(
+        (folder, role) -> {
+          if (role != Role.OUTPUT && role != Role.TESTS) {
+            required.addAll(Folders.upwardsFrom(folder));
+          }
+        });
+  }
+
+  private boolean isGenerated(String folder) {
+    return Folders.upwardsFrom(folder).stream()
+            .map(roles::get)
+            .filter(role -> role == Role.MODULE || role == Role.OUTPUT)
+            .findFirst()
+            .equals(Optional.of(Role.OUTPUT))
+        && roles.get(folder) != Role.OUTPUT;
+  }
+
+  /** Returns the innermost declared folder that is or contains {@code path}. */
+  Optional<Root> rootOf(String path) {
+    for (String folder : Folders.upwardsFrom(path)) {
+      Role role = roles.get(folder);
+      if (role != null) {
+        return Optional.of(new Root(folder, role));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether {@code folder} is or contains a module, main sources or resources. */
+  boolean requires(String folder) {
+    return required.contains(folder);
+  }
+
+  /** What a declared folder contains. */
+  public enum Role {
+    /** A module of the build. */
+    MODULE,
+    /** Build output. */
+    OUTPUT,
+    /** Main sources. */
+    SOURCES,
+    /** Main resources. */
+    RESOURCES,
+    /** Sources or resources of tests. */
+    TESTS
+  }
+
+  /**
+   * A declared folder.
+   *
+   * @param folder path relative to the root of the tree, with forward slashes
+   */
+  public record Root(String folder, Role role) {}
+}
