@@ -5,7 +5,7 @@ def goal = log.findIndexOf { it.contains(':check (default) @ prices') }
 assert goal >= 0
 
 // One line, and then the end of the build.
-assert log[goal + 1] ==~ /\[INFO] Analyzed \d+ files \(1 in depth\) in .+ s\. No findings\./
+assert log[goal + 1] ==~ /\[INFO] Analyzed \d+ files \(1 in depth\) in .+ s\. Checked 1 producer.*\. No findings\./
 assert log[goal + 2].startsWith('[INFO] -----')
 
 def sarif = new JsonSlurper().parse(new File(basedir, 'target/eoslint/eoslint.sarif'))

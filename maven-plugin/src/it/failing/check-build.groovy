@@ -6,8 +6,8 @@ def relay = root.resolve('src/main/java/com/shelfwise/pricing/PriceRelay.java')
 def report = root.resolve('target/eoslint/eoslint.sarif')
 
 // In the form of Maven's own compiler, which editors turn into links.
-assert log =~ /(?m)^\[(WARNING|ERROR)] \Q${relay}\E:\[27,31] hardcoded-transactional-id: .+ \(https:.+\)$/
-assert log =~ /(?m)^\[INFO] Analyzed \d+ files \(1 in depth\) in .+ s\. 1 (warning|error)\. To learn more: .+$/
+assert log =~ /(?m)^\[(WARNING|ERROR)] \Q${relay}\E:\[27,31] hardcoded-transactional-id: .+ \(mvn eoslint:explain .+\)$/
+assert log =~ /(?m)^\[INFO] Analyzed \d+ files \(1 in depth\) in .+ s\. Checked 1 producer.*\. 1 (warning|error)\. To learn more: .+$/
 assert log.contains("[INFO] Report: ${report}")
 
 // A failure of the build, not an error of the plugin.

@@ -35,13 +35,16 @@ final class CheckCommand implements Command {
           "WHEN",
           "auto, always or never. auto obeys NO_COLOR and FORCE_COLOR. Default: auto.");
 
+  private static final Option SHOW_GAPS =
+      Usage.flag("show-gaps", "List the coverage gaps: what could not be checked, and why.");
+
   private static final Usage USAGE =
       new Usage(
           "check",
           "[OPTIONS] [PATH...]",
           List.of(
-              "Lints the sources and configuration below each PATH.",
-              "What the command line says wins over the settings file, and that over the defaults."
+              "Lints the sources and configuration in each PATH.",
+              "Options override the settings file."
                   + " The settings file is '.eoslint.yml' or 'eoslint.yml' in the root: the nearest"
                   + " folder from the PATHs upwards that holds one of them, '.git' or '.mvn'."),
           List.of(
@@ -50,8 +53,8 @@ final class CheckCommand implements Command {
                   List.of(
                       new Usage.Term(
                           "[PATH...]",
-                          "Folders and single files; the working folder when there is none."))),
-              new Usage.OptionSection("Options", List.of(COLOR, FORMAT, Usage.HELP)),
+                          "Folders or files to report on. Default: the current folder."))),
+              new Usage.OptionSection("Options", List.of(COLOR, FORMAT, Usage.HELP, SHOW_GAPS)),
               SettingsOptions.SECTION,
               ExitCode.section()));
 
@@ -84,7 +87,10 @@ final class CheckCommand implements Command {
     LintResult result = linter.get().lint(new LintRequest(root, inputs, settings));
     ReportWriter writer =
         new ReportWriter(
-            surroundings, colors.style(surroundings), Duration.ofNanos(System.nanoTime() - start));
+            surroundings,
+            colors.style(surroundings),
+            Duration.ofNanos(System.nanoTime() - start),
+            arguments.has(SHOW_GAPS) || settings.failOnGaps());
     List<ReportNotWritable> failures = writer.write(result, choices);
     return exitCode(result, settings, failures);
   }
@@ -94,7 +100,10 @@ final class CheckCommand implements Command {
     if (result.incomplete() || !failures.isEmpty()) {
       return ExitCode.FAULT;
     }
-    return settings.failOn().isReachedBy(result) ? ExitCode.FINDINGS : ExitCode.CLEAN;
+    boolean failsOnGaps = settings.failOnGaps() && !result.coverage().gaps().isEmpty();
+    return settings.failOn().isReachedBy(result) || failsOnGaps
+        ? ExitCode.FINDINGS
+        : ExitCode.CLEAN;
   }
 
   private List<Path> inputs(List<String> paths) throws UsageException {

@@ -2,6 +2,7 @@ package dev.eoslint.cli;
 
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.SettingsException;
+import dev.eoslint.reports.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -114,12 +115,12 @@ final class CommandRun {
   }
 
   private int usage(String message) {
-    err.println("error: " + message);
+    err.println("error: " + Printable.lines(message));
     return ExitCode.USAGE.number();
   }
 
   private int fault(String message) {
-    err.println("error: " + message);
+    err.println("error: " + Printable.lines(message));
     return ExitCode.FAULT.number();
   }
 }

@@ -5,9 +5,9 @@ import java.util.Arrays;
 /** What the exit code of the command means; the same for every output format. */
 enum ExitCode {
   CLEAN(0, "No finding at or above the failing level."),
-  FINDINGS(1, "Findings at or above the failing level."),
-  USAGE(2, "Wrong command line or settings; nothing was analysed."),
-  FAULT(3, "Something was not analysed, or a report was not written. Wins over 1.");
+  FINDINGS(1, "Findings at or above the failing level, or coverage gaps with --fail-on-gaps."),
+  USAGE(2, "Invalid command line or settings; nothing was analyzed."),
+  FAULT(3, "A file could not be analyzed or a report could not be written. Overrides 1.");
 
   private final int number;
   private final String meaning;

@@ -19,8 +19,7 @@ final class ExplainCommand implements Command {
       new Usage(
           "explain",
           "[-h] RULE",
-          List.of(
-              "Prints what there is to know about a rule: why it matters and how to repair it."),
+          List.of("Explains a rule: what it reports, why it matters and how to fix it."),
           List.of(
               new Usage.TermSection("Parameters", List.of(RULE)),
               new Usage.OptionSection("Options", List.of(Usage.HELP))));

@@ -10,10 +10,10 @@ final class ProgramUsage {
 
   private static final List<String> PARAGRAPHS =
       List.of(
-          "Finds what breaks exactly-once semantics and delivery guarantees in applications of"
-              + " Apache Kafka.",
+          "Finds what breaks exactly-once semantics and delivery guarantees in Apache Kafka"
+              + " applications.",
           "'eoslint PATH...' is short for 'eoslint check PATH...', and 'eoslint' for"
-              + " 'eoslint check .'. 'eoslint COMMAND --help' tells more about a command.");
+              + " 'eoslint check .'. 'eoslint COMMAND --help' describes a command.");
 
   private ProgramUsage() {}
 

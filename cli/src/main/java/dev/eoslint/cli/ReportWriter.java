@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.lint.ProjectRoot;
 import dev.eoslint.reports.ConsoleReport;
 import dev.eoslint.reports.ConsoleStyle;
 import dev.eoslint.reports.JsonReport;
+import dev.eoslint.reports.Printable;
 import dev.eoslint.reports.Report;
 import dev.eoslint.reports.ReportFiles;
 import dev.eoslint.reports.ReportNotWritable;
@@ -25,17 +26,20 @@ final class ReportWriter {
   private final Surroundings surroundings;
   private final ConsoleStyle style;
   private final Duration elapsed;
+  private final boolean listGaps;
 
   /**
    * Creates a writer.
    *
    * @param style how text on standard output looks
    * @param elapsed how long the run took
+   * @param listGaps whether the console lists each coverage gap
    */
-  ReportWriter(Surroundings surroundings, ConsoleStyle style, Duration elapsed) {
+  ReportWriter(Surroundings surroundings, ConsoleStyle style, Duration elapsed, boolean listGaps) {
     this.surroundings = surroundings;
     this.style = style;
     this.elapsed = elapsed;
+    this.listGaps = listGaps;
   }
 
   /**
@@ -72,7 +76,7 @@ final class ReportWriter {
       ReportFiles.write(file, out -> report.write(result, out));
       return Optional.empty();
     } catch (ReportNotWritable failure) {
-      String message = "error: " + failure.getMessage() + "\n";
+      String message = "error: " + Printable.lines(String.valueOf(failure.getMessage())) + "\n";
       surroundings.err().write(message.getBytes(StandardCharsets.UTF_8));
       return Optional.of(failure);
     }
@@ -87,8 +91,10 @@ final class ReportWriter {
   }
 
   private ConsoleReport text(ConsoleStyle textStyle, OutputStream diagnostics) {
-    return new ConsoleReport(
-        textStyle, surroundings.workingFolder(), diagnostics, Optional.of(elapsed));
+    ConsoleReport report =
+        new ConsoleReport(
+            textStyle, surroundings.workingFolder(), diagnostics, Optional.of(elapsed));
+    return listGaps ? report.withGapList() : report;
   }
 
   private static SarifOptions sarifOptions(Path root) {

@@ -26,27 +26,26 @@ final class SettingsOptions {
           "error, warning, info or never: the lowest severity that gives exit code 1."
               + " Default: warning.");
 
+  private static final Option FAIL_ON_GAPS =
+      Usage.flag("fail-on-gaps", "Exit with code 1 if there are coverage gaps, and list them.");
+
   private static final Option MIN_CONFIDENCE =
       Usage.option(
           "min-confidence",
           "LEVEL",
-          "high, medium or low: findings that are less sure are not shown. Default: medium.");
+          "high, medium or low: hide findings of lower confidence. Default: medium.");
 
   private static final Option SELECT =
-      Usage.option(
-          "select", "RULE[,RULE...]", "Run only these rules. Repeatable, or several with commas.");
+      Usage.option("select", "RULE[,RULE...]", "Run only these rules. Repeatable.");
 
   private static final Option IGNORE =
-      Usage.option(
-          "ignore",
-          "RULE[,RULE...]",
-          "Do not run these rules. Repeatable, or several with commas.");
+      Usage.option("ignore", "RULE[,RULE...]", "Do not run these rules. Repeatable.");
 
   private static final Option EXCLUDE =
       Usage.option(
           "exclude",
           "GLOB",
-          "Do not read these paths, in addition to those of the file: '**/generated/**'."
+          "Also skip the paths that match, such as '**/generated/**'."
               + " Relative to the root. Repeatable.");
 
   private static final Option INCLUDE_TESTS = Usage.flag("include-tests", "Lint test sources too.");
@@ -61,11 +60,12 @@ final class SettingsOptions {
   /** All of them as the help lists them. */
   static final Usage.Section SECTION =
       new Usage.OptionSection(
-          "Settings, which win over those of the file",
+          "Options that override the settings file",
           List.of(
               CONFIG,
               EXCLUDE,
               FAIL_ON,
+              FAIL_ON_GAPS,
               IGNORE,
               INCLUDE_TESTS,
               KAFKA_VERSION,
@@ -92,6 +92,9 @@ final class SettingsOptions {
     LintSettings all = settings.withExcludes(arguments.values(EXCLUDE));
     if (arguments.has(INCLUDE_TESTS)) {
       all = all.withIncludeTests(true);
+    }
+    if (arguments.has(FAIL_ON_GAPS)) {
+      all = all.withFailOnGaps(true);
     }
     Optional<String> failOn = arguments.value(FAIL_ON);
     if (failOn.isPresent()) {

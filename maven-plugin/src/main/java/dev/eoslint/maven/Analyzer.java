@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.ProjectRoot;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.lint.SettingsFile;
+import dev.eoslint.reports.Printable;
 import dev.eoslint.rules.BuiltInRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ final class Analyzer {
       result = linter.lint(new LintRequest(root, reactor.folders(), settings));
     }
     return new BuildAnalysis(
-        result, reactor, settings.failOn(), Duration.ofNanos(System.nanoTime() - start));
+        result, reactor, settings, Duration.ofNanos(System.nanoTime() - start));
   }
 
   private Path root() throws MojoExecutionException {
@@ -86,7 +87,9 @@ final class Analyzer {
           : SettingsFile.readIn(root, linter.catalogue());
     } catch (SettingsException wrong) {
       throw new MojoExecutionException(
-          "The settings of eoslint are wrong: " + wrong.getMessage(), wrong);
+          "The settings of eoslint are wrong: "
+              + Printable.lines(String.valueOf(wrong.getMessage())),
+          wrong);
     }
   }
 

@@ -2,11 +2,13 @@ package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.source.Notice;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,7 +19,7 @@ final class BuildAnalysis {
 
   private final LintResult result;
   private final Reactor reactor;
-  private final FailingLevel failOn;
+  private final LintSettings settings;
   private final Duration elapsed;
   private final Set<Path> writtenReports = ConcurrentHashMap.newKeySet();
 
@@ -25,19 +27,24 @@ final class BuildAnalysis {
    * Creates an analysis.
    *
    * @param result what the run found, also in modules that are not built
-   * @param failOn the failing level of the settings
+   * @param settings the settings of the run
    * @param elapsed how long the run took
    */
-  BuildAnalysis(LintResult result, Reactor reactor, FailingLevel failOn, Duration elapsed) {
+  BuildAnalysis(LintResult result, Reactor reactor, LintSettings settings, Duration elapsed) {
     this.result = result;
     this.reactor = reactor;
-    this.failOn = failOn;
+    this.settings = settings;
     this.elapsed = elapsed;
   }
 
   /** Returns the failing level of a module that does not say its own. */
   FailingLevel failOn() {
-    return failOn;
+    return settings.failOn();
+  }
+
+  /** Returns whether coverage gaps fail a module that does not set the parameter itself. */
+  boolean failOnGaps() {
+    return settings.failOnGaps();
   }
 
   /** Returns how long the run took. */
@@ -64,6 +71,10 @@ final class BuildAnalysis {
   }
 
   private LintResult only(Predicate<Optional<BuildModule>> reporters) {
+    List<CoverageGap> gaps =
+        result.coverage().gaps().stream()
+            .filter(gap -> reporters.test(reporterOf(gap.site())))
+            .toList();
     return new LintResult(
         result.root(),
         result.findings().stream()
@@ -72,18 +83,20 @@ final class BuildAnalysis {
         result.suppressed().stream()
             .filter(suppressed -> reporters.test(reporterOf(suppressed.finding().site())))
             .toList(),
-        result.notices().stream().filter(notice -> reporters.test(reporterOf(notice))).toList(),
+        result.notices().stream()
+            .filter(notice -> reporters.test(reporterOf(notice.site())))
+            .toList(),
         result.rules(),
         result.summary(),
-        result.sources());
+        result.sources(),
+        result.coverage().withGaps(gaps),
+        result.docsUrl());
   }
 
+  /** What concerns the whole run belongs to no module, but must not be lost. */
   private Optional<BuildModule> reporterOf(Site site) {
-    return reactor.reporterOf(result.root().resolve(site.file()).normalize());
-  }
-
-  /** A notice that is about the whole run must not be lost. */
-  private Optional<BuildModule> reporterOf(Notice notice) {
-    return notice.site().file().equals(".") ? reactor.firstReporter() : reporterOf(notice.site());
+    return site.file().equals(".")
+        ? reactor.firstReporter()
+        : reactor.reporterOf(result.root().resolve(site.file()).normalize());
   }
 }

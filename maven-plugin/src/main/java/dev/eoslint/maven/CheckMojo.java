@@ -41,9 +41,9 @@ import org.jspecify.annotations.Nullable;
  * modules. All of them belong to the application all the same.
  *
  * <p>The reports hold the findings of all modules. They are written before the first module can
- * fail. Modules may differ in <code>skip</code>, <code>failOn</code>, <code>failOnIncomplete</code>
- * and in where reports go; what concerns the analysis must be the same for all of them and belongs
- * in the parent POM or in the settings file.
+ * fail. Modules may differ in <code>skip</code>, <code>failOn</code>, <code>failOnGaps</code>,
+ * <code>failOnIncomplete</code> and in where reports go; what concerns the analysis must be the
+ * same for all of them and belongs in the parent POM or in the settings file.
  */
 @Mojo(name = "check", defaultPhase = LifecyclePhase.VERIFY, threadSafe = true)
 public final class CheckMojo extends AbstractMojo {
@@ -144,6 +144,15 @@ public final class CheckMojo extends AbstractMojo {
   @Parameter(property = "eoslint.failOnIncomplete", defaultValue = "false")
   private boolean failOnIncomplete;
 
+  /**
+   * Whether a coverage gap in the module, such as Kafka code in an unsupported language, fails the
+   * build. Defaults to the settings file, or else <code>false</code>.
+   *
+   * @since 0.1.0
+   */
+  @Parameter(property = "eoslint.failOnGaps")
+  private @Nullable Boolean failOnGaps;
+
   /** Creates the goal for one execution in one project. */
   @Inject
   public CheckMojo(MavenSession session, MavenProject project, MojoExecution execution) {
@@ -173,7 +182,11 @@ public final class CheckMojo extends AbstractMojo {
           analysis.elapsed(),
           unwritten.isEmpty() ? Optional.of(targets.sarif()) : Optional.empty());
     }
-    new ModuleVerdict(module, ownLevel.orElse(analysis.failOn()), failOnIncomplete)
+    new ModuleVerdict(
+            module,
+            ownLevel.orElse(analysis.failOn()),
+            failOnIncomplete,
+            failOnGaps == null ? analysis.failOnGaps() : failOnGaps)
         .pronounce(unwritten, targets.sarif());
   }
 

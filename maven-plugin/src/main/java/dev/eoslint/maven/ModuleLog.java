@@ -1,12 +1,18 @@
 package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.reports.MavenConsoleLines;
+import dev.eoslint.reports.Printable;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.maven.plugin.logging.Log;
 
@@ -19,7 +25,7 @@ final class ModuleLog {
     this.log = log;
   }
 
-  /** Writes the findings and notices of a module. */
+  /** Writes the findings, notices and coverage gaps of a module. */
   void write(LintResult module) {
     MavenConsoleLines lines = new MavenConsoleLines(module);
     for (Finding finding : module.findings()) {
@@ -27,8 +33,11 @@ final class ModuleLog {
       Stream.concat(finding.path().stream(), finding.related().stream())
           .forEach(place -> log.debug("  " + lines.of(place)));
     }
+    List<CoverageGap> gaps = module.coverage().gaps();
+    gaps.forEach(gap -> log.warn(lines.of(gap)));
+    Set<Site> logged = gaps.stream().map(CoverageGap::site).collect(Collectors.toSet());
     for (Notice notice : module.notices()) {
-      if (notice.level() == Notice.Level.INCOMPLETE) {
+      if (notice.level() == Notice.Level.INCOMPLETE && !logged.contains(notice.site())) {
         log.warn(lines.of(notice));
       } else {
         log.debug(lines.of(notice));
@@ -46,7 +55,7 @@ final class ModuleLog {
   void close(LintResult build, Duration elapsed, Optional<Path> report) {
     log.info(new MavenConsoleLines(build).summary(Optional.of(elapsed)));
     if (!build.findings().isEmpty()) {
-      report.ifPresent(file -> log.info("Report: " + file));
+      report.ifPresent(file -> log.info(Printable.lines("Report: " + file)));
     }
   }
 

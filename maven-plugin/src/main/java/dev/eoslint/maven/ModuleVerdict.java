@@ -18,8 +18,10 @@ import org.apache.maven.plugin.MojoFailureException;
  * @param module what the module reports
  * @param failOn the failing level
  * @param failOnIncomplete whether something that was not analysed is a fault
+ * @param failOnGaps whether a coverage gap fails the build
  */
-record ModuleVerdict(LintResult module, FailingLevel failOn, boolean failOnIncomplete) {
+record ModuleVerdict(
+    LintResult module, FailingLevel failOn, boolean failOnIncomplete, boolean failOnGaps) {
 
   /**
    * Passes, or throws what ends the build. A fault is told rather than findings, since more
@@ -28,7 +30,8 @@ record ModuleVerdict(LintResult module, FailingLevel failOn, boolean failOnIncom
    * @param unwritten reports that could not be written
    * @param report where the report lies
    * @throws MojoExecutionException when a report is missing or the analysis is incomplete
-   * @throws MojoFailureException when findings reach the failing level
+   * @throws MojoFailureException when findings reach the failing level, or on a gap with {@code
+   *     failOnGaps}
    */
   void pronounce(List<ReportNotWritable> unwritten, Path report)
       throws MojoExecutionException, MojoFailureException {
@@ -45,6 +48,11 @@ record ModuleVerdict(LintResult module, FailingLevel failOn, boolean failOnIncom
       throw new MojoFailureException(
           "eoslint found %s, and 'failOn' is '%s': see the lines above or the report '%s'."
               .formatted(counts(), failOn.word(), report));
+    }
+    if (failOnGaps && !module.coverage().gaps().isEmpty()) {
+      throw new MojoFailureException(
+          "eoslint could not check everything, and 'failOnGaps' is set: see the coverage gaps"
+              + " above.");
     }
   }
 

@@ -5,8 +5,8 @@ import static dev.eoslint.maven.Results.incomplete;
 import static dev.eoslint.maven.Results.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.maven.BuildModule.Role;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class BuildAnalysisTest {
                 finding("unbuilt/C.java", Severity.ERROR)),
             List.of(
                 incomplete("."), incomplete("billing/Broken.java"), incomplete("unbuilt/D.java")));
-    analysis = new BuildAnalysis(result, reactor, FailingLevel.WARNING, Duration.ZERO);
+    analysis = new BuildAnalysis(result, reactor, LintSettings.defaults(), Duration.ZERO);
   }
 
   @Test

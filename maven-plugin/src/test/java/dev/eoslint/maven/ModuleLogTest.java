@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class ModuleLogTest {
 
+  private static final String EXPLAIN = " (mvn eoslint:explain -Deoslint.rule=a-rule)";
+
   @TempDir private Path root;
 
   private final RecordingLog log = new RecordingLog();
@@ -39,9 +41,31 @@ final class ModuleLogTest {
 
     assertThat(log.lines())
         .containsExactly(
-            "[ERROR] " + root.resolve("A.java") + ":[1,1] a-rule: Something is wrong here.",
-            "[WARNING] " + root.resolve("B.java") + ":[1,1] a-rule: Something is wrong here.",
-            "[INFO] " + root.resolve("C.java") + ":[1,1] a-rule: Something is wrong here.");
+            "[ERROR] "
+                + root.resolve("A.java")
+                + ":[1,1] a-rule: Something is wrong here."
+                + EXPLAIN,
+            "[WARNING] "
+                + root.resolve("B.java")
+                + ":[1,1] a-rule: Something is wrong here."
+                + EXPLAIN,
+            "[INFO] "
+                + root.resolve("C.java")
+                + ":[1,1] a-rule: Something is wrong here."
+                + EXPLAIN);
+  }
+
+  @Test
+  void logsAGapInsteadOfItsNotice() {
+    new ModuleLog(log)
+        .write(Results.withGapIn("A.java", result(root, List.of(), List.of(incomplete("A.java")))));
+
+    assertThat(log.lines())
+        .filteredOn(line -> line.startsWith("[WARNING]"))
+        .containsExactly(
+            "[WARNING] "
+                + root.resolve("A.java")
+                + ":[1,1] coverage gap (unreadable-file): It cannot be parsed. Fix: Correct it.");
   }
 
   @Test

@@ -25,15 +25,32 @@ final class ModuleVerdictTest {
   @TempDir private Path root;
 
   @Test
+  void gapsFailOnlyOnRequest() {
+    LintResult result = Results.withGapIn("compose.yml", findings());
+
+    assertThatCode(
+            () ->
+                new ModuleVerdict(result, FailingLevel.NEVER, true, false)
+                    .pronounce(List.of(), REPORT))
+        .doesNotThrowAnyException();
+    assertThatExceptionOfType(MojoFailureException.class)
+        .isThrownBy(
+            () ->
+                new ModuleVerdict(result, FailingLevel.NEVER, false, true)
+                    .pronounce(List.of(), REPORT))
+        .withMessageContaining("'failOnGaps'");
+  }
+
+  @Test
   void findingsBelowTheLevelPass() {
-    ModuleVerdict verdict = new ModuleVerdict(findings(), FailingLevel.NEVER, false);
+    ModuleVerdict verdict = new ModuleVerdict(findings(), FailingLevel.NEVER, false, false);
 
     assertThatCode(() -> verdict.pronounce(List.of(), REPORT)).doesNotThrowAnyException();
   }
 
   @Test
   void findingsFailTheBuild() {
-    ModuleVerdict verdict = new ModuleVerdict(findings(), FailingLevel.WARNING, false);
+    ModuleVerdict verdict = new ModuleVerdict(findings(), FailingLevel.WARNING, false, false);
 
     assertThatExceptionOfType(MojoFailureException.class)
         .isThrownBy(() -> verdict.pronounce(List.of(), REPORT))
@@ -47,17 +64,21 @@ final class ModuleVerdictTest {
     LintResult result = result(root, List.of(), List.of(incomplete("A.java")));
 
     assertThatCode(
-            () -> new ModuleVerdict(result, FailingLevel.INFO, false).pronounce(List.of(), REPORT))
+            () ->
+                new ModuleVerdict(result, FailingLevel.INFO, false, false)
+                    .pronounce(List.of(), REPORT))
         .doesNotThrowAnyException();
     assertThatExceptionOfType(MojoExecutionException.class)
         .isThrownBy(
-            () -> new ModuleVerdict(result, FailingLevel.INFO, true).pronounce(List.of(), REPORT))
+            () ->
+                new ModuleVerdict(result, FailingLevel.INFO, true, false)
+                    .pronounce(List.of(), REPORT))
         .withMessageStartingWith("The analysis is incomplete");
   }
 
   @Test
   void missingReportIsToldRatherThanFindings() {
-    ModuleVerdict verdict = new ModuleVerdict(findings(), FailingLevel.WARNING, false);
+    ModuleVerdict verdict = new ModuleVerdict(findings(), FailingLevel.WARNING, false, false);
 
     assertThatExceptionOfType(MojoExecutionException.class)
         .isThrownBy(() -> verdict.pronounce(List.of(unwritable()), REPORT))

@@ -1,7 +1,9 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.analyzer.lint.Coverage;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSummary;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
@@ -48,5 +50,24 @@ final class Results {
                 false));
     return new LintResult(
         root, findings, List.of(), notices, List.of(), new LintSummary(3, 0, 1, true), sources);
+  }
+
+  static LintResult withGapIn(String file, LintResult result) {
+    CoverageGap gap =
+        new CoverageGap(
+            Site.startOf(file),
+            CoverageGap.Kind.UNREADABLE_FILE,
+            "It cannot be parsed.",
+            "Correct it.");
+    return new LintResult(
+        result.root(),
+        result.findings(),
+        result.suppressed(),
+        result.notices(),
+        result.rules(),
+        result.summary(),
+        result.sources(),
+        Coverage.EMPTY.withGaps(List.of(gap)),
+        result.docsUrl());
   }
 }

@@ -4,7 +4,7 @@ import static dev.eoslint.maven.Results.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.maven.SharedAnalyses.Shared;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,7 +107,7 @@ final class SharedAnalysesTest {
     return new BuildAnalysis(
         result(root, List.of(), List.of()),
         new Reactor(List.of()),
-        FailingLevel.WARNING,
+        LintSettings.defaults(),
         Duration.ZERO);
   }
 

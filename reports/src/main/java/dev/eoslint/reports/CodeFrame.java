@@ -2,7 +2,6 @@ package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Severity;
-import dev.eoslint.analyzer.source.SourceText;
 
 /**
  * The line of a finding with the line above and carets below the range. Of a range over several
@@ -18,10 +17,10 @@ final class CodeFrame {
 
   private static final String CUT = "…";
 
-  private final SourceText text;
+  private final Excerpt text;
   private final Site site;
 
-  CodeFrame(SourceText text, Site site) {
+  CodeFrame(Excerpt text, Site site) {
     this.text = text;
     this.site = site;
   }

@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
@@ -12,6 +13,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -25,6 +27,7 @@ public final class ConsoleReport implements Report {
   private final Path workingFolder;
   private final OutputStream diagnostics;
   private final Optional<Duration> elapsed;
+  private final boolean listGaps;
 
   /**
    * Creates the report.
@@ -39,10 +42,25 @@ public final class ConsoleReport implements Report {
       Path workingFolder,
       OutputStream diagnostics,
       Optional<Duration> elapsed) {
+    this(style, workingFolder, diagnostics, elapsed, false);
+  }
+
+  private ConsoleReport(
+      ConsoleStyle style,
+      Path workingFolder,
+      OutputStream diagnostics,
+      Optional<Duration> elapsed,
+      boolean listGaps) {
     this.style = style;
     this.workingFolder = workingFolder.toAbsolutePath().normalize();
     this.diagnostics = diagnostics;
     this.elapsed = elapsed;
+    this.listGaps = listGaps;
+  }
+
+  /** Returns a report that lists each coverage gap instead of only counting them. */
+  public ConsoleReport withGapList() {
+    return new ConsoleReport(style, workingFolder, diagnostics, elapsed, true);
   }
 
   @Override
@@ -59,14 +77,12 @@ public final class ConsoleReport implements Report {
     private final Writer rest;
     private final Sources sources;
     private final Palette palette = new Palette(style == ConsoleStyle.COLORED_FRAMES);
-    private final RulePages pages;
 
     Printer(LintResult result, Writer findings, Writer rest) {
       this.result = result;
       this.findings = findings;
       this.rest = rest;
       this.sources = new Sources(result);
-      this.pages = new RulePages(result);
     }
 
     void print() throws IOException {
@@ -77,8 +93,30 @@ public final class ConsoleReport implements Report {
       for (Notice notice : result.notices()) {
         rest.write(line(notice));
       }
+      printGaps(result.coverage().gaps());
       rest.write(SummaryLine.of(result, elapsed, SummaryLine::explainOnCommandLine) + "\n");
       rest.flush();
+    }
+
+    private void printGaps(List<CoverageGap> gaps) throws IOException {
+      if (gaps.isEmpty()) {
+        return;
+      }
+      if (listGaps) {
+        for (CoverageGap gap : gaps) {
+          rest.write(line(gap));
+        }
+      }
+      rest.write(
+          "Not checked: "
+              + SummaryLine.ofGaps(gaps)
+              + (listGaps ? ".\n" : ". For details, run with --show-gaps.\n"));
+    }
+
+    private String line(CoverageGap gap) {
+      return "%s: gap: %s [%s]\n"
+          .formatted(
+              position(gap.site()), Printable.oneLine(Wording.of(gap)), Wording.of(gap.kind()));
     }
 
     private String line(Finding finding) {
@@ -86,7 +124,7 @@ public final class ConsoleReport implements Report {
           .formatted(
               position(finding.site()),
               finding.severity().word(),
-              Printable.oneLine(finding.message()),
+              Printable.oneLine(Wording.of(finding)),
               finding.rule());
     }
 
@@ -110,6 +148,8 @@ public final class ConsoleReport implements Report {
           .append(palette.strong(Printable.oneLine(finding.message())))
           .append('\n')
           .append(frame(finding));
+      appendIndented(block, "why", Printable.oneLine(finding.why()));
+      appendIndented(block, "fix", Printable.oneLine(finding.fix()));
       int step = 1;
       for (RelatedSite call : finding.path()) {
         appendIndented(block, "call " + step++, labelled(call));
@@ -117,19 +157,21 @@ public final class ConsoleReport implements Report {
       for (RelatedSite place : finding.related()) {
         appendIndented(block, "see", labelled(place));
       }
-      pages.address(finding.rule()).ifPresent(page -> appendIndented(block, "help", page));
+      appendIndented(block, "help", SummaryLine.explainOnCommandLine(finding.rule()));
       return block.append('\n').toString();
     }
 
     private String frame(Finding finding) {
       return sources
-          .text(finding.site().file())
+          .excerpt(finding)
           .map(text -> new CodeFrame(text, finding.site()).print(palette, finding.severity()))
           .orElse("");
     }
 
     private void appendIndented(StringBuilder block, String word, String text) {
-      block.append("  ").append(palette.guide(word + ":")).append(' ').append(text).append('\n');
+      if (!text.isEmpty()) {
+        block.append("  ").append(palette.guide(word + ":")).append(' ').append(text).append('\n');
+      }
     }
 
     private String labelled(RelatedSite place) {
@@ -139,11 +181,7 @@ public final class ConsoleReport implements Report {
     private String position(Site site) {
       Path file = result.root().resolve(site.file()).toAbsolutePath().normalize();
       Path shown = file.startsWith(workingFolder) ? workingFolder.relativize(file) : file;
-      return Printable.oneLine(shown.toString())
-          + ":"
-          + site.startLine()
-          + ":"
-          + site.startColumn();
+      return Printable.path(shown.toString()) + ":" + site.startLine() + ":" + site.startColumn();
     }
   }
 }

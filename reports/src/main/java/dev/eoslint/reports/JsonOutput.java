@@ -28,7 +28,7 @@ final class JsonOutput {
   static void write(OutputStream out, Document document) throws IOException {
     // The encoder of the JDK puts a question mark where a sole surrogate stands; the one of Jackson
     // would fail.
-    Writer writer = new OutputStreamWriter(out, StandardCharsets.UTF_8);
+    Writer writer = new LogSafeJsonWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
     try (JsonGenerator json = FACTORY.createGenerator(writer)) {
       json.setPrettyPrinter(prettyPrinter());
       document.writeTo(json);

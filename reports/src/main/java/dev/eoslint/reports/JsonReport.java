@@ -1,9 +1,11 @@
 package dev.eoslint.reports;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.eoslint.analyzer.lint.Coverage;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSummary;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
@@ -80,6 +82,7 @@ public final class JsonReport implements Report {
       }
       json.writeEndArray();
       writeDiagnostics();
+      writeCoverage(result.coverage());
       json.writeEndObject();
     }
 
@@ -103,6 +106,8 @@ public final class JsonReport implements Report {
       json.writeStringField("severity", finding.severity().word());
       json.writeStringField("confidence", finding.confidence().word());
       json.writeStringField("message", finding.message());
+      json.writeStringField("why", finding.why());
+      json.writeStringField("fix", finding.fix());
       writeLocation(finding.site());
       writeLabelled("related", finding.related());
       writeLabelled("path", finding.path());
@@ -134,6 +139,26 @@ public final class JsonReport implements Report {
         json.writeEndObject();
       }
       json.writeEndArray();
+    }
+
+    private void writeCoverage(Coverage coverage) throws IOException {
+      json.writeObjectFieldStart("coverage");
+      json.writeNumberField("producers", coverage.producers());
+      json.writeNumberField("consumers", coverage.consumers());
+      json.writeNumberField("streamsApplications", coverage.streamsApplications());
+      json.writeNumberField("pipelines", coverage.pipelines());
+      json.writeNumberField("partlyKnownClients", coverage.partlyKnownClients());
+      json.writeArrayFieldStart("gaps");
+      for (CoverageGap gap : coverage.gaps()) {
+        json.writeStartObject();
+        json.writeStringField("kind", Wording.of(gap.kind()));
+        json.writeStringField("reason", gap.reason());
+        json.writeStringField("remedy", gap.remedy());
+        writeLocation(gap.site());
+        json.writeEndObject();
+      }
+      json.writeEndArray();
+      json.writeEndObject();
     }
 
     private void writeLocation(Site site) throws IOException {

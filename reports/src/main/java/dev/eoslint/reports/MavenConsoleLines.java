@@ -1,11 +1,13 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.source.Notice;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,20 +19,29 @@ import java.util.Optional;
 public final class MavenConsoleLines {
 
   private final LintResult result;
-  private final RulePages pages;
 
   /** Creates the lines of {@code result}. */
   public MavenConsoleLines(LintResult result) {
     this.result = result;
-    this.pages = new RulePages(result);
   }
 
-  /** Returns {@code /absolute/path:[line,column] rule-name: message (address of the rule page)}. */
+  /**
+   * Returns {@code /absolute/path:[line,column] rule-name: message, why and fix (explain goal)}.
+   */
   public String of(Finding finding) {
-    String page = pages.address(finding.rule()).map(address -> " (" + address + ")").orElse("");
-    return "%s %s: %s%s"
+    return "%s %s: %s (%s)"
         .formatted(
-            position(finding.site()), finding.rule(), Printable.oneLine(finding.message()), page);
+            position(finding.site()),
+            finding.rule(),
+            Printable.oneLine(Wording.of(finding)),
+            explainGoal(finding.rule()));
+  }
+
+  /** Returns {@code /absolute/path:[line,column] coverage gap (kind): reason and remedy}. */
+  public String of(CoverageGap gap) {
+    return "%s coverage gap (%s): %s"
+        .formatted(
+            position(gap.site()), Wording.of(gap.kind()), Printable.oneLine(Wording.of(gap)));
   }
 
   /** Returns {@code /absolute/path:[line,column] message}. */
@@ -49,7 +60,13 @@ public final class MavenConsoleLines {
    * @param elapsed how long the run took; not told when empty
    */
   public String summary(Optional<Duration> elapsed) {
-    return SummaryLine.of(result, elapsed, rule -> "mvn eoslint:explain -Deoslint.rule=" + rule);
+    List<CoverageGap> gaps = result.coverage().gaps();
+    return (gaps.isEmpty() ? "" : "Not checked: " + SummaryLine.ofGaps(gaps) + ". ")
+        + SummaryLine.of(result, elapsed, MavenConsoleLines::explainGoal);
+  }
+
+  private static String explainGoal(String rule) {
+    return "mvn eoslint:explain -Deoslint.rule=" + rule;
   }
 
   private String position(Site site) {

@@ -1,20 +1,44 @@
 package dev.eoslint.reports;
 
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /**
  * Makes text harmless that comes from the analysed sources.
  *
  * <p>A file under analysis must not be able to move the cursor, colour the terminal, reverse the
- * reading direction, or fake a second line.
+ * reading direction, fake a second line, or give a command to the CI server that reads the log.
  */
-final class Printable {
+public final class Printable {
 
   private static final char REPLACEMENT = '\uFFFD';
 
+  /**
+   * GitHub Actions, Azure Pipelines and TeamCity obey {@code ##[}, {@code ##vso[} and {@code
+   * ##teamcity[} anywhere in a line.
+   */
+  private static final Pattern INLINE_COMMAND = Pattern.compile("##(?=[a-zA-Z]*+\\[)");
+
+  /** GitHub Actions trims a line before it looks for a workflow command. */
+  private static final Pattern LEADING_COMMAND = Pattern.compile("^\\h*+::");
+
   private Printable() {}
+
+  /** Returns a text of several lines, such as an error message, with each line made harmless. */
+  public static String lines(String text) {
+    return text.lines().map(Printable::oneLine).collect(Collectors.joining("\n"));
+  }
+
+  /**
+   * Returns a path that is safe at the start of a line and, where possible, still names its file.
+   */
+  static String path(String path) {
+    return oneLine(LEADING_COMMAND.matcher(path).find() ? "./" + path : path);
+  }
 
   /** Returns {@code text} on one line, with nothing in it that a terminal obeys. */
   static String oneLine(String text) {
-    return replace(text, ' ');
+    return LEADING_COMMAND.matcher(replace(text, ' ')).replaceFirst(REPLACEMENT + ":");
   }
 
   /** Returns a line of a source file as it is, tabs included, but for what a terminal obeys. */
@@ -34,10 +58,10 @@ final class Printable {
         result.append(isObeyed(character) ? REPLACEMENT : character);
       }
     }
-    return result.toString();
+    return INLINE_COMMAND.matcher(result).replaceAll("#" + REPLACEMENT);
   }
 
-  private static boolean isObeyed(char character) {
+  static boolean isObeyed(char character) {
     return Character.isISOControl(character)
         || isDirectionMark(character)
         || Character.getType(character) == Character.LINE_SEPARATOR
@@ -45,7 +69,10 @@ final class Printable {
   }
 
   private static boolean isDirectionMark(char character) {
-    return (character >= '\u202A' && character <= '\u202E')
+    return character == '\u061C'
+        || character == '\u200E'
+        || character == '\u200F'
+        || (character >= '\u202A' && character <= '\u202E')
         || (character >= '\u2066' && character <= '\u2069');
   }
 }

@@ -31,8 +31,7 @@ public final class RuleExplanation {
         + fact("default", onByDefault ? "on" : "off")
         + fact("since", "eoslint " + rule.since())
         + fact("kafka", rule.kafkaVersions())
-        + fact("tags", String.join(", ", rule.tags()))
-        + fact("page", rule.pageUrl());
+        + fact("tags", String.join(", ", rule.tags()));
   }
 
   private static String fact(String name, String value) {

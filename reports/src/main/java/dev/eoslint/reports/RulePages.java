@@ -14,7 +14,14 @@ final class RulePages {
   RulePages(LintResult result) {
     this.addresses =
         result.rules().stream()
-            .collect(Collectors.toMap(RuleDescription::name, RuleDescription::pageUrl));
+            .collect(
+                Collectors.toMap(
+                    RuleDescription::name,
+                    rule ->
+                        result
+                            .docsUrl()
+                            .map(url -> url.pageOf(rule.name()))
+                            .orElseGet(rule::pageUrl)));
   }
 
   /** Returns the address of the page of {@code rule}; empty when the rule was not active. */

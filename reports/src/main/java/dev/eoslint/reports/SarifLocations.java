@@ -2,11 +2,8 @@ package dev.eoslint.reports;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.source.SourceText;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Writes places as SARIF {@code location} objects. */
 final class SarifLocations {
@@ -38,9 +35,9 @@ final class SarifLocations {
   /**
    * Writes a place with the lines around it.
    *
-   * @param text the text of the file; without it there are no lines to show
+   * @param text the lines to show, if any
    */
-  void write(Site site, Optional<SourceText> text) throws IOException {
+  void write(Site site, Optional<Excerpt> text) throws IOException {
     json.writeStartObject();
     writePhysicalLocation(site, text);
     json.writeEndObject();
@@ -63,7 +60,7 @@ final class SarifLocations {
     json.writeEndObject();
   }
 
-  private void writePhysicalLocation(Site site, Optional<SourceText> text) throws IOException {
+  private void writePhysicalLocation(Site site, Optional<Excerpt> text) throws IOException {
     json.writeObjectFieldStart("physicalLocation");
     json.writeObjectFieldStart("artifactLocation");
     json.writeStringField("uri", RelativeUri.of(prefix + site.file()));
@@ -81,14 +78,13 @@ final class SarifLocations {
     json.writeEndObject();
   }
 
-  private void writeContext(Site site, SourceText text) throws IOException {
-    int first = Math.max(site.startLine() - 1, 1);
-    int last = Math.min(site.endLine() + 1, lastLine(text));
-    String lines =
-        IntStream.rangeClosed(first, last).mapToObj(text::line).collect(Collectors.joining("\n"));
-    // The standard wants the context to be larger than the region.
-    boolean larger = first < site.startLine() || last > site.endLine();
-    if (!larger || lines.length() > LONGEST_CONTEXT) {
+  private void writeContext(Site site, Excerpt text) throws IOException {
+    int first = text.firstLine();
+    int last = text.lastLine();
+    String lines = String.join("\n", text.lines());
+    // The standard wants the context to be a proper superset of the region.
+    boolean larger = first < site.startLine() || last > site.endLine() || site.startColumn() > 1;
+    if (last < site.endLine() || !larger || lines.length() > LONGEST_CONTEXT) {
       return;
     }
     json.writeObjectFieldStart("contextRegion");
@@ -98,11 +94,5 @@ final class SarifLocations {
     json.writeStringField("text", lines);
     json.writeEndObject();
     json.writeEndObject();
-  }
-
-  /** Returns the number of the last line that is not just what follows the final line end. */
-  private static int lastLine(SourceText text) {
-    int last = text.lineCount();
-    return text.line(last).isEmpty() ? last - 1 : last;
   }
 }

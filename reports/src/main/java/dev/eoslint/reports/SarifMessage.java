@@ -26,7 +26,7 @@ final class SarifMessage {
    */
   static void write(JsonGenerator json, Finding finding) throws IOException {
     String links = links(finding.related());
-    writeMessage(json, withoutLinks(finding.message()) + links);
+    writeMessage(json, withoutLinks(Wording.of(finding)) + links);
   }
 
   private static void writeMessage(JsonGenerator json, String text) throws IOException {

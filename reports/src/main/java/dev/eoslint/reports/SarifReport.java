@@ -1,16 +1,17 @@
 package dev.eoslint.reports;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.eoslint.analyzer.lint.DocsUrl;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RuleDescription;
-import dev.eoslint.analyzer.source.Notice;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The result in the Static Analysis Results Interchange Format 2.1.0, for code scanning and
@@ -59,7 +60,7 @@ public final class SarifReport implements Report {
     List<RuleDescription> rules =
         result.rules().stream().sorted(Comparator.comparing(RuleDescription::name)).toList();
     json.writeStartObject();
-    writeTool(json, rules);
+    writeTool(json, rules, result.docsUrl());
     json.writeStringField("columnKind", "utf16CodeUnits");
     writeAutomationDetails(json);
     writeRoot(json, result.root());
@@ -68,16 +69,19 @@ public final class SarifReport implements Report {
     json.writeEndObject();
   }
 
-  private void writeTool(JsonGenerator json, List<RuleDescription> rules) throws IOException {
+  private void writeTool(JsonGenerator json, List<RuleDescription> rules, Optional<DocsUrl> docs)
+      throws IOException {
     json.writeObjectFieldStart("tool");
     json.writeObjectFieldStart("driver");
     json.writeStringField("name", Tool.NAME);
     json.writeStringField("version", options.toolVersion());
     json.writeStringField("semanticVersion", options.toolVersion());
-    json.writeStringField("informationUri", Tool.HOME);
+    if (docs.isPresent()) {
+      json.writeStringField("informationUri", docs.get().base());
+    }
     json.writeArrayFieldStart("rules");
     for (RuleDescription rule : rules) {
-      SarifRule.write(json, rule);
+      SarifRule.write(json, rule, docs);
     }
     json.writeEndArray();
     json.writeEndObject();
@@ -114,26 +118,9 @@ public final class SarifReport implements Report {
       json.writeStringField("startTimeUtc", options.period().get().start().toString());
       json.writeStringField("endTimeUtc", options.period().get().end().toString());
     }
-    if (!result.notices().isEmpty()) {
-      json.writeArrayFieldStart("toolExecutionNotifications");
-      for (Notice notice : result.notices()) {
-        writeNotification(json, notice, locations);
-      }
-      json.writeEndArray();
-    }
+    new SarifNotifications(json, locations).write(result);
     json.writeEndObject();
     json.writeEndArray();
-  }
-
-  private static void writeNotification(JsonGenerator json, Notice notice, SarifLocations locations)
-      throws IOException {
-    json.writeStartObject();
-    json.writeStringField("level", notice.level() == Notice.Level.INCOMPLETE ? "error" : "note");
-    SarifMessage.write(json, notice.message());
-    json.writeArrayFieldStart("locations");
-    locations.write(notice.site());
-    json.writeEndArray();
-    json.writeEndObject();
   }
 
   private void writeResults(JsonGenerator json, LintResult result, SarifResults results)

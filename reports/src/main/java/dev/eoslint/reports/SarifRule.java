@@ -1,10 +1,12 @@
 package dev.eoslint.reports;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.eoslint.analyzer.lint.DocsUrl;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.Severity;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Writes a rule as a SARIF {@code reportingDescriptor}. */
@@ -18,7 +20,8 @@ final class SarifRule {
 
   private SarifRule() {}
 
-  static void write(JsonGenerator json, RuleDescription rule) throws IOException {
+  static void write(JsonGenerator json, RuleDescription rule, Optional<DocsUrl> docs)
+      throws IOException {
     json.writeStartObject();
     json.writeStringField("id", rule.name());
     json.writeStringField("name", pascalCase(rule.name()));
@@ -28,7 +31,9 @@ final class SarifRule {
     json.writeStringField("text", PlainPage.of(rule.page().text()));
     json.writeStringField("markdown", rule.page().text());
     json.writeEndObject();
-    json.writeStringField("helpUri", rule.pageUrl());
+    if (docs.isPresent()) {
+      json.writeStringField("helpUri", docs.get().pageOf(rule.name()));
+    }
     json.writeObjectFieldStart("defaultConfiguration");
     json.writeStringField("level", level(rule.severity()));
     json.writeEndObject();

@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -31,6 +32,14 @@ final class Sources {
       lastPath = path;
     }
     return last;
+  }
+
+  /**
+   * Returns the lines that may be shown with {@code finding}; empty when its file is not in the
+   * scope of the run.
+   */
+  Optional<Excerpt> excerpt(Finding finding) {
+    return text(finding.site().file()).map(text -> Excerpt.of(text, finding));
   }
 
   /**

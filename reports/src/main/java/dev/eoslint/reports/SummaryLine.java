@@ -1,42 +1,38 @@
 package dev.eoslint.reports;
 
+import static dev.eoslint.reports.Wording.counted;
+
+import dev.eoslint.analyzer.lint.Coverage;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
-import dev.eoslint.analyzer.source.Notice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
-/** The one line that closes a run. */
+/** The last line of a run: what was analyzed, what was found and what was not checked. */
 final class SummaryLine {
 
   private SummaryLine() {}
 
   /**
-   * Returns what was analysed and found.
+   * Returns the summary.
    *
-   * @param elapsed how long it took; not told when empty
-   * @param explain from a rule name to the command that explains the rule
+   * @param elapsed how long the run took; omitted when empty
+   * @param explain maps a rule name to the command that explains the rule
    */
   static String of(LintResult result, Optional<Duration> elapsed, UnaryOperator<String> explain) {
     StringBuilder line = new StringBuilder(analyzed(result, elapsed));
-    if (!result.summary().usesKafka() && result.findings().isEmpty()) {
-      line.append(" Nothing here uses Kafka, so there was nothing to check.");
-    } else {
-      line.append(' ').append(found(result)).append('.');
-    }
-    long incomplete =
-        result.notices().stream()
-            .filter(notice -> notice.level() == Notice.Level.INCOMPLETE)
-            .count();
-    if (incomplete > 0) {
-      line.append(" The analysis is incomplete: ")
-          .append(counted(incomplete, "notice"))
-          .append(incomplete == 1 ? " says why." : " say why.");
+    line.append(understood(result.coverage())).append(' ').append(outcome(result));
+    if (result.incomplete()) {
+      line.append(" The analysis is incomplete.");
     }
     worst(result)
         .ifPresent(
@@ -47,6 +43,35 @@ final class SummaryLine {
   /** Returns the command that explains a rule on the command line. */
   static String explainOnCommandLine(String rule) {
     return "eoslint explain " + rule;
+  }
+
+  /** Returns the gaps counted by kind: {@code 2 coverage gaps (unsupported language: 2)}. */
+  static String ofGaps(List<CoverageGap> gaps) {
+    Map<CoverageGap.Kind, Long> counts =
+        gaps.stream()
+            .collect(Collectors.groupingBy(CoverageGap::kind, TreeMap::new, Collectors.counting()));
+    return counted(gaps.size(), "coverage gap")
+        + counts.entrySet().stream()
+            .map(kind -> Wording.of(kind.getKey()).replace('-', ' ') + ": " + kind.getValue())
+            .collect(Collectors.joining(", ", " (", ")"));
+  }
+
+  private static String understood(Coverage coverage) {
+    List<String> parts = new ArrayList<>();
+    addCount(parts, coverage.producers(), "producer");
+    addCount(parts, coverage.consumers(), "consumer");
+    addCount(parts, coverage.streamsApplications(), "Streams application");
+    addCount(parts, coverage.pipelines(), "pipeline");
+    if (parts.isEmpty()) {
+      return "";
+    }
+    String partlyKnown =
+        coverage.partlyKnownClients() == 0
+            ? ""
+            : "; the settings of "
+                + counted(coverage.partlyKnownClients(), "client")
+                + " are not fully known";
+    return " Checked " + String.join(", ", parts) + partlyKnown + ".";
   }
 
   private static String analyzed(LintResult result, Optional<Duration> elapsed) {
@@ -67,23 +92,25 @@ final class SummaryLine {
     return tenths / 10 + "." + tenths % 10;
   }
 
-  private static String found(LintResult result) {
+  private static String outcome(LintResult result) {
+    boolean allChecked = result.coverage().gaps().isEmpty();
+    if (allChecked && !result.summary().usesKafka() && result.findings().isEmpty()) {
+      return "Nothing here uses Kafka, so there was nothing to check.";
+    }
     List<String> parts = new ArrayList<>();
-    addCount(parts, result, Severity.ERROR, "error");
-    addCount(parts, result, Severity.WARNING, "warning");
-    addCount(parts, result, Severity.INFO, "info");
+    addCount(parts, result.count(Severity.ERROR), "error");
+    addCount(parts, result.count(Severity.WARNING), "warning");
+    addCount(parts, result.count(Severity.INFO), "info");
     if (parts.isEmpty()) {
-      parts.add("No findings");
+      parts.add(allChecked ? "No findings" : "No findings in what could be checked");
     }
     if (!result.suppressed().isEmpty()) {
       parts.add(result.suppressed().size() + " suppressed");
     }
-    return String.join(", ", parts);
+    return String.join(", ", parts) + ".";
   }
 
-  private static void addCount(
-      List<String> parts, LintResult result, Severity severity, String noun) {
-    int count = result.count(severity);
+  private static void addCount(List<String> parts, int count, String noun) {
     if (count > 0) {
       parts.add(counted(count, noun));
     }
@@ -94,9 +121,5 @@ final class SummaryLine {
         .max(
             Comparator.comparing(Finding::severity)
                 .thenComparing(Comparator.<Finding>naturalOrder().reversed()));
-  }
-
-  private static String counted(long count, String noun) {
-    return count + " " + noun + (count == 1 ? "" : "s");
   }
 }

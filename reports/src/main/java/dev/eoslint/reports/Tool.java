@@ -4,7 +4,6 @@ package dev.eoslint.reports;
 final class Tool {
 
   static final String NAME = "eoslint";
-  static final String HOME = "https://eoslint.dev";
 
   private Tool() {}
 }

@@ -130,6 +130,7 @@ final class CodeFrameTest {
   }
 
   private static String print(SourceText text, Site site) {
-    return new CodeFrame(text, site).print(new Palette(false), Severity.ERROR);
+    Excerpt unmasked = new Excerpt(1, text.content().lines().toList());
+    return new CodeFrame(unmasked, site).print(new Palette(false), Severity.ERROR);
   }
 }

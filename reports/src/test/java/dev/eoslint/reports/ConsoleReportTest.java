@@ -56,7 +56,7 @@ final class ConsoleReportTest {
             pom.xml:1:1: note: The Kafka version is not known.
             src/main/java/com/acme/orders/Broken.java:1:1: incomplete: The file cannot be parsed.
             Analyzed 42 files (3 in depth). 1 error, 1 warning, 1 suppressed. The analysis is\
-             incomplete: 1 notice says why. To learn more: eoslint explain\
+             incomplete. To learn more: eoslint explain\
              pipeline-reads-uncommitted
             """);
   }
@@ -91,7 +91,7 @@ final class ConsoleReportTest {
 
   @Test
   void letsSourcesNeitherColourTheTerminalNorFakeALine() {
-    String content = "send(\"\u001B[31m\u202Egnp\");";
+    String content = "send(\u001B[31m\u202Egnp);";
     LintResult result =
         new ResultBuilder(root)
             .file("A.java", content)
@@ -105,7 +105,7 @@ final class ConsoleReportTest {
     assertThat(written(ConsoleStyle.PLAIN, result))
         .isEqualTo("A.java:1:1: warning: The id is 'a B.java:1:1: error: b\uFFFD[2J'. [a-rule]\n");
     assertThat(written(ConsoleStyle.FRAMES, result))
-        .contains("send(\"\uFFFD[31m\uFFFDgnp\");")
+        .contains("send(\uFFFD[31m\uFFFDgnp);")
         .doesNotContain(ESCAPE, "\u202E");
   }
 

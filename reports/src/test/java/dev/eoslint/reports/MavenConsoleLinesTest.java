@@ -45,7 +45,7 @@ final class MavenConsoleLinesTest {
             root.resolve(OrderRelaySample.RELAY)
                 + ":[6,5] pipeline-reads-uncommitted: 'isolation.level' is '${orders.isolation}',"
                 + " which is 'read_uncommitted'. Set it to 'read_committed'."
-                + " (https://eoslint.dev/rules/pipeline-reads-uncommitted)");
+                + " (mvn eoslint:explain -Deoslint.rule=pipeline-reads-uncommitted)");
   }
 
   @Test
@@ -111,7 +111,8 @@ final class MavenConsoleLinesTest {
     Finding finding = finding("a-rule", Site.startOf("A.java"), "The id is 'a\r\nb'.");
 
     assertThat(new MavenConsoleLines(new ResultBuilder(root).build()).of(finding))
-        .endsWith("A.java:[1,1] a-rule: The id is 'a  b'.");
+        .endsWith(
+            "A.java:[1,1] a-rule: The id is 'a  b'. (mvn eoslint:explain -Deoslint.rule=a-rule)");
   }
 
   private String line(String path) {

@@ -25,7 +25,6 @@ final class RuleExplanationTest {
                 since       eoslint 0.1.0
                 kafka       kafka-clients 0.11 and later
                 tags        consumer, transactions
-                page        https://eoslint.dev/rules/pipeline-reads-uncommitted
 
                 How to silence it
                 -----------------

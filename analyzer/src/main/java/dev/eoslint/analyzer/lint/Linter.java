@@ -75,7 +75,8 @@ public final class Linter {
 
   /** Returns all that there is to tell about the inputs. What fails becomes a notice. */
   public LintResult lint(LintRequest request) {
-    return DeepStack.call(() -> new LintRun(rules, catalogue, reading, request).result());
+    return DeepStack.call(
+        () -> Redaction.of(new LintRun(rules, catalogue, reading, request).result()));
   }
 
   /**

@@ -1,0 +1,85 @@
+package dev.eoslint.analyzer.lint;
+
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.RelatedSite;
+import dev.eoslint.analyzer.source.Notice;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Removes credentials from the texts of a result.
+ *
+ * <p>Rules quote only the values that they judge, such as ids, topics and addresses. This catches
+ * the credentials embedded in one: in a URL, or in an entry that a stray line continuation joined
+ * to it.
+ */
+final class Redaction {
+
+  private static final String MASK = "***";
+
+  /** The rest of a value: up to the quote that closes it in the message. */
+  private static final String REST = ".*?(?='(?:[.,:;)]?\\s|[.)]?$)|$)";
+
+  /** Group 1 of each is kept, and the rest of the match is masked. */
+  private static final List<Pattern> CREDENTIALS =
+      Stream.of(
+              "(://)\\S{1,500}(?=@)",
+              "((?<![^\\s',])[\\w.-]++:)(?!\\S{0,30}//)\\S{1,500}(?=@[\\w.-])",
+              "(://[^\\s?']{1,500}+\\?)[^\\s']++",
+              "((?:password|passwd|pwd|secret|token|api.?key|access.?key|jaas.config|user.info)\"?"
+                  + " ?= ?+)(?!\\?)"
+                  + REST,
+              "((?:password|secret|jaas.config)\"?: ?)" + REST)
+          .map(regex -> Pattern.compile(regex, Pattern.CASE_INSENSITIVE | Pattern.DOTALL))
+          .toList();
+
+  private Redaction() {}
+
+  static LintResult of(LintResult result) {
+    return new LintResult(
+        result.root(),
+        result.findings().stream().map(Redaction::of).toList(),
+        result.suppressed().stream()
+            .map(each -> new SuppressedFinding(of(each.finding()), of(each.reason())))
+            .toList(),
+        result.notices().stream()
+            .map(each -> new Notice(each.level(), each.site(), of(each.message())))
+            .toList(),
+        result.rules(),
+        result.summary(),
+        result.sources(),
+        result.coverage().withGaps(result.coverage().gaps().stream().map(Redaction::of).toList()),
+        result.docsUrl());
+  }
+
+  static String of(String text) {
+    String redacted = text;
+    for (Pattern credential : CREDENTIALS) {
+      redacted = credential.matcher(redacted).replaceAll("$1" + MASK);
+    }
+    return redacted;
+  }
+
+  private static Finding of(Finding finding) {
+    return new Finding(
+        finding.rule(),
+        finding.severity(),
+        finding.confidence(),
+        of(finding.message()),
+        finding.site(),
+        of(finding.related()),
+        of(finding.path()),
+        of(finding.why()),
+        of(finding.fix()));
+  }
+
+  private static CoverageGap of(CoverageGap gap) {
+    return new CoverageGap(gap.site(), gap.kind(), of(gap.reason()), of(gap.remedy()));
+  }
+
+  private static List<RelatedSite> of(List<RelatedSite> places) {
+    return places.stream().map(place -> new RelatedSite(place.site(), of(place.label()))).toList();
+  }
+}

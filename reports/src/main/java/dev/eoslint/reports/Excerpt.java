@@ -1,0 +1,133 @@
+package dev.eoslint.reports;
+
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.source.FreeText;
+import dev.eoslint.analyzer.source.SourceText;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The source lines of a finding, as far as a report may show them.
+ *
+ * <p>No list of words recognizes every secret, so data is masked unless it is known to be public:
+ * the finding itself quotes it, or it belongs to one of the {@link PublicSettings}. In Java the
+ * data is the literals and comments. In other files everything is data, and the lines around the
+ * finding are left out. Masking keeps every column in place.
+ *
+ * @param firstLine the 1-based number of the first line
+ * @param lines the masked lines, without line ends
+ */
+record Excerpt(int firstLine, List<String> lines) {
+
+  private static final Pattern TOKEN = Pattern.compile("[^\\s=:,\"']++");
+  private static final Pattern LEADING_KEY =
+      Pattern.compile("[\"']?([\\w.\\[\\]-]++)[\"']? *+[=:]");
+  private static final Pattern KEY_BEFORE_SITE =
+      Pattern.compile("[\\s-]*+" + LEADING_KEY + "[\\s\"']*+");
+  private static final Pattern PUNCTUATION = Pattern.compile("[-{}\\[\\]\\\\]");
+
+  static Excerpt of(SourceText text, Finding finding) {
+    Set<String> quoted =
+        Stream.concat(
+                TOKEN.matcher(finding.message()).results(), TOKEN.matcher(finding.why()).results())
+            .map(MatchResult::group)
+            .collect(Collectors.toSet());
+    Site site = finding.site();
+    if (site.startLine() > text.lineCount()) {
+      return new Excerpt(site.startLine(), List.of());
+    }
+    return text.path().endsWith(".java") ? ofJava(text, site, quoted) : ofData(text, site, quoted);
+  }
+
+  int lastLine() {
+    return firstLine + lines.size() - 1;
+  }
+
+  /** Returns a line by its number in the file; empty if it is not part of the excerpt. */
+  String line(int number) {
+    return number < firstLine || number > lastLine() ? "" : lines.get(number - firstLine);
+  }
+
+  private static Excerpt ofJava(SourceText text, Site site, Set<String> quoted) {
+    int first = Math.max(site.startLine() - 1, 1);
+    int last = Math.min(site.endLine() + 1, text.lineCount());
+    int from = text.offset(first, 1);
+    int to = text.offset(last, 1) + text.line(last).length();
+    // A text block or comment can open on any earlier line.
+    String source = text.content().substring(0, to);
+    char[] shown = source.toCharArray();
+    for (FreeText data : FreeText.in(source)) {
+      if (data.end() <= from) {
+        continue;
+      }
+      if (data.isComment()) {
+        mask(shown, data.start(), data.end(), ' ');
+        continue;
+      }
+      int start = data.start() + data.opener().length();
+      int end =
+          Math.max(
+              start,
+              source.startsWith(data.opener(), data.end() - data.opener().length())
+                  ? data.end() - data.opener().length()
+                  : data.end());
+      String literal = source.substring(start, end);
+      boolean isQuoted = quoted.contains(literal) && site.contains(text.site(start, end));
+      if (!isQuoted
+          && !PublicSettings.isKey(literal)
+          && !PublicSettings.isValue(source, start, end)) {
+        mask(shown, start, end, '*');
+      }
+    }
+    return new Excerpt(first, new String(shown, from, to - from).lines().toList());
+  }
+
+  private static Excerpt ofData(SourceText text, Site site, Set<String> quoted) {
+    String line = text.line(site.startLine());
+    int start = Math.min(site.startColumn() - 1, line.length());
+    int end = site.endLine() == site.startLine() ? site.endColumn() - 1 : line.length();
+    int key = keyOffset(line, start);
+    char[] shown = line.toCharArray();
+
+    Matcher token = TOKEN.matcher(line);
+    while (token.find()) {
+      boolean isPublic =
+          token.start() == key
+              || PUNCTUATION.matcher(token.group()).matches()
+              || (token.start() >= start
+                  && token.start() < end
+                  && (quoted.contains(token.group())
+                      || PublicSettings.isValue(line, token.start(), token.end())));
+      if (!isPublic) {
+        mask(shown, token.start(), token.end(), '*');
+      }
+    }
+    return new Excerpt(site.startLine(), List.of(new String(shown)));
+  }
+
+  /**
+   * Returns where the key of the reported entry starts, or -1. A site is the entry or its value.
+   */
+  private static int keyOffset(String line, int siteStart) {
+    Matcher before = KEY_BEFORE_SITE.matcher(line).region(0, siteStart);
+    if (before.matches()) {
+      return before.start(1);
+    }
+    Matcher inside = LEADING_KEY.matcher(line).region(siteStart, line.length());
+    return inside.lookingAt() ? inside.start(1) : -1;
+  }
+
+  private static void mask(char[] text, int start, int end, char mask) {
+    for (int index = start; index < end; index++) {
+      if (text[index] != '\n' && text[index] != '\r') {
+        text[index] = mask;
+      }
+    }
+  }
+}

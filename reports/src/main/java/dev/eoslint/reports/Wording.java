@@ -1,0 +1,41 @@
+package dev.eoslint.reports;
+
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.rule.Finding;
+import java.util.Locale;
+
+/** The wording that the formats share. */
+final class Wording {
+  private Wording() {}
+
+  /** Returns message, why and fix as one text. */
+  static String of(Finding finding) {
+    String text =
+        finding.why().isEmpty()
+            ? finding.message()
+            : sentence(finding.message()) + " " + finding.why();
+    return withFix(text, finding.fix());
+  }
+
+  /** Returns reason and remedy as one text. */
+  static String of(CoverageGap gap) {
+    return withFix(gap.reason(), gap.remedy());
+  }
+
+  /** Returns the identifier of a kind of gap, such as {@code unsupported-language}. */
+  static String of(CoverageGap.Kind kind) {
+    return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  static String counted(long count, String noun) {
+    return count + " " + noun + (count == 1 ? "" : "s");
+  }
+
+  private static String withFix(String text, String fix) {
+    return fix.isEmpty() ? text : sentence(text) + " Fix: " + fix;
+  }
+
+  private static String sentence(String text) {
+    return text.endsWith(".") || text.endsWith("?") ? text : text + ".";
+  }
+}

@@ -1,0 +1,81 @@
+package dev.eoslint.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.source.SourceText;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ExcerptTest {
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "props.put(\"ssl.key.password\", \"hunter2\");",
+        "String harmlessName = \"hunter2\";",
+        "login(\"topic\", \"hunter2\");",
+        "login(topic, \"hunter2\");",
+        "url(\"jdbc:mysql://app:hunter2@db\");",
+        "jaas(\"user=\\\"a\\\" password=\\\"hunter2\\\";\");",
+        "jaas(\"\"\"\n\n\n hunter2\"\"\");",
+        "/*\n\n\n hunter2 */",
+        "quote('\"', \"hunter2\");",
+        "props.put(\"group.id\", \"a password=hunter2\");"
+      })
+  void masksJavaDataOnTheSameAndAdjacentLines(String secret) {
+    for (String layout : List.of("@\nsend();", "send();\n@", "@ send();", "send(); @")) {
+      assertThat(shown("A.java", layout.replace("@", secret), "send()"))
+          .contains("send();")
+          .doesNotContain("hunter2");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "password: hunter2\nacks: 0\nother: hunter2",
+        "key: |\n  hunter2==\nacks: 0",
+        "acks: 0 # hunter2",
+        "{a: hunter2, acks: 0, b: \"x hunter2\"}",
+        "- name: KEY\n  value: hunter2\n- acks: 0",
+        "hunter2== acks: 0",
+        "run -p hunter2 https://a:hunter2@b acks: 0"
+      })
+  void showsOnlyTheReportedEntryOfOtherFiles(String content) {
+    assertThat(shown("a.yml", content, "acks: 0")).contains("acks: 0").doesNotContain("hunter2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ssl.pasword=hunter2", "hunter2"})
+  void masksTheValueOfTheReportedEntryItself(String site) {
+    assertThat(shown("a.properties", "ssl.pasword=hunter2", site)).isEqualTo("ssl.pasword=*******");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "props.put(\"isolation.level\", \"read_uncommitted\");",
+        "props.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, \"relay-1\");",
+        "@KafkaListener(topics = \"${app.topic}\", groupId = \"billing\")",
+        "send(\"orders\");"
+      })
+  void showsPublicSettingsAndWhatTheFindingQuotes(String line) {
+    assertThat(shown("A.java", line, line)).isEqualTo(line);
+  }
+
+  @Test
+  void masksASecretThatHappensToEqualAQuotedValue() {
+    assertThat(shown("A.java", "login(\"orders\"); send();", "send()"))
+        .isEqualTo("login(\"******\"); send();");
+  }
+
+  private static String shown(String path, String content, String site) {
+    Finding finding =
+        ResultBuilder.finding(
+            "a-rule", ResultBuilder.siteOf(path, content, site), "Topic 'orders' loses records.");
+    return String.join("\n", Excerpt.of(new SourceText(path, content), finding).lines());
+  }
+}
