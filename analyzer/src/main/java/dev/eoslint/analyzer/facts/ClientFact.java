@@ -185,7 +185,7 @@ public final class ClientFact {
       setCopies(
           new Copies.Several(
               creation,
-              "the beans '%s' and '%s' are both made here"
+              "the beans '%s' and '%s' are built by the same code"
                   .formatted(bean.get(), other.bean.get())));
     }
     setCopies(other.copies);

@@ -24,16 +24,17 @@ final class SuppressionWithoutReason {
     return suppressions.all().stream()
         .filter(suppression -> suppression.form() == Suppression.Form.COMMENT)
         .filter(suppression -> suppression.reason().isEmpty() && !suppression.rules().isEmpty())
-        .map(suppression -> Problem.at(suppression.site(), message(suppression)))
+        .map(SuppressionWithoutReason::problem)
         .toList();
   }
 
-  private static String message(Suppression suppression) {
+  private static Problem problem(Suppression suppression) {
     String rules =
         suppression.rules().stream()
             .map(rule -> "'" + rule.name() + "'")
             .collect(Collectors.joining(", "));
-    return "The comment silences %s without a reason. Write after the bracket why it is right here."
-        .formatted(rules);
+    return Problem.at(suppression.site(), "The suppression of %s gives no reason.".formatted(rules))
+        .withWhy("Later readers cannot tell whether it still applies.")
+        .withFix("Add the reason after the closing bracket.");
   }
 }

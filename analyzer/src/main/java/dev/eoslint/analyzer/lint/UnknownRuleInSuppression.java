@@ -11,12 +11,14 @@ import java.util.stream.Stream;
 /** Finds suppressions of rules that do not exist. */
 @RuleInfo(
     name = "unknown-rule-in-suppression",
-    title = "Suppression of a rule that does not exist",
+    title = "Unknown rule in a suppression",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
     tags = {"suppressions"})
 final class UnknownRuleInSuppression {
+
+  private static final String WHY = "The suppression has no effect.";
 
   private UnknownRuleInSuppression() {}
 
@@ -27,13 +29,16 @@ final class UnknownRuleInSuppression {
   private static Stream<Problem> problems(Suppression suppression, RuleCatalogue catalogue) {
     if (suppression.rules().isEmpty()) {
       return Stream.of(
-          Problem.at(
-              suppression.site(),
-              "The comment names no rule and silences nothing."
-                  + " Write 'eoslint:ignore[rule-name] reason'."));
+          Problem.at(suppression.site(), "The suppression names no rule.")
+              .withWhy(WHY)
+              .withFix("Write it as eoslint:ignore[rule-name] followed by the reason."));
     }
     return suppression.rules().stream()
         .filter(rule -> !catalogue.contains(rule.name()))
-        .map(rule -> Problem.at(rule.site(), catalogue.unknown(rule.name())));
+        .map(
+            rule ->
+                Problem.at(rule.site(), catalogue.unknown(rule.name()))
+                    .withWhy(WHY)
+                    .withFix("Use the rule name that the finding shows in brackets."));
   }
 }

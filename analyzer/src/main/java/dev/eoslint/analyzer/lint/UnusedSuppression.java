@@ -11,7 +11,7 @@ import java.util.Set;
 /** Finds suppressions that silence nothing. */
 @RuleInfo(
     name = "unused-suppression",
-    title = "Suppression that silences nothing",
+    title = "Unused suppression",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
@@ -29,12 +29,14 @@ final class UnusedSuppression {
     return suppressions.all().stream()
         .flatMap(suppression -> suppression.rules().stream())
         .filter(rule -> judged.contains(rule.name()) && !suppressions.isUsed(rule))
-        .map(rule -> Problem.at(rule.site(), message(rule)))
+        .map(UnusedSuppression::problem)
         .toList();
   }
 
-  private static String message(RuleName rule) {
-    return "'%s' reports nothing here, so this suppression silences nothing. Remove it."
-        .formatted(rule.name());
+  private static Problem problem(RuleName rule) {
+    return Problem.at(
+            rule.site(), "The suppression of '%s' matches no finding.".formatted(rule.name()))
+        .withWhy("It would hide a future finding here.")
+        .withFix("Remove it, or move it to the line that is reported.");
   }
 }

@@ -109,15 +109,15 @@ public record TransactionScope(
   /** How a transaction is begun and ended. */
   public enum Kind {
     /** {@code beginTransaction} to {@code commitTransaction} or {@code abortTransaction}. */
-    PRODUCER_CALLS("the transaction that 'beginTransaction' opens"),
+    PRODUCER_CALLS("the transaction begins here"),
     /** Spring's {@code KafkaOperations.executeInTransaction}. */
-    EXECUTE_IN_TRANSACTION("the transaction of 'executeInTransaction'"),
+    EXECUTE_IN_TRANSACTION("executeInTransaction() begins the transaction"),
     /** A method whose {@code @Transactional} means a Kafka transaction manager. */
-    TRANSACTIONAL_METHOD("the Kafka transaction of this '@Transactional' method"),
+    TRANSACTIONAL_METHOD("@Transactional begins the Kafka transaction"),
     /** Spring's {@code TransactionTemplate} on a Kafka transaction manager. */
-    TRANSACTION_TEMPLATE("the Kafka transaction of this 'TransactionTemplate'"),
+    TRANSACTION_TEMPLATE("TransactionTemplate begins the Kafka transaction"),
     /** A listener whose container has a Kafka transaction manager. */
-    LISTENER_CONTAINER("the Kafka transaction of the listener container");
+    LISTENER_CONTAINER("the listener container begins the Kafka transaction");
 
     private final String phrase;
 

@@ -51,7 +51,7 @@ public record Wait(
     /**
      * Until something happens.
      *
-     * @param event what it is, for messages: {@code "somebody types something"}
+     * @param event what it is, for messages: {@code "the user enters input"}
      */
     record Until(String event) implements Length {}
   }

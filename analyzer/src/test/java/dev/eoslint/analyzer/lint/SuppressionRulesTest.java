@@ -41,9 +41,7 @@ final class SuppressionRulesTest {
             "4: suppression-without-reason",
             "5: suppression-without-reason");
     assertThat(result.findings().get(0).message())
-        .isEqualTo(
-            "The comment silences 'first-rule' without a reason."
-                + " Write after the bracket why it is right here.");
+        .isEqualTo("The suppression of 'first-rule' gives no reason.");
   }
 
   @Test
@@ -70,15 +68,9 @@ final class SuppressionRulesTest {
                 "Relay.java:4:19",
                 "There is no rule 'no-such-thing'."),
             tuple(
-                "unknown-rule-in-suppression",
-                "Relay.java:5:8",
-                "The comment names no rule and silences nothing."
-                    + " Write 'eoslint:ignore[rule-name] reason'."),
+                "unknown-rule-in-suppression", "Relay.java:5:8", "The suppression names no rule."),
             tuple(
-                "unknown-rule-in-suppression",
-                "Relay.java:6:8",
-                "The comment names no rule and silences nothing."
-                    + " Write 'eoslint:ignore[rule-name] reason'."));
+                "unknown-rule-in-suppression", "Relay.java:6:8", "The suppression names no rule."));
   }
 
   @Test
@@ -92,8 +84,7 @@ final class SuppressionRulesTest {
             tuple(
                 "unused-suppression",
                 "Relay.java:3:47",
-                "'second-rule' reports nothing here, so this suppression silences nothing."
-                    + " Remove it."));
+                "The suppression of 'second-rule' matches no finding."));
   }
 
   @Test

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A rule that reports topics, and brokers that create topics, with too few copies of each record.
+ * A rule that reports topics, and brokers that create topics, with too few replicas of each record.
  *
- * <p>Source: the class documentation of {@code KafkaProducer}, which asks for at least three copies
- * and {@code min.insync.replicas=2} for topics with transactions.
+ * <p>Source: the class documentation of {@code KafkaProducer}, which asks for at least three
+ * replicas and {@code min.insync.replicas=2} for topics with transactions.
  */
 @RuleInfo(
     name = "broker-data-durability",
-    title = "Topics with too few copies",
+    title = "Replication factor or min.insync.replicas too low",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -48,36 +48,35 @@ public final class BrokerDataDurability implements Rule {
 
   private static List<Problem> ofCluster(BrokerCluster cluster) {
     List<Problem> problems = new ArrayList<>();
-    List<SharedValue> copies = SharedValue.numbers(cluster, BrokerKey.DEFAULT_REPLICATION_FACTOR);
-    copies.stream()
+    List<SharedValue> replicas = SharedValue.numbers(cluster, BrokerKey.DEFAULT_REPLICATION_FACTOR);
+    replicas.stream()
         .filter(stated -> stated.number() == 1)
-        .map(stated -> Counts.explained(singleCopy(stated, cluster), cluster.size()))
+        .map(stated -> Counts.explained(singleReplica(stated, cluster), cluster.size()))
         .forEach(problems::add);
-    if (copies.size() == 1) {
+    if (replicas.size() == 1) {
       SharedValue.numbers(cluster, BrokerKey.MIN_INSYNC_REPLICAS).stream()
-          .flatMap(inSync -> InSync.judge(copies.get(0), inSync).stream())
+          .flatMap(inSync -> InSync.judge(replicas.get(0), inSync).stream())
           .forEach(problems::add);
     }
     return problems;
   }
 
-  private static Problem singleCopy(SharedValue copies, BrokerCluster cluster) {
-    return copies.problem(
-        ("%s, although %s. Topics that are created without a factor have one copy, and what is"
-                + " committed to them is lost with its broker; set it to '%d'.")
-            .formatted(
-                copies.phrase(), cluster.size().evidence(), Counts.advisedCopies(cluster.size())));
+  private static Problem singleReplica(SharedValue replicas, BrokerCluster cluster) {
+    return replicas
+        .problem("%s, although %s.".formatted(replicas.phrase(), cluster.size().evidence()))
+        .withWhy(Counts.SINGLE_REPLICA)
+        .withFix(replicas.raiseReplicasTo(Counts.advisedReplicas(cluster.size())));
   }
 
   private static List<Problem> ofTopic(DeclaredTopic topic) {
     List<Problem> problems = new ArrayList<>();
-    Optional<SharedValue> copies = SharedValue.number(topic, Keys.REPLICATION_FACTOR);
+    Optional<SharedValue> replicas = SharedValue.number(topic, Keys.REPLICATION_FACTOR);
     Optional<BrokerCluster> several = topic.cluster().filter(cluster -> cluster.size().isSeveral());
-    copies
+    replicas
         .filter(stated -> stated.number() == 1)
-        .flatMap(stated -> several.map(cluster -> singleCopy(topic, stated, cluster)))
+        .flatMap(stated -> several.map(cluster -> singleReplica(topic, stated, cluster)))
         .ifPresent(problems::add);
-    copies
+    replicas
         .flatMap(
             stated ->
                 SharedValue.number(topic, BrokerKey.MIN_INSYNC_REPLICAS.key())
@@ -86,17 +85,15 @@ public final class BrokerDataDurability implements Rule {
     return problems;
   }
 
-  private static Problem singleCopy(
-      DeclaredTopic topic, SharedValue copies, BrokerCluster cluster) {
+  private static Problem singleReplica(
+      DeclaredTopic topic, SharedValue replicas, BrokerCluster cluster) {
     return Counts.explained(
-        copies.problem(
-            ("The topic '%s' has '1' copy, although %s. What is committed to it is lost with its"
-                    + " broker; set '%s' to '%d'.")
-                .formatted(
-                    topic.name(),
-                    cluster.size().evidence(),
-                    copies.places().get(0).spelling(),
-                    Counts.advisedCopies(cluster.size()))),
+        replicas
+            .problem(
+                "Topic '%s' has one replica, although %s."
+                    .formatted(topic.name(), cluster.size().evidence()))
+            .withWhy(Counts.SINGLE_REPLICA)
+            .withFix(replicas.raiseReplicasTo(Counts.advisedReplicas(cluster.size()))),
         cluster.size());
   }
 }

@@ -17,15 +17,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A rule that reports a transaction log or a log of committed offsets with too few copies, and one
- * that cannot be created or written.
+ * A rule that reports a transaction log or a log of committed offsets with too few replicas, and
+ * one that cannot be created or written.
  *
  * <p>Source: {@code TransactionLogConfig}, {@code GroupCoordinatorConfig}; {@code
- * Partition.effectiveMinIsr}, which caps the minimum by the number of copies since 3.7.
+ * Partition.effectiveMinIsr}, which caps the minimum by the number of replicas since 3.7.
  */
 @RuleInfo(
     name = "broker-transaction-log-durability",
-    title = "Transaction log with too few copies",
+    title = "Transaction log is under-replicated",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -49,21 +49,21 @@ public final class BrokerTransactionLogDurability implements Rule {
     return problems;
   }
 
-  /** What fails at once, however small the cluster, or else one hint for those who copy it. */
+  /** What fails at once, however small the cluster, or else one hint for those who replica it. */
   private static Optional<Problem> mostImportant(Facts facts) {
     return broken(facts)
         .or(
             () ->
                 Stream.concat(
-                        facts.copies().stream().filter(stated -> stated.number() < IN_SYNC),
+                        facts.replicas().stream().filter(stated -> stated.number() < IN_SYNC),
                         facts.inSync().stream().filter(stated -> stated.number() < IN_SYNC))
                     .findFirst()
                     .map(stated -> hint(stated, facts.cluster())));
   }
 
   private static Optional<Problem> broken(Facts facts) {
-    return facts.copies().stream()
-        .flatMap(copies -> uncreatable(copies, facts).stream())
+    return facts.replicas().stream()
+        .flatMap(replicas -> uncreatable(replicas, facts).stream())
         .findFirst()
         .or(() -> unwritable(facts).filter(BrokerTransactionLogDurability::isError));
   }
@@ -74,21 +74,21 @@ public final class BrokerTransactionLogDurability implements Rule {
 
   private static List<Problem> ofSeveralBrokers(Facts facts) {
     List<Problem> problems = new ArrayList<>();
-    for (SharedValue copies : facts.copies()) {
-      uncreatable(copies, facts)
-          .or(() -> tooFewCopies(copies, facts))
+    for (SharedValue replicas : facts.replicas()) {
+      uncreatable(replicas, facts)
+          .or(() -> tooFewReplicas(replicas, facts))
           .map(problem -> withInSync(problem, facts))
           .ifPresent(problems::add);
     }
     unwritable(facts).ifPresent(problems::add);
     facts.inSync().stream()
-        .filter(stated -> stated.number() < IN_SYNC && !facts.hasSingleCopy())
+        .filter(stated -> stated.number() < IN_SYNC && !facts.hasSingleReplica())
         .map(stated -> tooFewInSync(stated, facts))
         .forEach(problems::add);
     for (SharedValue offsets :
         SharedValue.numbers(facts.cluster(), BrokerKey.OFFSETS_REPLICATION_FACTOR)) {
       uncreatableOffsets(offsets, facts)
-          .or(() -> tooFewCopiesOfOffsets(offsets, facts))
+          .or(() -> tooFewReplicasOfOffsets(offsets, facts))
           .ifPresent(problems::add);
     }
     return problems;
@@ -102,86 +102,99 @@ public final class BrokerTransactionLogDurability implements Rule {
     return extended;
   }
 
-  private static Optional<Problem> uncreatable(SharedValue copies, Facts facts) {
-    return facts.asksForMoreThanThereAre(copies)
+  private static Optional<Problem> uncreatable(SharedValue replicas, Facts facts) {
+    return facts.asksForMoreThanThereAre(replicas)
         ? Optional.of(
             facts
                 .withCount(
-                    copies.problem(
-                        ("%s, but %s. Kafka cannot create a transaction log with more copies than"
-                                + " brokers, so 'initTransactions()' of every producer ends with a"
-                                + " TimeoutException.")
-                            .formatted(copies.phrase(), facts.size().evidence())))
+                    replicas
+                        .problem(
+                            "%s, but %s.".formatted(replicas.phrase(), facts.size().evidence()))
+                        .withWhy(
+                            "Kafka cannot create the transaction log, so every initTransactions()"
+                                + " call times out.")
+                        .withFix(
+                            "Add brokers, or %s and keep transaction.state.log.min.isr no higher."
+                                .formatted(replicas.changeTo(facts.size().number()).clause())))
                 .withSeverity(Severity.ERROR))
         : Optional.empty();
   }
 
-  private static Optional<Problem> uncreatableOffsets(SharedValue copies, Facts facts) {
-    return facts.asksForMoreThanThereAre(copies)
+  private static Optional<Problem> uncreatableOffsets(SharedValue replicas, Facts facts) {
+    return facts.asksForMoreThanThereAre(replicas)
         ? Optional.of(
             facts
                 .withCount(
-                    copies.problem(
-                        ("%s, but %s. Kafka cannot create the log of committed offsets with more"
-                                + " copies than brokers, so no consumer group can commit.")
-                            .formatted(copies.phrase(), facts.size().evidence())))
+                    replicas
+                        .problem(
+                            "%s, but %s.".formatted(replicas.phrase(), facts.size().evidence()))
+                        .withWhy(
+                            "Kafka cannot create the offsets topic, so no consumer group can"
+                                + " commit.")
+                        .withFix(
+                            "Add brokers, or %s."
+                                .formatted(replicas.changeTo(facts.size().number()).clause())))
                 .withSeverity(Severity.ERROR))
         : Optional.empty();
   }
 
-  private static Optional<Problem> tooFewCopies(SharedValue copies, Facts facts) {
-    if (!facts.couldHaveMore(copies)) {
+  private static Optional<Problem> tooFewReplicas(SharedValue replicas, Facts facts) {
+    if (!facts.couldHaveMore(replicas)) {
       return Optional.empty();
     }
-    String message =
-        copies.number() < IN_SYNC
-            ? "%s, although %s. With the only copy of the transaction log the decisions on all"
-                + " transactions in it are lost, and transactions hang or become visible in"
-                + " part; set it to '%d'."
-            : "%s, although %s. With one broker down a single copy of the transaction log is"
-                + " left, or it cannot be written any more; set it to '%d'.";
+    String why =
+        replicas.number() < IN_SYNC
+            ? "If the only replica of the transaction log is lost, transactions hang or"
+                + " become partly visible."
+            : "With one broker down, the transaction log has a single replica or rejects"
+                + " writes.";
     return Optional.of(
         facts
             .withCount(
-                copies.problem(
-                    message.formatted(copies.phrase(), facts.size().evidence(), facts.advised())))
-            .withSeverity(severity(copies)));
+                replicas
+                    .problem(
+                        "%s, although %s.".formatted(replicas.phrase(), facts.size().evidence()))
+                    .withWhy(why)
+                    .withFix(replicas.raiseReplicasTo(facts.advised())))
+            .withSeverity(severity(replicas)));
   }
 
-  /** Two copies survive the loss of one broker. */
-  private static Severity severity(SharedValue copies) {
-    return copies.number() < IN_SYNC ? Severity.WARNING : Severity.INFO;
+  /** Two replicas survive the loss of one broker. */
+  private static Severity severity(SharedValue replicas) {
+    return replicas.number() < IN_SYNC ? Severity.WARNING : Severity.INFO;
   }
 
-  private static Optional<Problem> tooFewCopiesOfOffsets(SharedValue copies, Facts facts) {
-    if (!facts.couldHaveMore(copies)) {
+  private static Optional<Problem> tooFewReplicasOfOffsets(SharedValue replicas, Facts facts) {
+    if (!facts.couldHaveMore(replicas)) {
       return Optional.empty();
     }
     return Optional.of(
         facts
             .withCount(
-                copies.problem(
-                    ("%s, although %s. The offsets that transactions commit live in this log, and"
-                            + " what is lost of it is processed again or skipped; set it to '%d'.")
-                        .formatted(copies.phrase(), facts.size().evidence(), facts.advised())))
-            .withSeverity(severity(copies)));
+                replicas
+                    .problem(
+                        "%s, although %s.".formatted(replicas.phrase(), facts.size().evidence()))
+                    .withWhy("If committed offsets are lost, consumers reprocess or skip records.")
+                    .withFix(replicas.raiseReplicasTo(facts.advised())))
+            .withSeverity(severity(replicas)));
   }
 
   private static Problem tooFewInSync(SharedValue inSync, Facts facts) {
     return facts.withCount(
-        inSync.problem(
-            ("%s, although %s. The coordinator then goes on with a single copy of the transaction"
-                    + " log, and with that copy its decisions are lost; set it to '2'.")
-                .formatted(inSync.phrase(), facts.size().evidence())));
+        inSync
+            .problem("%s, although %s.".formatted(inSync.phrase(), facts.size().evidence()))
+            .withWhy(
+                "The outcome of a transaction can be stored on a single replica and lost with it.")
+            .withFix(InSync.requireTwo(inSync)));
   }
 
   private static Optional<Problem> unwritable(Facts facts) {
-    if (facts.copies().size() != 1 || facts.inSync().size() != 1) {
+    if (facts.replicas().size() != 1 || facts.inSync().size() != 1) {
       return Optional.empty();
     }
-    SharedValue copies = facts.copies().get(0);
+    SharedValue replicas = facts.replicas().get(0);
     SharedValue inSync = facts.inSync().get(0);
-    if (inSync.number() <= copies.number()) {
+    if (inSync.number() <= replicas.number()) {
       return Optional.empty();
     }
     boolean rejected =
@@ -190,34 +203,42 @@ public final class BrokerTransactionLogDurability implements Rule {
             .anyMatch(version -> !version.isMinorOrLater(CAPPED_SINCE));
     if (rejected) {
       return Optional.of(
-          copies
+          replicas
               .addTo(
-                  inSync.problem(
-                      ("%s, but the transaction log has '%d' copies. Brokers before 3.7 then"
-                              + " never accept a write to it, so 'initTransactions()' ends with a"
-                              + " TimeoutException.")
-                          .formatted(inSync.phrase(), copies.number())))
+                  inSync
+                      .problem(
+                          "%s, but the transaction log's replication factor is %s."
+                              .formatted(inSync.phrase(), replicas.number()))
+                      .withWhy(
+                          "Brokers before 3.7 reject every write to the log, so initTransactions()"
+                              + " times out.")
+                      .withFix(inSync.changeTo(Math.min(IN_SYNC, replicas.number())).text()))
               .withSeverity(Severity.ERROR));
     }
-    return copies.number() < IN_SYNC
+    return replicas.number() < IN_SYNC
         ? Optional.empty()
         : Optional.of(
-            copies.addTo(
-                inSync.problem(
-                    ("%s, but the transaction log has '%d' copies. Brokers before 3.7 never"
-                            + " accept a write to it then, and later ones only with every copy; set"
-                            + " it to '2'.")
-                        .formatted(inSync.phrase(), copies.number()))));
+            replicas.addTo(
+                inSync
+                    .problem(
+                        "%s, but the transaction log's replication factor is %s."
+                            .formatted(inSync.phrase(), replicas.number()))
+                    .withWhy(
+                        "Brokers before 3.7 reject every write to the log; later ones need all"
+                            + " replicas in sync.")
+                    .withFix(InSync.requireTwo(inSync))));
   }
 
   private static Problem hint(SharedValue stated, BrokerCluster cluster) {
     return stated
-        .problem(
-            ("%s, which is enough for development only. This cluster seems to serve development,"
-                    + " because %s; with several brokers the transaction log needs '3' copies, '2'"
-                    + " of them in sync.")
-                .formatted(
-                    stated.phrase(), cluster.development().orElse(cluster.size().evidence())))
+        .problem("%s, which is only safe for development.".formatted(stated.phrase()))
+        .withWhy(
+            ("Losing one broker can lose transaction state. This looks like a development"
+                    + " cluster: %s.")
+                .formatted(cluster.development().orElse(cluster.size().evidence())))
+        .withFix(
+            "In production, use transaction.state.log.replication.factor=3 and"
+                + " transaction.state.log.min.isr=2.")
         .withSeverity(Severity.INFO)
         .withConfidence(Confidence.LOW);
   }
@@ -226,10 +247,11 @@ public final class BrokerTransactionLogDurability implements Rule {
    * What a cluster says of its transaction log.
    *
    * @param cluster the cluster
-   * @param copies the numbers of copies that its brokers state
-   * @param inSync the numbers of copies in sync that they state
+   * @param replicas the numbers of replicas that its brokers state
+   * @param inSync the numbers of replicas in sync that they state
    */
-  private record Facts(BrokerCluster cluster, List<SharedValue> copies, List<SharedValue> inSync) {
+  private record Facts(
+      BrokerCluster cluster, List<SharedValue> replicas, List<SharedValue> inSync) {
 
     static Facts of(BrokerCluster cluster) {
       return new Facts(
@@ -242,8 +264,8 @@ public final class BrokerTransactionLogDurability implements Rule {
       return cluster.size();
     }
 
-    boolean hasSingleCopy() {
-      return copies.stream().anyMatch(stated -> stated.number() < IN_SYNC);
+    boolean hasSingleReplica() {
+      return replicas.stream().anyMatch(stated -> stated.number() < IN_SYNC);
     }
 
     boolean asksForMoreThanThereAre(SharedValue stated) {
@@ -255,7 +277,7 @@ public final class BrokerTransactionLogDurability implements Rule {
     }
 
     int advised() {
-      return Counts.advisedCopies(size());
+      return Counts.advisedReplicas(size());
     }
 
     Problem withCount(Problem problem) {

@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "broker-transaction-max-timeout",
-    title = "Limit of transaction timeouts too low for the clients or very high",
+    title = "Broker's maximum transaction timeout too low or too high",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -53,10 +53,15 @@ public final class BrokerTransactionMaxTimeout implements Rule {
             time ->
                 maximum
                     .problem(
-                        ("%s, but there is %s. 'initTransactions()' of that producer fails with a"
-                                + " KafkaException; raise the limit, or lower 'transaction.timeout.ms'"
-                                + " of the producer.")
-                            .formatted(maximum.phrase(), time.explanation()))
+                        "%s, but a producer requests %s ms."
+                            .formatted(maximum.phrase(), time.milliseconds()))
+                    .withWhy(
+                        "initTransactions() fails with a KafkaException for %s."
+                            .formatted(time.explanation()))
+                    .withFix(
+                        maximum
+                            .changeTo(time.milliseconds())
+                            .text(" or more, or lower the producer's transaction.timeout.ms."))
                     .withRelated(time.site(), time.explanation()));
   }
 
@@ -66,11 +71,14 @@ public final class BrokerTransactionMaxTimeout implements Rule {
     }
     return Optional.of(
         maximum
-            .problem(
-                ("%s, which is more than an hour. A producer that asks for so much and then fails"
-                        + " holds up all readers of committed records for as long; the default is"
-                        + " '%s'.")
-                    .formatted(maximum.phrase(), BrokerKey.TRANSACTION_MAX_TIMEOUT.defaultValue()))
+            .problem("%s, which is more than an hour.".formatted(maximum.phrase()))
+            .withWhy(
+                "A producer that requests such a timeout and crashes blocks read_committed"
+                    + " consumers for that long.")
+            .withFix(
+                maximum
+                    .changeTo(BrokerKey.TRANSACTION_MAX_TIMEOUT.defaultValue())
+                    .text(" (the default), once no producer requests more."))
             .withSeverity(Severity.INFO));
   }
 }

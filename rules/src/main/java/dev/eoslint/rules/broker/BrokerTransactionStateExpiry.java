@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "broker-transaction-state-expiry",
-    title = "State of producers forgotten too early",
+    title = "Producer state expires too early",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -51,13 +51,13 @@ public final class BrokerTransactionStateExpiry implements Rule {
       if (expiry.number() > 0 && expiry.number() < limit(HOUR, longest)) {
         problems.add(
             withClient(
-                expiry.problem(
-                    ("%s milliseconds. A producer that is idle or down for longer finds its"
-                            + " transactional id forgotten: it fails with"
-                            + " InvalidPidMappingException, and an old instance of it is no longer"
-                            + " fenced; the default is '%s'.")
-                        .formatted(
-                            expiry.phrase(), BrokerKey.TRANSACTIONAL_ID_EXPIRATION.defaultValue())),
+                expiry
+                    .problem(
+                        "%s, so idle transactional ids expire early.".formatted(expiry.phrase()))
+                    .withWhy(
+                        "A producer that is idle for longer fails with InvalidPidMappingException,"
+                            + " and its zombies are no longer fenced.")
+                    .withFix(fix(expiry, BrokerKey.TRANSACTIONAL_ID_EXPIRATION, longest)),
                 longest));
       }
     }
@@ -72,12 +72,12 @@ public final class BrokerTransactionStateExpiry implements Rule {
       if (expiry.number() > 0 && expiry.number() < limit(TEN_MINUTES, longest)) {
         problems.add(
             withClient(
-                expiry.problem(
-                    ("%s milliseconds. After that the broker no longer recognises a record that a"
-                            + " producer sends again, and a retry after an outage becomes a"
-                            + " duplicate; the default is '%s'.")
-                        .formatted(
-                            expiry.phrase(), BrokerKey.PRODUCER_ID_EXPIRATION.defaultValue())),
+                expiry
+                    .problem(
+                        "%s, so producer ids can expire during an outage."
+                            .formatted(expiry.phrase()))
+                    .withWhy("The broker then cannot deduplicate the producer's retries.")
+                    .withFix(fix(expiry, BrokerKey.PRODUCER_ID_EXPIRATION, longest)),
                 longest));
       }
     }
@@ -92,5 +92,9 @@ public final class BrokerTransactionStateExpiry implements Rule {
     return longest
         .map(time -> problem.withRelated(time.site(), time.explanation()))
         .orElse(problem);
+  }
+
+  private static String fix(SharedValue expiry, BrokerKey key, Optional<Clients.Time> longest) {
+    return expiry.changeTo(limit(Long.parseLong(key.defaultValue()), longest)).text();
   }
 }

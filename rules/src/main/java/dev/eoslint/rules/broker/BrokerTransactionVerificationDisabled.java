@@ -21,7 +21,7 @@ import java.util.Set;
  */
 @RuleInfo(
     name = "broker-transaction-verification-disabled",
-    title = "Verification of transactions switched off",
+    title = "Transaction verification is disabled",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -40,11 +40,14 @@ public final class BrokerTransactionVerificationDisabled implements Rule {
             .filter(stated -> stated.value().equals("false"))
             .map(
                 stated ->
-                    stated.problem(
-                        ("%s. A write that arrives late can then join no transaction and hold up"
-                                + " all readers of committed records of its partition for ever;"
-                                + " leave it at 'true'.")
-                            .formatted(stated.phrase())))
+                    stated
+                        .problem(
+                            "%s, so brokers do not verify transactional writes."
+                                .formatted(stated.phrase()))
+                        .withWhy(
+                            "A late write can leave a hanging transaction that blocks"
+                                + " read_committed consumers indefinitely.")
+                        .withFix(stated.changeTo(true).text()))
             .forEach(problems::add);
       }
     }
@@ -58,10 +61,11 @@ public final class BrokerTransactionVerificationDisabled implements Rule {
   private static Problem oldProtocol(TransactionVersion version) {
     return Problem.at(
             version.site(),
-            ("This command keeps 'transaction.version' at '%s'. Producers then keep their epoch"
-                    + " from one transaction to the next, so that a write that arrives late can"
-                    + " become part of the next one; use level '2' on brokers 4.0 and later.")
-                .formatted(version.level()))
+            "This command pins transaction.version to %s.".formatted(version.level()))
+        .withWhy(
+            "Producers keep their epoch between transactions, so a late write can join"
+                + " the next transaction.")
+        .withFix("Use transaction.version=2 once all brokers run Kafka 4.0 or later.")
         .withSeverity(Severity.INFO);
   }
 }

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A rule that reports that a copy which lags behind may become the leader of a partition.
+ * A rule that reports that a replica which lags behind may become the leader of a partition.
  *
  * <p>Source: {@code unclean.leader.election.enable} in Kafka's documentation. The transaction log
  * itself forces it off: {@code TransactionStateManager.transactionTopicConfigs}.
  */
 @RuleInfo(
     name = "broker-unclean-election",
-    title = "Leader election among copies that lag behind",
+    title = "Unclean leader election is enabled",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -30,6 +30,8 @@ import java.util.Optional;
 public final class BrokerUncleanElection implements Rule {
 
   private static final BrokerKey KEY = BrokerKey.UNCLEAN_LEADER_ELECTION;
+  private static final String WHY =
+      "An out-of-sync replica can become leader, which discards committed records.";
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -40,11 +42,10 @@ public final class BrokerUncleanElection implements Rule {
             .filter(stated -> stated.value().equals("true"))
             .map(
                 stated ->
-                    stated.problem(
-                        ("%s. A copy that lags behind can then become the leader of any topic"
-                                + " that does not say otherwise, and records and offsets of"
-                                + " committed transactions vanish; leave it at 'false'.")
-                            .formatted(stated.phrase())))
+                    stated
+                        .problem("%s for the whole cluster.".formatted(stated.phrase()))
+                        .withWhy(WHY)
+                        .withFix(stated.changeTo(false).text()))
             .forEach(problems::add);
       }
     }
@@ -68,10 +69,10 @@ public final class BrokerUncleanElection implements Rule {
   private static Optional<Problem> ofTopic(SharedValue stated, String topic) {
     return stated.value().equals("true")
         ? Optional.of(
-            stated.problem(
-                ("%s for the topic '%s'. A copy that lags behind can then become its leader, and"
-                        + " records of committed transactions vanish; leave it at 'false'.")
-                    .formatted(stated.phrase(), topic)))
+            stated
+                .problem("%s for topic '%s'.".formatted(stated.phrase(), topic))
+                .withWhy(WHY)
+                .withFix(stated.changeTo(false).text()))
         : Optional.empty();
   }
 }

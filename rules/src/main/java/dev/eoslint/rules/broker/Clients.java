@@ -124,7 +124,7 @@ final class Clients {
                     new Time(
                         number,
                         producer.creation(),
-                        "a producer whose '%s' is '%d' by default".formatted(key, number),
+                        "a producer whose %s is %d by default".formatted(key, number),
                         false))
         : Optional.empty();
   }
@@ -145,7 +145,7 @@ final class Clients {
                 new Time(
                     number,
                     setting.site(),
-                    "%s whose '%s' is '%d'".formatted(whose, setting.key(), number),
+                    "%s whose %s is %d".formatted(whose, setting.key(), number),
                     true));
   }
 

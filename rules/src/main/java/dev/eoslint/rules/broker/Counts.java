@@ -6,7 +6,10 @@ import dev.eoslint.analyzer.rule.Problem;
 /** Words on how many brokers a cluster has. */
 final class Counts {
 
-  private static final int COPIES = 3;
+  static final int REPLICAS = 3;
+
+  static final String SINGLE_REPLICA =
+      "With a single replica, losing one broker loses committed records.";
 
   private Counts() {}
 
@@ -15,8 +18,8 @@ final class Counts {
     return count.site().map(site -> problem.withRelated(site, count.evidence())).orElse(problem);
   }
 
-  /** Returns how many copies of each record a cluster of that many brokers should have. */
-  static int advisedCopies(BrokerCount count) {
-    return Math.min(COPIES, count.number());
+  /** Returns how many replicas of each record a cluster of that many brokers should have. */
+  static int advisedReplicas(BrokerCount count) {
+    return Math.min(REPLICAS, count.number());
   }
 }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Judges the copies of topics that code creates and that transactions write to. */
+/** Judges the replicas of topics that code creates and that transactions write to. */
 final class CreatedTopicDurability {
 
   private CreatedTopicDurability() {}
@@ -31,34 +31,42 @@ final class CreatedTopicDurability {
   }
 
   private static Optional<Problem> of(CreatedTopic topic) {
-    Optional<SharedValue> copies = SharedValue.number(topic, Keys.REPLICATION_FACTOR);
+    Optional<SharedValue> replicas = SharedValue.number(topic, Keys.REPLICATION_FACTOR);
     Optional<SharedValue> inSync = SharedValue.number(topic, BrokerKey.MIN_INSYNC_REPLICAS.key());
-    if (copies.filter(stated -> stated.number() == 1).isPresent()) {
-      return copies.map(stated -> singleCopy(topic, stated));
+    if (replicas.filter(stated -> stated.number() == 1).isPresent()) {
+      return replicas.map(stated -> singleReplica(topic, stated));
     }
     return inSync.flatMap(
         stated ->
-            copies
+            replicas
                 .filter(known -> known.number() > 1)
                 .map(known -> InSync.judge(known, stated))
-                .orElseGet(() -> withoutCopies(topic, stated)));
+                .orElseGet(() -> withoutReplicas(topic, stated)));
   }
 
-  private static Problem singleCopy(CreatedTopic topic, SharedValue copies) {
-    return copies.problem(
-        ("The topic '%s' is created with '1' copy, although transactions write to it. What is"
-                + " committed to it is lost with its broker; set '%s' to '3'.")
-            .formatted(topic.name(), copies.places().get(0).spelling()));
+  private static Problem singleReplica(CreatedTopic topic, SharedValue replicas) {
+    return replicas
+        .problem(
+            "Topic '%s' is written in transactions but created with one replica."
+                .formatted(topic.name()))
+        .withWhy(Counts.SINGLE_REPLICA)
+        .withFix(
+            replicas
+                .changeTo(Counts.REPLICAS)
+                .text(
+                    " on clusters with at least three brokers. An existing topic also needs a"
+                        + " partition reassignment."));
   }
 
-  private static Optional<Problem> withoutCopies(CreatedTopic topic, SharedValue inSync) {
+  private static Optional<Problem> withoutReplicas(CreatedTopic topic, SharedValue inSync) {
     return inSync.number() == 1
         ? Optional.of(
-            inSync.problem(
-                ("%s for the topic '%s', although transactions write to it. A producer with"
-                        + " 'acks=all' is then answered when a single copy has the record, and a"
-                        + " committed transaction is lost with it; set it to '2'.")
-                    .formatted(inSync.phrase(), topic.name())))
+            inSync
+                .problem(
+                    "%s for topic '%s', which is written in transactions."
+                        .formatted(inSync.phrase(), topic.name()))
+                .withWhy(InSync.SINGLE_ACK)
+                .withFix(InSync.requireTwo(inSync)))
         : Optional.empty();
   }
 }

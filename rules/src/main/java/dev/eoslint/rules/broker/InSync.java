@@ -4,37 +4,51 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.Optional;
 
-/** Compares how many copies must be in sync with how many there are. */
+/** Compares how many replicas must be in sync with how many there are. */
 final class InSync {
+
+  static final String SINGLE_ACK =
+      "Even with acks=all, a write can be acknowledged by a single replica and lost" + " with it.";
 
   private InSync() {}
 
+  /** With only two replicas, requiring both would stop writes whenever a broker restarts. */
+  static String requireTwo(SharedValue inSync) {
+    return inSync.changeTo(2).text(", with a replication factor of at least 3.");
+  }
+
   /**
-   * Returns what is wrong with {@code inSync}, the number of copies that must be in sync.
+   * Returns what is wrong with {@code inSync}, the number of replicas that must be in sync.
    *
-   * @param copies how many copies there are
+   * @param replicas how many replicas there are
    */
-  static Optional<Problem> judge(SharedValue copies, SharedValue inSync) {
-    if (copies.number() < 2) {
+  static Optional<Problem> judge(SharedValue replicas, SharedValue inSync) {
+    if (replicas.number() < 2) {
       return Optional.empty();
     }
     if (inSync.number() == 1) {
       return Optional.of(
-          copies.addTo(
-              inSync.problem(
-                  ("%s, although there are '%d' copies. A producer with 'acks=all' is then"
-                          + " answered when a single copy has the record, and a committed"
-                          + " transaction is lost with it; set it to '2'.")
-                      .formatted(inSync.phrase(), copies.number()))));
+          replicas.addTo(
+              inSync
+                  .problem(
+                      "%s with a replication factor of %s."
+                          .formatted(inSync.phrase(), replicas.number()))
+                  .withWhy(SINGLE_ACK)
+                  .withFix(requireTwo(inSync))));
     }
-    return inSync.number() >= copies.number()
+    return inSync.number() >= replicas.number()
         ? Optional.of(
-            copies
+            replicas
                 .addTo(
-                    inSync.problem(
-                        ("%s with '%d' copies. While a single broker is down, no producer with"
-                                + " 'acks=all' can write; use one copy more than must be in sync.")
-                            .formatted(inSync.phrase(), copies.number())))
+                    inSync
+                        .problem(
+                            "%s with a replication factor of only %s."
+                                .formatted(inSync.phrase(), replicas.number()))
+                        .withWhy("Producers with acks=all cannot write while any replica is down.")
+                        .withFix(
+                            inSync.number() > 2
+                                ? requireTwo(inSync)
+                                : replicas.raiseReplicasTo(Counts.REPLICAS)))
                 .withSeverity(Severity.INFO))
         : Optional.empty();
   }

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.CreatedTopic;
 import dev.eoslint.analyzer.model.DeclaredTopic;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.rules.setting.SettingFix;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -110,20 +111,30 @@ record SharedValue(String value, List<Setting> places) {
 
   /** Returns key and value for messages. */
   String phrase() {
-    return "'%s' is '%s'".formatted(places.get(0).spelling(), value);
+    return "%s is %s".formatted(places.get(0).spelling(), value);
   }
 
   /** Returns a problem at the first place, with the others as related places. */
   Problem problem(String message) {
     Problem problem = Problem.at(places.get(0).site(), message);
     for (Setting other : places.subList(1, places.size())) {
-      problem = problem.withRelated(other.site(), "set here, too");
+      problem = problem.withRelated(other.site(), "also set here");
     }
     return problem;
   }
 
   /** Adds the first place to a problem. */
   Problem addTo(Problem problem) {
-    return problem.withRelated(places.get(0).site(), "is '" + value + "'");
+    return problem.withRelated(places.get(0).site(), phrase());
+  }
+
+  /** Returns the fix that replaces this value. */
+  SettingFix changeTo(Object replacement) {
+    return SettingFix.change(places.get(0), replacement);
+  }
+
+  /** Returns the fix for a replication factor, which applies only when a topic is created. */
+  String raiseReplicasTo(long replicas) {
+    return changeTo(replicas).text(". An existing topic also needs a partition reassignment.");
   }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 final class StreamsTimes {
 
-  private static final String WHOSE = "a producer of Kafka Streams";
+  private static final String WHOSE = "a Kafka Streams producer";
   private static final long DEFAULT_TRANSACTION = 10_000;
   private static final KafkaVersion DEFAULT_SINCE = KafkaVersion.of(2, 6);
 
@@ -45,7 +45,7 @@ final class StreamsTimes {
             new Clients.Time(
                 DEFAULT_TRANSACTION,
                 producer.client().creation(),
-                "%s whose '%s' is '%d' by default"
+                "%s whose %s is %d by default"
                     .formatted(WHOSE, Keys.TRANSACTION_TIMEOUT, DEFAULT_TRANSACTION),
                 false))
         : Optional.empty();

@@ -19,7 +19,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "bare-consumer-group-metadata",
-    title = "Group metadata without member and generation",
+    title = "Group metadata has only a group id",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
@@ -42,11 +42,11 @@ public final class BareConsumerGroupMetadata implements Rule {
   }
 
   private static Problem problem(TransactionalOffsets offsets, GroupReference.Bare bare) {
-    return Problem.at(
-            bare.creation(),
-            "This metadata holds the group id alone, without member and generation. The group"
-                + " coordinator then cannot fence a consumer that has lost its partitions, and its"
-                + " offsets are accepted; use 'consumer.groupMetadata()'.")
+    return Problem.at(bare.creation(), "ConsumerGroupMetadata is built from the group id alone.")
+        .withWhy(
+            "Without a member id and generation, a consumer that lost its partitions is"
+                + " not fenced and can commit duplicate output.")
+        .withFix("Pass consumer.groupMetadata() to sendOffsetsToTransaction().")
         .withRelated(offsets.site(), "sends the offsets");
   }
 }

@@ -19,7 +19,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "cached-group-metadata",
-    title = "Group metadata read before the poll loop",
+    title = "Group metadata is cached across polls",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
@@ -38,11 +38,11 @@ public final class CachedGroupMetadata implements Rule {
   }
 
   private static Problem problem(TransactionalOffsets offsets, GroupReference.OfConsumer metadata) {
-    return Problem.at(
-            metadata.call(),
-            "The group metadata is read once, before the loop that polls. Member and generation"
-                + " change with each rebalance, and offsets that are sent with outdated ones are"
-                + " rejected or not fenced; call 'groupMetadata()' after each poll.")
+    return Problem.at(metadata.call(), "groupMetadata() is read once, before the poll loop.")
+        .withWhy(
+            "The generation changes with every rebalance. Offsets sent with stale"
+                + " metadata are rejected, or accepted without fencing.")
+        .withFix("Call consumer.groupMetadata() in each sendOffsetsToTransaction() call.")
         .withRelated(offsets.site(), "sends offsets with it");
   }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 @RuleInfo(
     name = "consumer-commit-in-transactional-loop",
-    title = "Consumer commits offsets beside the transaction",
+    title = "Consumer commits offsets outside the transaction",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -29,26 +29,28 @@ public final class ConsumerCommitInTransactionalLoop implements Rule {
     return Stream.concat(
             problems(
                 PollingFault.Kind.COMMITS_BESIDE_TRANSACTION,
-                "The consumer commits offsets of records that a transaction processes. The commit"
-                    + " does not belong to the transaction: when that aborts, or the program stops"
-                    + " in between, records are lost or processed twice; leave the offsets to"
-                    + " 'sendOffsetsToTransaction'.",
+                "The consumer commits offsets outside the transaction that processes the records.",
+                "After an abort, or a crash between the two commits, records are lost or"
+                    + " processed twice.",
                 application),
             problems(
                 PollingFault.Kind.COMMITS_UNCOMMITTED,
-                "The consumer commits its position, also when the transaction that processes the"
-                    + " last records has failed. These records are not read again, so that they are"
-                    + " lost; leave the offsets to 'sendOffsetsToTransaction'.",
+                "The consumer commits its position even after the transaction has failed.",
+                "The records of the failed transaction are never read again.",
                 application))
         .toList();
   }
 
   private static Stream<Problem> problems(
-      PollingFault.Kind kind, String message, KafkaApplication application) {
+      PollingFault.Kind kind, String message, String why, KafkaApplication application) {
     return application.protocol().pollingFaults(kind).stream()
         .map(
             fault ->
                 Problem.at(fault.site(), message)
+                    .withWhy(why)
+                    .withFix(
+                        "Remove this commit, and commit offsets only with"
+                            + " sendOffsetsToTransaction(offsets, consumer.groupMetadata()).")
                     .withRelated(fault.other(), "the transaction")
                     .withPath(fault.path()));
   }

@@ -52,19 +52,17 @@ final class ContainerOffsets {
     Problem complete = problem.withRelated(pipeline.entry(), "the listener");
     return container
         .factory()
-        .map(factory -> complete.withRelated(factory, "makes the container without a manager"))
+        .map(factory -> complete.withRelated(factory, "sets no transaction manager"))
         .orElse(complete);
   }
 
   private static Problem acknowledged(Action.OffsetCommit commit, TransactionScope transaction) {
     return Problem.at(
-            commit.site(),
-            "'acknowledge' is called inside a Kafka transaction, but the offset does not become"
-                + " part of it, because the listener container has no Kafka transaction manager."
-                + " The container commits the offset with its consumer, so that after an abort or"
-                + " a crash the record is skipped or its results are published again; give the"
-                + " container a 'KafkaTransactionManager', which sends the offset to its"
-                + " transaction.")
+            commit.site(), "acknowledge() commits the offset outside the Kafka transaction.")
+        .withWhy(
+            "The container has no Kafka transaction manager, so after an abort or a crash"
+                + " the record is skipped or its output is duplicated.")
+        .withFix(fix(transaction))
         .withRelated(transaction.begin(), transaction.kind().phrase())
         .withPath(commit.path());
   }
@@ -84,25 +82,30 @@ final class ContainerOffsets {
                 made ->
                     Problem.at(
                         made,
-                        "Containers of this factory have no Kafka transaction manager, but a"
-                            + " listener sends in a Kafka transaction of its own. "
-                            + consequence("give the container properties a")))
+                        "The container factory has no Kafka transaction manager, but its listener"
+                            + " sends in a transaction."))
             .orElseGet(
                 () ->
                     Problem.at(
                         transaction.begin(),
-                        "The listener sends in this transaction, but the listener container has no"
-                            + " Kafka transaction manager and commits the offset outside of it. "
-                            + consequence("let the container open the transaction, with a")));
+                        "The listener's offset is not part of this transaction: its container has"
+                            + " no Kafka transaction manager."));
     return problem
+        .withWhy(
+            "A crash between the transaction commit and the offset commit publishes the"
+                + " output twice.")
+        .withFix(fix(transaction))
         .withSeverity(Severity.WARNING)
         .withRelated(transaction.begin(), transaction.kind().phrase());
   }
 
-  private static String consequence(String repair) {
-    return "Output and progress are not one unit: after a crash between the two the record is"
-        + " processed again and its results are published a second time; "
-        + repair
-        + " 'KafkaTransactionManager'.";
+  /** {@code executeInTransaction} never joins the container's transaction. */
+  private static String fix(TransactionScope transaction) {
+    return "Pass a KafkaTransactionManager to the container properties with"
+        + " setKafkaAwareTransactionManager() (setTransactionManager() before Spring"
+        + " Kafka 3.2)"
+        + (transaction.kind() == TransactionScope.Kind.EXECUTE_IN_TRANSACTION
+            ? ", and replace executeInTransaction() with plain send() calls."
+            : ".");
   }
 }

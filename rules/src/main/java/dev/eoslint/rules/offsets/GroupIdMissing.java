@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.AutoCommit;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingFix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "group-id-missing",
-    title = "Consumer without the group that it needs",
+    title = "Consumer has no group.id",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -76,10 +77,9 @@ public final class GroupIdMissing implements Rule {
   private static Problem problem(GroupCall call) {
     return Problem.at(
             call.consumer().creation(),
-            ("The consumer has no 'group.id', but '%s' is called on it. Since version 2.2 this call"
-                    + " throws an InvalidGroupIdException without a group; set 'group.id', or assign partitions and"
-                    + " keep the offsets elsewhere.")
-                .formatted(call.method()))
+            "%s() is called on a consumer without group.id.".formatted(call.method()))
+        .withWhy("The call throws InvalidGroupIdException.")
+        .withFix(setGroup(call.consumer()).text(", or use assign() and store offsets yourself."))
         .withRelated(call.site(), "needs a group");
   }
 
@@ -93,10 +93,9 @@ public final class GroupIdMissing implements Rule {
             setting ->
                 Problem.at(
                         setting.site(),
-                        ("'%s' is 'true' on a consumer without 'group.id', which then cannot be"
-                                + " created. Set 'group.id', or leave auto-commit out: without a"
-                                + " group it is off.")
-                            .formatted(setting.spelling()))
+                        "%s is true on a consumer without group.id.".formatted(setting.spelling()))
+                    .withWhy("The KafkaConsumer constructor throws InvalidConfigurationException.")
+                    .withFix(setGroup(consumer).text(", or remove " + setting.spelling() + "."))
                     .withRelated(consumer.creation(), "the consumer"));
   }
 
@@ -114,10 +113,13 @@ public final class GroupIdMissing implements Rule {
   }
 
   private static Problem blank(Setting setting, Consumer consumer) {
-    return Problem.at(
-            setting.site(),
-            "'%s' is blank. Since Kafka 4.0 no consumer can be created with it; name the group."
-                .formatted(setting.spelling()))
+    return Problem.at(setting.site(), "%s is blank.".formatted(setting.spelling()))
+        .withWhy("Since Kafka 4.0, the KafkaConsumer constructor rejects a blank group id.")
+        .withFix("Set %s to the name of the consumer group.".formatted(setting.spelling()))
         .withRelated(consumer.creation(), "the consumer");
+  }
+
+  private static SettingFix setGroup(Consumer consumer) {
+    return SettingFix.set(consumer, consumer.configs().get(0), Keys.GROUP_ID, "<group name>");
   }
 }

@@ -19,7 +19,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "next-offsets-dropped",
-    title = "Polled records passed on without their next offsets",
+    title = "ConsumerRecords rebuilt without nextOffsets",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -40,11 +40,12 @@ public final class NextOffsetsDropped implements Rule {
   private static Problem problem(PollingFault fault, boolean versionShown) {
     return Problem.at(
             fault.site(),
-            "The records are made anew without the offsets that follow them, so that their"
-                + " 'nextOffsets()' is empty with clients from 4.0 on. What commits these offsets,"
-                + " such as Kafka Streams with exactly-once semantics, commits nothing; pass"
-                + " 'nextOffsets()' of the polled records on as the second argument.")
+            "ConsumerRecords is rebuilt without the nextOffsets() of the polled records.")
+        .withWhy(
+            "Since Kafka 4.0, code that commits nextOffsets(), such as exactly-once Kafka"
+                + " Streams, then commits nothing.")
+        .withFix("Pass nextOffsets() of the original records as the second constructor argument.")
         .withSeverity(versionShown ? Severity.WARNING : Severity.INFO)
-        .withRelated(fault.other(), "stands between the consumer and the application");
+        .withRelated(fault.other(), "intercepts the polled records");
   }
 }

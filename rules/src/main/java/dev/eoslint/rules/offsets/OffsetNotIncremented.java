@@ -17,7 +17,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "offset-not-incremented",
-    title = "Committed offset of the last record",
+    title = "Committed offset is off by one",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -34,9 +34,9 @@ public final class OffsetNotIncremented implements Rule {
   private static Problem problem(PollingFault fault) {
     return Problem.at(
             fault.site(),
-            "The offset of the processed record is committed instead of the next one. The record is"
-                + " read and processed again after each restart and rebalance; commit"
-                + " 'offset() + 1'.")
+            "The offset of the last processed record is committed instead of the next offset.")
+        .withWhy("That record is processed again after every restart or rebalance.")
+        .withFix("Commit new OffsetAndMetadata(record.offset() + 1).")
         .withRelated(fault.other(), "commits it");
   }
 }

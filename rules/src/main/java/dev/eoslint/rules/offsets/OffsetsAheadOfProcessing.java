@@ -17,7 +17,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "offsets-ahead-of-processing",
-    title = "Offsets ahead of what was processed",
+    title = "Offsets committed past unprocessed records",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
@@ -36,17 +36,19 @@ public final class OffsetsAheadOfProcessing implements Rule {
       case LOOP_LEFT_EARLY ->
           Problem.at(
                   offsets.site(),
-                  "The offsets of all polled records are sent, but the loop that processes the"
-                      + " records can be left before its end. The records behind that point are"
-                      + " never processed once the transaction is committed; send the offset behind"
-                      + " the last processed record of each partition, or abort.")
-              .withRelated(offsets.other(), "can be left early")
+                  "Offsets for the whole batch are committed, but the record loop can exit early.")
+              .withWhy("The remaining records of the batch are never processed.")
+              .withFix(
+                  "Send offset() + 1 of the last processed record of each partition, and seek()"
+                      + " to the first unprocessed one before polling again.")
+              .withRelated(offsets.other(), "can exit early")
               .withPath(offsets.path());
       case RECORDS_SKIPPED ->
           Problem.at(
                   offsets.site(),
-                  "More than one is added to the offset of a record. Once the transaction is"
-                      + " committed, the records in between are never read; commit 'offset() + 1'.")
+                  "The committed offset is more than one past the processed record.")
+              .withWhy("After a restart or rebalance, the records in between are skipped.")
+              .withFix("Commit new OffsetAndMetadata(record.offset() + 1).")
               .withRelated(offsets.other(), "sends it")
               .withSeverity(Severity.ERROR);
     };

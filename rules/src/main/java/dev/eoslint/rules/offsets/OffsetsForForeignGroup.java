@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  */
 @RuleInfo(
     name = "offsets-for-foreign-group",
-    title = "Offsets sent for another group",
+    title = "Offsets committed for the wrong group",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -70,20 +70,21 @@ public final class OffsetsForForeignGroup implements Rule {
   private static Problem otherGroup(TransactionalOffsets offsets, String named, String own) {
     return Problem.at(
             offsets.site(),
-            ("The offsets are sent for the group '%s', but the consumer is in the group '%s'. The"
-                    + " broker stores them under the other group, and after a restart everything is"
-                    + " processed again; pass 'consumer.groupMetadata()'.")
+            "Offsets are sent for group '%s', but the consumer is in group '%s'."
                 .formatted(named, own))
+        .withWhy(
+            "The consumer's own group never advances, so a restart processes everything"
+                + " again.")
+        .withFix("Pass consumer.groupMetadata() to sendOffsetsToTransaction().")
         .withRelated(offsets.polled().orElseThrow().creation(), "the consumer")
         .withPath(offsets.path());
   }
 
   private static Problem otherConsumer(TransactionalOffsets offsets) {
     return Problem.at(
-            offsets.site(),
-            "The group metadata is that of another consumer than the one whose records the"
-                + " transaction processes. The offsets are stored for the wrong group or rejected;"
-                + " pass the metadata of the consumer that polled the records.")
+            offsets.site(), "Offsets are sent with the group metadata of a different consumer.")
+        .withWhy("They are rejected or stored for the wrong group.")
+        .withFix("Pass groupMetadata() of the consumer that polled the records.")
         .withRelated(offsets.polled().orElseThrow().creation(), "the consumer that polled")
         .withPath(offsets.path());
   }

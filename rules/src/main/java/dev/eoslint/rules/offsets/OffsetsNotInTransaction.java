@@ -26,7 +26,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "offsets-not-in-transaction",
-    title = "Transaction without the offsets of what it processes",
+    title = "Consumed offsets are not in the transaction",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -90,9 +90,14 @@ public final class OffsetsNotInTransaction implements Rule {
   private static Problem problem(Pipeline pipeline, TransactionScope transaction) {
     return Problem.at(
             transaction.begin(),
-            "This transaction sends what comes from records of a consumer, but not the consumer's"
-                + " offsets. Output and progress are not one unit: after a restart records are"
-                + " processed again or skipped; call 'sendOffsetsToTransaction' before the commit.")
+            "The transaction sends output for consumed records but does not commit their"
+                + " offsets.")
+        .withWhy(
+            "Output and offsets are not committed atomically, so a restart duplicates or"
+                + " skips records.")
+        .withFix(
+            "Call producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata())"
+                + " before commitTransaction(), and commit offsets nowhere else.")
         .withRelated(pipeline.entry(), "polls the records");
   }
 }

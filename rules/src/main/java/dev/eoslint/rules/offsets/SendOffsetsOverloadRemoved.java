@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "send-offsets-overload-removed",
-    title = "Offsets sent with the group id alone",
+    title = "Offsets sent with a group id string",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
@@ -45,10 +45,12 @@ public final class SendOffsetsOverloadRemoved implements Rule {
   private static Problem problem(TransactionalOffsets offsets, Optional<KafkaVersion> version) {
     return Problem.at(
             offsets.site(),
-            ("'sendOffsetsToTransaction' gets a group id instead of the metadata of the consumer. A"
-                    + " consumer that has lost its partitions is not fenced, and %s; pass"
-                    + " 'consumer.groupMetadata()'.")
-                .formatted(fate(version)))
+            "sendOffsetsToTransaction() is passed a group id instead of the group metadata.")
+        .withWhy(
+            "A consumer that lost its partitions is not fenced, and %s.".formatted(fate(version)))
+        .withFix(
+            "Pass consumer.groupMetadata() as the second argument (needs brokers 2.5 or"
+                + " later).")
         .withSeverity(severity(version))
         .withPath(offsets.path());
   }
@@ -56,8 +58,8 @@ public final class SendOffsetsOverloadRemoved implements Rule {
   private static String fate(Optional<KafkaVersion> version) {
     return version
         .filter(SendOffsetsOverloadRemoved::isRemoved)
-        .map("kafka-clients %s has no such method"::formatted)
-        .orElse("kafka-clients 4.0 has removed this method");
+        .map("kafka-clients %s has no such overload"::formatted)
+        .orElse("kafka-clients 4.0 removed this overload");
   }
 
   private static Severity severity(Optional<KafkaVersion> version) {

@@ -20,7 +20,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "abort-on-fatal-error",
-    title = "Abort after an error that only allows to close",
+    title = "Abort after a fatal error",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
@@ -52,12 +52,13 @@ public final class AbortOnFatalError implements Rule {
   private static Problem problem(Site abort, ProducerState.Failed failed) {
     return withHandler(
         Problem.at(
-            abort,
-            ("'abortTransaction' is also called when the producer was fenced%s. It throws the fatal"
-                    + " error again, which hides the first one, and nothing closes the producer; catch"
-                    + " 'ProducerFencedException' and the other fatal errors before, and close the"
-                    + " producer there.")
-                .formatted(handlerName(failed))),
+                abort,
+                "abortTransaction() is called even if the producer was fenced%s."
+                    .formatted(handlerName(failed)))
+            .withWhy(
+                "The abort throws too, which hides the original error, and the producer is"
+                    + " never closed.")
+            .withFix(FatalErrors.CATCH_AND_STOP),
         failed);
   }
 
@@ -65,12 +66,11 @@ public final class AbortOnFatalError implements Rule {
     return withHandler(
         Problem.at(
                 abort,
-                ("'abortTransaction' is also called when the producer was fenced%s, and what it"
-                        + " throws is swallowed. The loop goes on with a producer that fails on"
-                        + " every call; close the producer after a fatal error and stop or create a"
-                        + " new one.")
+                "abortTransaction() fails on a fenced producer%s, and the failure is ignored."
                     .formatted(handlerName(failed)))
-            .withRelated(next.site(), "goes on with the same producer")
+            .withWhy("The loop continues with a producer on which every call fails.")
+            .withFix(FatalErrors.CATCH_AND_STOP)
+            .withRelated(next.site(), "reuses the producer")
             .withSeverity(Severity.ERROR),
         failed);
   }
@@ -78,7 +78,7 @@ public final class AbortOnFatalError implements Rule {
   private static String handlerName(ProducerState.Failed failed) {
     return failed
         .caught()
-        .map(caught -> " ('%s' is caught)".formatted(caught.simpleName()))
+        .map(caught -> " (%s is caught)".formatted(caught.simpleName()))
         .orElse("");
   }
 

@@ -16,7 +16,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "abort-without-rewind",
-    title = "Poll loop that goes on behind an aborted batch",
+    title = "Aborted batch is skipped",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -33,10 +33,14 @@ public final class AbortWithoutRewind implements Rule {
   private static Problem problem(PollingFault fault) {
     return Problem.at(
             fault.site(),
-            "After this abort the same consumer polls on, although its position stands behind the"
-                + " records of the aborted transaction. The next commit moves the group past them,"
-                + " and they are lost; seek back to the first offset of each partition first.")
-        .withRelated(fault.other(), "polls on")
+            "The consumer keeps polling after abortTransaction() without seeking back.")
+        .withWhy(
+            "Its position is already past the aborted records, so the next commit skips"
+                + " them and they are lost.")
+        .withFix(
+            "After the abort, call consumer.seek() for each partition with the offset of"
+                + " its first aborted record, or rethrow and stop.")
+        .withRelated(fault.other(), "the next poll")
         .withPath(fault.path());
   }
 }

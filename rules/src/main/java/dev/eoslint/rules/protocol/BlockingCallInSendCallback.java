@@ -17,7 +17,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "blocking-call-in-send-callback",
-    title = "Send callback that waits for its own producer",
+    title = "Blocking call in a send callback",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -34,9 +34,12 @@ public final class BlockingCallInSendCallback implements Rule {
   private static Problem problem(CallbackCall call) {
     return Problem.at(
             call.site(),
-            ("'%s' is called in the callback of a send of the same producer. Callbacks run on the"
-                    + " thread of the producer that this call waits for, so it cannot succeed; leave"
-                    + " it to the thread that sends.")
+            "%s() is called in a send callback of the same producer.".formatted(call.method()))
+        .withWhy(
+            "Callbacks run on the producer's I/O thread, which this call waits for, so it"
+                + " hangs or fails.")
+        .withFix(
+            "Only record the result in the callback, and call %s() from the sending thread."
                 .formatted(call.method()))
         .withRelated(call.send(), "the send")
         .withPath(call.path());

@@ -21,7 +21,7 @@ import java.util.Set;
  */
 @RuleInfo(
     name = "commit-timeout-then-abort",
-    title = "Timed-out commit answered by an abort",
+    title = "Abort after a commit timeout",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -51,8 +51,7 @@ public final class CommitTimeoutThenAbort implements Rule {
       ProducerCall call, ProducerState.Unanswered state, KafkaApplication application) {
     Optional<ProducerState.Caught> caught = state.caught();
     if (caught.filter(CommitTimeoutThenAbort::isTimeout).isPresent()) {
-      return Optional.of(
-          problem(call, state, "'%s' is called after 'commitTransaction' timed out.", application));
+      return Optional.of(problem(call, state, "after", application));
     }
     boolean alone =
         call.kind() == ProducerCall.Kind.ABORT
@@ -60,15 +59,7 @@ public final class CommitTimeoutThenAbort implements Rule {
                 .filter(ProducerState.Caught::onlyCall)
                 .filter(handler -> handler.protectedBlock().contains(state.call()))
                 .isPresent();
-    return alone
-        ? Optional.of(
-            problem(
-                call,
-                state,
-                "'%s' is also called when 'commitTransaction' timed out, which this handler"
-                    + " catches too.",
-                application))
-        : Optional.empty();
+    return alone ? Optional.of(problem(call, state, "even if", application)) : Optional.empty();
   }
 
   private static boolean isTimeout(ProducerState.Caught caught) {
@@ -78,17 +69,20 @@ public final class CommitTimeoutThenAbort implements Rule {
   private static Problem problem(
       ProducerCall call,
       ProducerState.Unanswered state,
-      String what,
+      String condition,
       KafkaApplication application) {
     return Problem.at(
             call.site(),
-            (what
-                    + " The commit may have succeeded, and only 'commitTransaction' again or"
-                    + " 'close' is allowed: this call throws %s; repeat the commit a few times,"
-                    + " then close the producer.")
-                .formatted(
-                    call.kind().method(), ForbiddenCalls.exception(call.site(), application)))
-        .withRelated(state.call(), "the commit whose outcome is not known")
+            "%s() is called %s commitTransaction() timed out."
+                .formatted(call.kind().method(), condition))
+        .withWhy(
+            ("The commit may still succeed, so only a retry or close() is allowed. This"
+                    + " call throws %s.")
+                .formatted(ForbiddenCalls.exception(call.site(), application)))
+        .withFix(
+            "On TimeoutException, retry commitTransaction() a few times, then close the"
+                + " producer.")
+        .withRelated(state.call(), "the commit with an unknown outcome")
         .withPath(call.path());
   }
 }

@@ -22,7 +22,7 @@ import java.util.Set;
  */
 @RuleInfo(
     name = "error-swallowed-in-transaction",
-    title = "Failed send that is swallowed before the commit",
+    title = "Transaction commits after a swallowed error",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
@@ -78,12 +78,13 @@ public final class ErrorSwallowedInTransaction implements Rule {
   private static Problem problem(ProducerCall commit, Site failed, ProducerState.Caught caught) {
     return Problem.at(
             caught.handler(),
-            ("This handler of '%s' swallows a failed call inside of a transaction, and the"
-                    + " transaction is committed all the same. What failed is missing from the output"
-                    + " while the rest is committed; abort the transaction, or send the record to a"
-                    + " dead-letter topic with the same producer.")
+            "%s is swallowed and the transaction is still committed."
                 .formatted(caught.simpleName()))
-        .withRelated(failed, "what is skipped")
+        .withWhy("The failed record is missing from the committed output.")
+        .withFix(
+            "Rethrow so that the transaction is aborted and retried, or send the record"
+                + " to a dead-letter topic in the same transaction.")
+        .withRelated(failed, "the skipped call")
         .withRelated(commit.site(), "the commit");
   }
 }

@@ -16,6 +16,11 @@ final class FatalErrors {
   private static final KafkaVersion LOST_ID_IS_ABORTABLE = KafkaVersion.of(2, 5);
   private static final KafkaVersion LOST_ID_IS_FATAL_AGAIN = KafkaVersion.of(4, 0);
 
+  /** A replacement producer with the same id would fence the instance that took over. */
+  static final String CATCH_AND_STOP =
+      "Catch ProducerFencedException, OutOfOrderSequenceException and"
+          + " AuthorizationException first; there, close the producer and stop.";
+
   private FatalErrors() {}
 
   /**

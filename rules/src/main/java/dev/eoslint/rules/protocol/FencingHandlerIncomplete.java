@@ -18,7 +18,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "fencing-handler-incomplete",
-    title = "Fencing looked for in one exception only",
+    title = "Fencing handler misses InvalidProducerEpochException",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -40,16 +40,17 @@ public final class FencingHandlerIncomplete implements Rule {
     Problem problem =
         Problem.at(
                 fencing.abort(),
-                ("Only 'ProducerFencedException' is handled as fatal, and this abort also answers"
-                        + " 'InvalidProducerEpochException', which a fenced producer gets as well since"
-                        + " version 2.7. The abort throws then, which a handler of '%s' swallows;"
-                        + " close the producer when the abort fails.")
+                "Fencing goes unnoticed when it surfaces as InvalidProducerEpochException.")
+            .withWhy(
+                ("Since Kafka 2.7, a fenced producer can get that exception too. This abort"
+                        + " then fails, and the catch of %s ignores it.")
                     .formatted(fencing.swallowed().simpleName()))
-            .withRelated(fencing.fallback().handler(), "the handler of all other errors")
-            .withRelated(fencing.swallowed().handler(), "what the abort throws is swallowed");
+            .withFix("If abortTransaction() throws, close the producer and stop.")
+            .withRelated(fencing.fallback().handler(), "catches all other errors")
+            .withRelated(fencing.swallowed().handler(), "ignores the failed abort");
     return fencing
         .next()
-        .map(next -> problem.withRelated(next, "goes on with the same producer"))
+        .map(next -> problem.withRelated(next, "reuses the producer"))
         .orElse(problem);
   }
 }

@@ -23,9 +23,7 @@ final class ForbiddenCalls {
         .shownAt(site)
         .map(
             version ->
-                version.isMinorOrLater(ILLEGAL_STATE)
-                    ? "an 'IllegalStateException'"
-                    : "a 'KafkaException'")
-        .orElse("an 'IllegalStateException' (before version 3.1 a 'KafkaException')");
+                version.isMinorOrLater(ILLEGAL_STATE) ? "IllegalStateException" : "KafkaException")
+        .orElse("IllegalStateException (KafkaException before Kafka 3.1)");
   }
 }

@@ -21,7 +21,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "foreign-producer-in-transaction",
-    title = "Send of another producer inside of a transaction",
+    title = "Non-transactional send inside a transaction",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -66,12 +66,10 @@ public final class ForeignProducerInTransaction implements Rule {
   private static Problem problem(Action.Send send, TransactionScope scope) {
     return Problem.at(
             send.site(),
-            ("A producer without transactions sends%s inside of the transaction of another"
-                    + " producer. The record is visible at once, also when the transaction aborts, and"
-                    + " is sent again when the work is repeated; send it with the transactional"
-                    + " producer.")
-                .formatted(
-                    send.topic().text().map(topic -> " to '%s'".formatted(topic)).orElse("")))
+            "A non-transactional producer sends%s inside another producer's transaction."
+                .formatted(send.topic().text().map(" to '%s'"::formatted).orElse("")))
+        .withWhy("The record stays visible if the transaction aborts, and is duplicated on retry.")
+        .withFix("Send the record with the producer that owns the transaction.")
         .withRelated(scope.begin(), scope.kind().phrase())
         .withPath(send.path());
   }

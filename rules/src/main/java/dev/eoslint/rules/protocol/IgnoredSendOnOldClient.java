@@ -17,11 +17,11 @@ import java.util.Map;
  * A rule that reports sends in transactions whose result nothing looks at, with clients that commit
  * although the send failed.
  *
- * <p>Source: KAFKA-9279, repaired in kafka-clients 3.2.0.
+ * <p>Source: KAFKA-9279, fixed in kafka-clients 3.2.0.
  */
 @RuleInfo(
     name = "ignored-send-on-old-client",
-    title = "Ignored result of a send with an old client",
+    title = "Failed send does not fail the commit on old clients",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -29,7 +29,7 @@ import java.util.Map;
     tags = {"producer", "transactions", "errors"})
 public final class IgnoredSendOnOldClient implements Rule {
 
-  private static final KafkaVersion REPAIRED = KafkaVersion.of(3, 2);
+  private static final KafkaVersion FIXED_IN = KafkaVersion.of(3, 2);
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -38,13 +38,13 @@ public final class IgnoredSendOnOldClient implements Rule {
       application
           .versions()
           .shownAt(send.site())
-          .filter(version -> !version.isMinorOrLater(REPAIRED))
+          .filter(version -> !version.isMinorOrLater(FIXED_IN))
           .ifPresent(
               version ->
                   byCommit.merge(
                       send.commit(),
                       problem(send, version),
-                      (first, next) -> first.withRelated(send.site(), "another one")));
+                      (first, next) -> first.withRelated(send.site(), "another unchecked send")));
     }
     return List.copyOf(byCommit.values());
   }
@@ -52,11 +52,14 @@ public final class IgnoredSendOnOldClient implements Rule {
   private static Problem problem(UncheckedSend send, KafkaVersion version) {
     return Problem.at(
             send.site(),
-            ("Nothing looks at the result of this 'send' before the transaction is committed. With"
-                    + " kafka-clients %s the commit succeeds without a record that was too large or"
-                    + " whose topic did not answer in time; call 'get' on the results before the"
-                    + " commit, or use version 3.2 or newer.")
+            "The result of send() is not checked before the commit, with kafka-clients %s."
                 .formatted(version))
+        .withWhy(
+            "Before 3.2, the commit succeeds without a record that was too large or timed"
+                + " out waiting for metadata.")
+        .withFix(
+            "Upgrade to kafka-clients 3.2 or later, or call get() on every send result"
+                + " before commitTransaction().")
         .withRelated(send.commit(), "the commit")
         .withPath(send.path());
   }

@@ -17,7 +17,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "init-transactions-missing",
-    title = "Transaction begun without initTransactions",
+    title = "Missing initTransactions()",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -53,11 +53,10 @@ public final class InitTransactionsMissing implements Rule {
   private static Problem problem(ProducerCall call, KafkaApplication application) {
     return Problem.at(
             call.site(),
-            ("'%s' is called on a transactional producer on which nothing calls"
-                    + " 'initTransactions'. The call throws %s, and no predecessor with the same id"
-                    + " was fenced; call 'initTransactions' once after the producer is created.")
-                .formatted(
-                    call.kind().method(), ForbiddenCalls.exception(call.site(), application)))
+            "%s() is called without a prior initTransactions().".formatted(call.kind().method()))
+        .withWhy(
+            "The call throws %s.".formatted(ForbiddenCalls.exception(call.site(), application)))
+        .withFix("Call initTransactions() once, right after creating the producer.")
         .withRelated(call.before(ProducerState.Created.class).get(0).site(), "the producer")
         .withPath(call.path());
   }

@@ -17,7 +17,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "init-transactions-repeated",
-    title = "Second initTransactions on one producer",
+    title = "Repeated initTransactions()",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -54,17 +54,16 @@ public final class InitTransactionsRepeated implements Rule {
 
   private static Problem problem(ProducerCall call, KafkaApplication application) {
     Problem problem =
-        Problem.at(
-            call.site(),
-            ("'initTransactions' is called on a producer that is initialised already. It may be"
-                    + " called once only and throws %s here; call it once where the producer is"
-                    + " created.")
-                .formatted(ForbiddenCalls.exception(call.site(), application)));
+        Problem.at(call.site(), "initTransactions() is called again on an initialized producer.")
+            .withWhy(
+                "The second call throws %s."
+                    .formatted(ForbiddenCalls.exception(call.site(), application)))
+            .withFix("Call initTransactions() only once, right after creating the producer.");
     for (ProducerState.Ready ready : call.before(ProducerState.Ready.class)) {
-      problem = problem.withRelated(ready.since(), "'%s' succeeded".formatted(ready.by().method()));
+      problem = problem.withRelated(ready.since(), "%s() succeeded".formatted(ready.by().method()));
     }
     for (ProducerState.Initialised initialised : call.before(ProducerState.Initialised.class)) {
-      problem = problem.withRelated(initialised.since(), "initialises the producer");
+      problem = problem.withRelated(initialised.since(), "initializes the producer");
     }
     return problem.withPath(call.path());
   }

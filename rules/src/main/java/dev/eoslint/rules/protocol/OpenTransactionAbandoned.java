@@ -18,7 +18,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "open-transaction-abandoned",
-    title = "Open transaction that nobody aborts",
+    title = "Transaction left open on shutdown",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -33,34 +33,34 @@ public final class OpenTransactionAbandoned implements Rule {
   }
 
   private static Problem problem(AbandonedTransaction abandoned) {
-    return Problem.at(
-            abandoned.site(),
-            switch (abandoned.means()) {
-              case CLOSED_AT_ONCE ->
-                  "This 'close' without time to wait can meet an open transaction, and does not"
-                      + " abort it. 'read_committed' readers wait until the transaction times out;"
-                      + " abort it before, or give 'close' a few seconds.";
-              case CLOSED_AT_ONCE_BY_OTHER_THREAD ->
-                  "This 'close' without time to wait runs on another thread than the transactions"
-                      + " of the producer, and does not abort one that is open. 'read_committed'"
-                      + " readers wait until the transaction times out; let the other thread end"
-                      + " first, or give 'close' a few seconds.";
-              case PROCESS_EXITS ->
-                  "The process ends here while a transaction is open, and nothing in view closes"
-                      + " the producer. 'read_committed' readers wait until the transaction times"
-                      + " out; abort it or close the producer before.";
-              case PROCESS_HALTS ->
-                  "The process is halted here while a transaction is open. 'read_committed' readers"
-                      + " wait until the transaction times out; abort it or close the producer"
-                      + " before.";
-              case NEVER_CLOSED ->
-                  "Nothing in view closes the producer that is created here, and the loop that"
-                      + " begins its transactions only ends with the process. A process that is"
-                      + " stopped inside of a transaction leaves it open, and 'read_committed'"
-                      + " readers wait until it times out; leave the loop on shutdown and close"
-                      + " the producer.";
-            })
+    return Problem.at(abandoned.site(), message(abandoned))
+        .withWhy("An open transaction blocks read_committed consumers until it times out.")
+        .withFix(fix(abandoned))
         .withRelated(abandoned.begin(), "the transaction begins")
         .withPath(abandoned.path());
+  }
+
+  private static String message(AbandonedTransaction abandoned) {
+    return switch (abandoned.means()) {
+      case CLOSED_AT_ONCE -> "close() with a zero timeout does not abort the open transaction.";
+      case CLOSED_AT_ONCE_BY_OTHER_THREAD ->
+          "close() with a zero timeout does not abort another thread's open transaction.";
+      case PROCESS_EXITS -> "The process exits while a transaction is open.";
+      case PROCESS_HALTS -> "The process halts while a transaction is open.";
+      case NEVER_CLOSED ->
+          "The producer is never closed, so a shutdown can leave a transaction open.";
+    };
+  }
+
+  private static String fix(AbandonedTransaction abandoned) {
+    return switch (abandoned.means()) {
+      case CLOSED_AT_ONCE -> "Give close() time to abort: close(Duration.ofSeconds(10)).";
+      case CLOSED_AT_ONCE_BY_OTHER_THREAD ->
+          "Stop the producing thread first, or call close(Duration.ofSeconds(10)).";
+      case PROCESS_EXITS, PROCESS_HALTS ->
+          "Call producer.close() first; it aborts the open transaction.";
+      case NEVER_CLOSED ->
+          "Leave the loop on shutdown and call producer.close() in a finally block.";
+    };
   }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
  */
 @RuleInfo(
     name = "producer-reused-after-fatal-error",
-    title = "Producer used further after a fatal error",
+    title = "Producer reused after a fatal error",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -65,20 +65,22 @@ public final class ProducerReusedAfterFatalError implements Rule {
   private static Problem closed(ProducerCall call, ProducerState.Caught caught) {
     return Problem.at(
             call.site(),
-            ("'%s' is called on a producer that was closed after '%s' was caught. Every call on a"
-                    + " closed producer throws; stop after the fatal error, or create a new one.")
+            "%s() is called on a producer that was closed after %s."
                 .formatted(call.kind().method(), caught.simpleName()))
-        .withRelated(caught.handler(), "catches the fatal error and goes on")
+        .withWhy("Every call on a closed producer throws.")
+        .withFix("Return or rethrow after closing the producer.")
+        .withRelated(caught.handler(), "catches the fatal error and continues")
         .withPath(call.path());
   }
 
   private static Problem problem(ProducerCall call, ProducerState.Caught caught) {
     return Problem.at(
             call.site(),
-            ("'%s' is called on the same producer after '%s' was caught. After this error every"
-                    + " call on the producer throws; close it and stop, or create a new one.")
+            "%s() is called on the same producer after %s."
                 .formatted(call.kind().method(), caught.simpleName()))
-        .withRelated(caught.handler(), "catches the fatal error and goes on")
+        .withWhy("The error is fatal: every later call on this producer throws.")
+        .withFix("In the catch block, close the producer, then return or rethrow.")
+        .withRelated(caught.handler(), "catches the fatal error and continues")
         .withPath(call.path());
   }
 }

@@ -18,7 +18,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "redundant-flush-or-get-in-transaction",
-    title = "Wait in a transaction that its commit makes unnecessary",
+    title = "Redundant flush() or get() in a transaction",
     since = "0.1.0",
     severity = Severity.INFO,
     confidence = Confidence.HIGH,
@@ -37,18 +37,21 @@ public final class RedundantFlushOrGetInTransaction implements Rule {
   }
 
   private static Problem problem(RedundantWait wait) {
-    String message =
+    Problem problem =
         switch (wait.kind()) {
           case FLUSH ->
-              "'flush' inside of a transaction waits for what 'commitTransaction' waits for anyway."
-                  + " Since version 3.2 the commit also fails when a record of the transaction could"
-                  + " not be sent; the call can be removed.";
+              Problem.at(wait.site(), "flush() is redundant inside a transaction.")
+                  .withFix("Remove the flush() call.");
           case RESULT_OF_SEND ->
-              "The transaction waits here until a single record is stored, and the result is not"
-                  + " used. 'commitTransaction' waits for all records and since version 3.2 fails"
-                  + " when one of them could not be sent; the wait costs a round trip for each"
-                  + " record and can be removed.";
+              Problem.at(
+                      wait.site(),
+                      "Waiting for each send in a transaction costs a round trip per record.")
+                  .withFix("Call send() without waiting for its result.");
         };
-    return Problem.at(wait.site(), message).withPath(wait.path());
+    return problem
+        .withWhy(
+            "commitTransaction() waits for all records and, since Kafka 3.2, fails if any"
+                + " send failed.")
+        .withPath(wait.path());
   }
 }

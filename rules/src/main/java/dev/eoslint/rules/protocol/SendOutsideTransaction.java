@@ -20,7 +20,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "send-outside-transaction",
-    title = "Send of a transactional producer outside of a transaction",
+    title = "Send outside a transaction",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -64,14 +64,16 @@ public final class SendOutsideTransaction implements Rule {
   private static Problem problem(ProducerCall call) {
     Problem problem =
         Problem.at(
-            call.site(),
-            "A transactional producer sends while no transaction is open. The call throws an"
-                + " 'IllegalStateException', and a caller that goes on may commit the record with a"
-                + " later transaction; send inside a transaction or with another producer.");
+                call.site(),
+                "send() is called on a transactional producer while no transaction is open.")
+            .withWhy(
+                "The call throws IllegalStateException; if that is caught, a later"
+                    + " transaction may still commit the record.")
+            .withFix("Move the send between beginTransaction() and commitTransaction().");
     for (ProducerState.Ready ready : call.before(ProducerState.Ready.class)) {
       problem =
           problem.withRelated(
-              ready.since(), "no transaction is open after '%s'".formatted(ready.by().method()));
+              ready.since(), "no transaction is open after %s()".formatted(ready.by().method()));
     }
     return problem.withPath(call.path());
   }

@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "transaction-call-out-of-order",
-    title = "Transaction call in a state that forbids it",
+    title = "Transaction calls out of order",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -67,11 +67,13 @@ public final class TransactionCallOutOfOrder implements Rule {
     int inner = open.begin().equals(call.site()) ? commonAtEnd(open.path(), call.path()) : 0;
     return Problem.at(
             placeOf(call.site(), call.path(), inner),
-            ("'beginTransaction' is called while a transaction of the same producer is open. It"
-                    + " throws %s; commit or abort the open transaction before.")
+            "beginTransaction() is called while a transaction is already open.")
+        .withWhy(
+            "Transactions do not nest: the call throws %s."
                 .formatted(ForbiddenCalls.exception(call.site(), application)))
+        .withFix("Remove the second beginTransaction(), or commit the open transaction first.")
         .withRelated(placeOf(open.begin(), open.path(), inner), "the open transaction begins")
-        .withRelated(call.site(), "calls 'beginTransaction'")
+        .withRelated(call.site(), "calls beginTransaction()")
         .withPath(call.path().subList(0, call.path().size() - inner));
   }
 
@@ -105,14 +107,15 @@ public final class TransactionCallOutOfOrder implements Rule {
     return Optional.of(
         Problem.at(
                 call.site(),
-                ("'%s' is called when no transaction is open%s. It throws %s, which hides what"
-                        + " happened before; call it only between 'beginTransaction' and the end"
-                        + " of the transaction.")
-                    .formatted(
-                        call.kind().method(),
-                        after(ready),
-                        ForbiddenCalls.exception(call.site(), application)))
-            .withRelated(ready.since(), "'%s' was called".formatted(ready.by().method()))
+                "%s() is called with no open transaction%s."
+                    .formatted(call.kind().method(), after(ready)))
+            .withWhy(
+                "The call throws %s, which can hide an earlier error."
+                    .formatted(ForbiddenCalls.exception(call.site(), application)))
+            .withFix(
+                "Call %s() only after beginTransaction() and before the transaction has ended."
+                    .formatted(call.kind().method()))
+            .withRelated(ready.since(), "%s() was called".formatted(ready.by().method()))
             .withPath(call.path()));
   }
 
@@ -126,8 +129,8 @@ public final class TransactionCallOutOfOrder implements Rule {
 
   private static String after(ProducerState.Ready ready) {
     return switch (ready.by()) {
-      case COMMIT -> ", because it is committed already";
-      case ABORT -> ", because it is aborted already";
+      case COMMIT -> ": it was already committed";
+      case ABORT -> ": it was already aborted";
       default -> "";
     };
   }
@@ -144,12 +147,14 @@ public final class TransactionCallOutOfOrder implements Rule {
             ready ->
                 Problem.at(
                         call.site(),
-                        ("'commitTransaction' is also reached when no transaction is open%s. It"
-                                + " throws %s then; commit only where a transaction was begun and"
-                                + " not ended.")
-                            .formatted(
-                                after(ready), ForbiddenCalls.exception(call.site(), application)))
-                    .withRelated(ready.since(), "'%s' was called".formatted(ready.by().method()))
+                        "commitTransaction() can be reached with no open transaction%s."
+                            .formatted(after(ready)))
+                    .withWhy(
+                        "On that path the call throws %s."
+                            .formatted(ForbiddenCalls.exception(call.site(), application)))
+                    .withFix(
+                        "Move commitTransaction() into the same branch or try block as the sends.")
+                    .withRelated(ready.since(), "%s() was called".formatted(ready.by().method()))
                     .withPath(call.path())
                     .withSeverity(Severity.WARNING));
   }

@@ -20,12 +20,21 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "transaction-not-completed",
-    title = "Transaction that is left open",
+    title = "Transaction is neither committed nor aborted",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "protocol"})
 public final class TransactionNotCompleted implements Rule {
+
+  private static final String BLOCKS_CONSUMERS =
+      "An open transaction blocks read_committed consumers until it times out.";
+  private static final String COMPLETE_EVERY_PATH =
+      "Call commitTransaction() or abortTransaction() on every path, including"
+          + " early returns and continues.";
+  private static final String ABORT_ON_FAILURE =
+      "On failure, call abortTransaction() and retry the input; after a fatal error"
+          + " such as ProducerFencedException, close the producer instead.";
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -70,11 +79,10 @@ public final class TransactionNotCompleted implements Rule {
             caught ->
                 Problem.at(
                         scope.begin(),
-                        ("The transaction that begins here stays open when '%s' is caught: the"
-                                + " handler neither aborts it nor closes the producer. The next"
-                                + " 'beginTransaction' fails, and 'read_committed' readers wait"
-                                + " until the transaction times out; abort it in the handler.")
+                        "The transaction stays open when %s is caught."
                             .formatted(caught.simpleName()))
+                    .withWhy(BLOCKS_CONSUMERS + " The next beginTransaction() fails.")
+                    .withFix(ABORT_ON_FAILURE)
                     .withRelated(caught.handler(), "the handler"));
   }
 
@@ -91,11 +99,13 @@ public final class TransactionNotCompleted implements Rule {
     return again
         ? Optional.of(
             Problem.at(
-                scope.begin(),
-                ("A way through the code comes back to this 'beginTransaction' without committing"
-                        + " or aborting the transaction that began before. The call throws %s then;"
-                        + " complete the transaction on every way.")
-                    .formatted(ForbiddenCalls.exception(scope.begin(), application))))
+                    scope.begin(),
+                    "beginTransaction() can be reached again while the previous transaction is"
+                        + " open.")
+                .withWhy(
+                    "The second call throws %s."
+                        .formatted(ForbiddenCalls.exception(scope.begin(), application)))
+                .withFix(COMPLETE_EVERY_PATH))
         : Optional.empty();
   }
 
@@ -104,10 +114,10 @@ public final class TransactionNotCompleted implements Rule {
         ? Optional.empty()
         : Optional.of(
             Problem.at(
-                scope.begin(),
-                "The code that begins this transaction can end without committing or aborting it."
-                    + " 'read_committed' readers wait until the transaction times out, and its"
-                    + " records are lost; commit or abort it on every way."));
+                    scope.begin(),
+                    "The code can return without committing or aborting this transaction.")
+                .withWhy(BLOCKS_CONSUMERS + " Its records are then discarded.")
+                .withFix(COMPLETE_EVERY_PATH));
   }
 
   /**
@@ -122,10 +132,10 @@ public final class TransactionNotCompleted implements Rule {
         : Optional.of(
             Problem.at(
                     scope.begin(),
-                    "When a call inside of this transaction fails, nothing in view aborts it or"
-                        + " closes the producer. 'read_committed' readers wait until the"
-                        + " transaction times out; abort it when something fails, or close the"
-                        + " producer on every way.")
+                    "An exception leaves this transaction open: it is not aborted and the"
+                        + " producer is not closed.")
+                .withWhy(BLOCKS_CONSUMERS)
+                .withFix(ABORT_ON_FAILURE)
                 .withSeverity(Severity.WARNING)
                 .withConfidence(Confidence.MEDIUM));
   }

@@ -9,6 +9,8 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingFix;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +23,7 @@ import java.util.Map;
  */
 @RuleInfo(
     name = "transactional-api-without-id",
-    title = "Transactions of a producer without a transactional id",
+    title = "Transactions without a transactional.id",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -79,13 +81,19 @@ public final class TransactionalApiWithoutId implements Rule {
   private static Problem problem(ProducerCall call, Producer producer) {
     return Problem.at(
             call.site(),
-            ("'%s' is called on a producer without a 'transactional.id'. The call throws an"
-                    + " 'IllegalStateException', and so does every other one of the transaction;"
-                    + " set an id that each instance keeps over restarts.")
+            "%s() is called on a producer without transactional.id."
                 .formatted(call.kind().method()))
+        .withWhy("The call throws IllegalStateException.")
+        .withFix(
+            SettingFix.set(
+                    producer,
+                    producer.configs().get(0),
+                    Keys.TRANSACTIONAL_ID,
+                    "<service>-<instance>")
+                .text(", unique to each instance and stable across restarts."))
         .withRelated(
             producer.configs().get(0).siteOfMissing(producer.creation()),
-            "the settings of the producer")
+            "the producer's configuration")
         .withRelated(producer.creation(), "the producer")
         .withPath(call.path());
   }

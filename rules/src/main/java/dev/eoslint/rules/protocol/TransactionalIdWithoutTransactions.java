@@ -24,7 +24,7 @@ import java.util.Set;
  */
 @RuleInfo(
     name = "transactional-id-without-transactions",
-    title = "Transactional id of a producer without transactions",
+    title = "Transactional producer never begins a transaction",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -56,11 +56,14 @@ public final class TransactionalIdWithoutTransactions implements Rule {
   private static Problem problem(ProducerCall send, Producer producer, Setting id) {
     return Problem.at(
             send.site(),
-            ("The producer has the transactional id '%s', and nothing begins a transaction on it."
-                    + " This 'send' throws an 'IllegalStateException'; remove '%s', or call"
-                    + " 'initTransactions' once and send inside of transactions.")
-                .formatted(id.value().display(), id.spelling()))
-        .withRelated(id.site(), "sets '%s'".formatted(id.spelling()))
+            "The producer has transactional id '%s' but never begins a transaction."
+                .formatted(id.value().display()))
+        .withWhy("send() throws IllegalStateException.")
+        .withFix(
+            ("Remove %s, or call initTransactions() once and send between"
+                    + " beginTransaction() and commitTransaction().")
+                .formatted(id.spelling()))
+        .withRelated(id.site(), "sets %s".formatted(id.spelling()))
         .withRelated(producer.creation(), "the producer")
         .withPath(send.path());
   }

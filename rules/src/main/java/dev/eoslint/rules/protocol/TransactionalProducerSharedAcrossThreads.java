@@ -18,7 +18,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "transactional-producer-shared-across-threads",
-    title = "Transactional producer shared by several threads",
+    title = "Threads share a transactional producer",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -36,11 +36,13 @@ public final class TransactionalProducerSharedAcrossThreads implements Rule {
     Problem problem =
         Problem.at(
                 transaction.begin(),
-                begins(transaction.threads())
-                    + " begin transactions on one producer. A producer has one open"
-                    + " transaction: the sends of one thread join the transaction of another, which"
-                    + " commits half of its work; give each thread a producer with an id of its"
-                    + " own, or hold a lock from begin to commit.")
+                begins(transaction.threads()) + " begin transactions on the same producer.")
+            .withWhy(
+                "A producer has one transaction at a time, so one thread can commit or abort"
+                    + " part of another's work.")
+            .withFix(
+                "Hold a lock from beginTransaction() to the commit or abort, or give each"
+                    + " thread its own producer and transactional.id.")
             .withRelated(transaction.started(), role(transaction.threads()));
     return transaction
         .producer()
@@ -52,15 +54,15 @@ public final class TransactionalProducerSharedAcrossThreads implements Rule {
   private static String begins(Threads threads) {
     return switch (threads) {
       case TASKS -> "Several threads";
-      case REQUESTS -> "Requests that are answered at the same time";
-      case LISTENERS -> "The threads of a listener container";
+      case REQUESTS -> "Concurrent requests";
+      case LISTENERS -> "Concurrent listener threads";
     };
   }
 
   private static String role(Threads threads) {
     return switch (threads) {
       case TASKS -> "starts the threads";
-      case REQUESTS -> "answers requests";
+      case REQUESTS -> "handles requests";
       case LISTENERS -> "runs on several threads";
     };
   }

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.rules.setting.ExactlyOnce;
 import dev.eoslint.rules.setting.ProcessingGuarantee;
 import dev.eoslint.rules.setting.Profiles;
+import dev.eoslint.rules.setting.SettingFix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -67,7 +68,7 @@ final class Streams {
       Problem explained = problem;
       Optional<Setting> guarantee = exactlyOnce();
       if (guarantee.isPresent()) {
-        explained = explained.withRelated(guarantee.get().site(), "asks for exactly-once");
+        explained = explained.withRelated(guarantee.get().site(), "enables exactly-once");
       }
       return explained.withRelated(application.creation(), "the Kafka Streams application");
     }
@@ -75,6 +76,15 @@ final class Streams {
     /** Returns {@code " in profile 'x'"}, or nothing for the base configuration. */
     String inProfile() {
       return Profiles.inProfile(config);
+    }
+
+    /** Returns {@code "producer.acks is 1 in profile 'x'"}. */
+    String phrase(Setting setting) {
+      return setting.spelling() + " is " + text(setting) + inProfile();
+    }
+
+    SettingFix set(String key, Object value) {
+      return SettingFix.set(application, config, key, value);
     }
   }
 

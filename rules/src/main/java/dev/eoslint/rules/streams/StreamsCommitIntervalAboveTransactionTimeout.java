@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingFix;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +23,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "streams-commit-interval-above-transaction-timeout",
-    title = "Commit interval above the transaction timeout of Kafka Streams",
+    title = "Streams commit interval exceeds the transaction timeout",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -77,52 +78,47 @@ public final class StreamsCommitIntervalAboveTransactionTimeout implements Rule 
           .certain(PREFIXED)
           .flatMap(Streams::number)
           .filter(number -> number > 0)
-          .map(number -> new Timeout(number, "'%s' is %d".formatted(PREFIXED, number)));
+          .map(number -> new Timeout(number, "%s is %d".formatted(PREFIXED, number)));
     } else if (!configured.config().complete()) {
       return Optional.empty();
     }
     String unprefixed =
         configured.config().mentions(Keys.TRANSACTION_TIMEOUT)
-            ? "; '%s' without the prefix does not count".formatted(Keys.TRANSACTION_TIMEOUT)
+            ? "; %s without the prefix does not count".formatted(Keys.TRANSACTION_TIMEOUT)
             : "";
     return Optional.of(
         new Timeout(
             DEFAULT_TIMEOUT,
-            "'%s' is not set and is %d by default%s"
-                .formatted(PREFIXED, DEFAULT_TIMEOUT, unprefixed)));
+            "%s defaults to %d%s".formatted(PREFIXED, DEFAULT_TIMEOUT, unprefixed)));
   }
 
   private static Problem problem(Setting interval, Timeout timeout, Streams.Configured configured) {
     return configured.explained(
         Problem.at(
-            interval.site(),
-            "'%s' is '%s' with exactly-once%s, which is longer than the transactions may last: %s."
-                    .formatted(
-                        interval.spelling(),
-                        Streams.text(interval),
-                        configured.inProfile(),
-                        timeout.phrase())
-                + " %s; lower the interval or raise '%s'."
-                    .formatted(consequence(configured), PREFIXED)));
+                interval.site(),
+                "%s, above the transaction timeout of %s ms."
+                    .formatted(configured.phrase(interval), timeout.milliseconds()))
+            .withWhy("%s (%s).".formatted(consequence(configured), timeout.phrase()))
+            .withFix(
+                SettingFix.change(interval, Math.min(DEFAULT_INTERVAL, timeout.milliseconds() / 2))
+                    .text(", or raise %s well above the interval.".formatted(PREFIXED))));
   }
 
   /** The timeout is below the interval that nobody sets. */
   private static Problem problem(Setting timeout, Streams.Configured configured) {
     return configured.explained(
         Problem.at(
-            timeout.site(),
-            "'%s' is '%s'%s, so that transactions may last less than the commit interval of"
-                    .formatted(timeout.spelling(), Streams.text(timeout), configured.inProfile())
-                + " exactly-once, which is %d milliseconds by default. %s; raise the timeout."
-                    .formatted(DEFAULT_INTERVAL, consequence(configured))));
+                timeout.site(),
+                "%s, below the default commit interval of %s ms."
+                    .formatted(configured.phrase(timeout), DEFAULT_INTERVAL))
+            .withWhy(consequence(configured) + ".")
+            .withFix(SettingFix.change(timeout, DEFAULT_TIMEOUT).text()));
   }
 
   private static String consequence(Streams.Configured configured) {
     KafkaVersion version = configured.version();
     return !configured.knowsVersion() || version.isMinorOrLater(CHECKED_SINCE)
-        ? "Since version 3.0 'StreamsConfig' then throws an IllegalArgumentException, and the"
-            + " application does not start"
-        : "In version %s nothing checks this, and the transactions time out before they commit"
-            .formatted(version);
+        ? "Since Kafka 3.0, the application fails at startup with IllegalArgumentException"
+        : "With Kafka Streams %s, transactions time out before they commit".formatted(version);
   }
 }

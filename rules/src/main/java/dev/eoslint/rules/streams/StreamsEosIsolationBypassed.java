@@ -19,7 +19,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "streams-eos-isolation-bypassed",
-    title = "Exactly-once application that reads uncommitted records",
+    title = "Exactly-once Streams application reads aborted records",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -47,11 +47,10 @@ public final class StreamsEosIsolationBypassed implements Rule {
 
   private static Problem problem(Setting setting, Streams.Configured configured) {
     return configured.explained(
-        Problem.at(
-            setting.site(),
-            "'%s' is 'read_uncommitted' with exactly-once%s, and at this prefix Kafka Streams does"
-                    .formatted(setting.spelling(), configured.inProfile())
-                + " not replace it. The application then commits results of records from open and"
-                + " aborted transactions; remove the setting."));
+        Problem.at(setting.site(), "%s despite exactly-once.".formatted(configured.phrase(setting)))
+            .withWhy(
+                "Kafka Streams does not override this prefix, so the application commits"
+                    + " results for aborted records.")
+            .withFix("Remove %s.".formatted(setting.spelling())));
   }
 }

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.StreamsClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ import java.util.Set;
  */
 @RuleInfo(
     name = "streams-eos-producer-weakened",
-    title = "Producer settings that contradict exactly-once processing",
+    title = "Streams producer settings conflict with exactly-once",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -50,7 +51,7 @@ public final class StreamsEosProducerWeakened implements Rule {
     List<Problem> problems = new ArrayList<>();
     setting(Keys.ACKS, configured)
         .filter(setting -> WEAK_ACKS.contains(Streams.text(setting)))
-        .map(setting -> rejected(setting, "must be 'all'", configured))
+        .map(setting -> rejected(setting, "must be all", configured))
         .ifPresent(problems::add);
     setting(Keys.RETRIES, configured)
         .filter(setting -> Streams.number(setting).filter(number -> number == 0).isPresent())
@@ -80,25 +81,29 @@ public final class StreamsEosProducerWeakened implements Rule {
   private static Problem rejected(Setting setting, String demand, Streams.Configured configured) {
     return configured.explained(
         Problem.at(
-            setting.site(),
-            "'%s' is '%s'%s, but with exactly-once it %s."
-                    .formatted(
-                        setting.spelling(), Streams.text(setting), configured.inProfile(), demand)
-                + " The configuration is rejected with a ConfigException; remove the setting,"
-                + " because the values that Kafka Streams chooses are right."));
+                setting.site(),
+                "%s, but with exactly-once it %s.".formatted(configured.phrase(setting), demand))
+            .withWhy("The application fails at startup with ConfigException.")
+            .withFix(fix(setting)));
   }
 
   private static Problem impatient(Setting setting, Streams.Configured configured) {
     return configured
         .explained(
             Problem.at(
-                setting.site(),
-                "'%s' is '%s'%s, so that short trouble with a broker fails a task of this"
-                        .formatted(
-                            setting.spelling(), Streams.text(setting), configured.inProfile())
-                    + " exactly-once application. Kafka Streams itself sets it to 2147483647;"
-                    + " remove the setting."))
+                    setting.site(),
+                    "%s, while exactly-once defaults to no limit."
+                        .formatted(configured.phrase(setting)))
+                .withWhy("A brief broker outage fails the task instead of being retried.")
+                .withFix(fix(setting)))
         .withSeverity(Severity.WARNING)
         .withConfidence(Confidence.MEDIUM);
+  }
+
+  private static String fix(Setting setting) {
+    return StreamsClient.isShared(setting)
+        ? "Move %s to the configuration of the producers that need it."
+            .formatted(setting.spelling())
+        : "Remove %s to use the Kafka Streams default.".formatted(setting.spelling());
   }
 }

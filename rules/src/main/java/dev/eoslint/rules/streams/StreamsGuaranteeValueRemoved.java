@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.ExactlyOnce;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingFix;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  */
 @RuleInfo(
     name = "streams-guarantee-value-removed",
-    title = "Removed value of processing.guarantee",
+    title = "Removed processing.guarantee value",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -86,9 +87,12 @@ public final class StreamsGuaranteeValueRemoved implements Rule {
             use ->
                 Problem.at(
                         setting.site(),
-                        "'%s' %s%s. Set 'exactly_once_v2', which clients know since version 3.0 and"
-                                .formatted(setting.spelling(), use.phrase(), versions(written))
-                            + " which needs brokers of version 2.5 or later.")
+                        "%s %s, a value removed in Kafka 4.0."
+                            .formatted(setting.spelling(), use.phrase()))
+                    .withWhy(why(written))
+                    .withFix(
+                        SettingFix.change(setting, "exactly_once_v2")
+                            .text(" (needs Kafka Streams 3.0 and brokers 2.5 or later)."))
                     .withSeverity(severity(use, written)));
   }
 
@@ -101,21 +105,19 @@ public final class StreamsGuaranteeValueRemoved implements Rule {
   private record Use(String phrase, boolean certain) {}
 
   private static Optional<Use> removedIn(Value value) {
-    Optional<String> written = removed(value).map("is '%s'"::formatted);
+    Optional<String> written = removed(value).map("is %s"::formatted);
     if (written.isPresent()) {
       return written.map(phrase -> new Use(phrase, true));
     } else if (value instanceof Value.OneOf oneOf) {
       return oneOf.alternatives().stream()
           .flatMap(each -> removed(each).stream())
           .findFirst()
-          .map(text -> new Use("can be '%s'".formatted(text), true));
+          .map(text -> new Use("can be %s".formatted(text), true));
     } else if (value instanceof Value.External external) {
       return external
           .defaultValue()
           .flatMap(StreamsGuaranteeValueRemoved::removed)
-          .map(
-              text ->
-                  new Use("is '%s' when '%s' is not set".formatted(text, external.name()), false));
+          .map(text -> new Use("is %s unless %s is set".formatted(text, external.name()), false));
     }
     return Optional.empty();
   }
@@ -124,24 +126,16 @@ public final class StreamsGuaranteeValueRemoved implements Rule {
     return value.text().map(String::strip).filter(ExactlyOnce::isRemoved);
   }
 
-  private static String versions(Written written) {
-    if (written.version().isEmpty()) {
-      return ", which Kafka Streams rejects with a ConfigException since version 4.0 and calls"
-          + " deprecated since 3.0";
-    }
-    KafkaVersion version = written.version().get();
-    return written.isRejected()
-        ? ", which Kafka Streams rejects with a ConfigException since version 4.0 (this project"
-            + " uses %s)".formatted(version)
-        : ", which is deprecated since Kafka Streams 3.0 (this project uses %s) and rejected with a"
-                .formatted(version)
-            + " ConfigException since 4.0";
-  }
-
   private static Severity severity(Use use, Written written) {
     if (use.certain()) {
       return written.isRejected() ? Severity.ERROR : Severity.WARNING;
     }
     return written.isRejected() ? Severity.WARNING : Severity.INFO;
+  }
+
+  private static String why(Written written) {
+    return "It is deprecated since Kafka Streams 3.0, and 4.0 fails at startup with"
+        + " ConfigException."
+        + written.version().map(" This project uses %s."::formatted).orElse("");
   }
 }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 @RuleInfo(
     name = "streams-internal-topics-under-replicated",
-    title = "Internal topics with one replica",
+    title = "Streams internal topics have one replica",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -31,6 +31,10 @@ import java.util.stream.Stream;
 public final class StreamsInternalTopicsUnderReplicated implements Rule {
 
   private static final KafkaVersion BROKER_DECIDES_SINCE = KafkaVersion.of(3, 0);
+
+  private static final int REPLICAS = 3;
+  private static final String WHY =
+      "Losing one broker loses state and records, whatever the processing guarantee.";
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -52,12 +56,11 @@ public final class StreamsInternalTopicsUnderReplicated implements Rule {
             setting ->
                 configured.explained(
                     Problem.at(
-                        setting.site(),
-                        "'%s' is '1'%s, so that each changelog and repartition topic is on one"
-                                .formatted(setting.spelling(), configured.inProfile())
-                            + " broker only. When that broker loses it, state and records are lost"
-                            + " whatever the guarantee says; set 3, or -1 for the broker's"
-                            + " default.")));
+                            setting.site(),
+                            "%s, so internal topics have one replica."
+                                .formatted(configured.phrase(setting)))
+                        .withWhy(WHY)
+                        .withFix(fix(configured))));
   }
 
   private static Optional<Problem> byDefault(Streams.Configured configured) {
@@ -73,12 +76,11 @@ public final class StreamsInternalTopicsUnderReplicated implements Rule {
         ? Optional.of(
             configured.explained(
                 Problem.at(
-                    configured.config().siteOfMissing(configured.application().creation()),
-                    "This exactly-once application does not set 'replication.factor'%s, which is 1"
-                            .formatted(configured.inProfile())
-                        + " before Kafka Streams 3.0 (this project uses %s)."
-                            .formatted(configured.version())
-                        + " When the only broker of a changelog loses it, state is lost; set 3.")))
+                        configured.config().siteOfMissing(configured.application().creation()),
+                        "replication.factor is not set%s and defaults to 1 in Kafka Streams %s."
+                            .formatted(configured.inProfile(), configured.version()))
+                    .withWhy(WHY)
+                    .withFix(fix(configured))))
         : Optional.empty();
   }
 
@@ -96,5 +98,11 @@ public final class StreamsInternalTopicsUnderReplicated implements Rule {
   /** The folders of Java code are named after its package and say nothing. */
   private static boolean isFileForDevelopment(String file) {
     return !file.endsWith(".java") && DevelopmentNames.isOne(file);
+  }
+
+  private static String fix(Streams.Configured configured) {
+    return configured
+        .set(Keys.REPLICATION_FACTOR, REPLICAS)
+        .text(" (needs three brokers). Existing topics also need a partition reassignment.");
   }
 }

@@ -19,7 +19,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "streams-override-ignored",
-    title = "Setting that Kafka Streams replaces",
+    title = "Kafka Streams overrides this setting",
     since = "0.1.0",
     severity = Severity.INFO,
     confidence = Confidence.HIGH,
@@ -33,16 +33,16 @@ public final class StreamsOverrideIgnored implements Rule {
 
   private static List<Problem> judge(Streams.Configured configured) {
     List<Problem> problems =
-        new ArrayList<>(replaced(Keys.AUTO_COMMIT, "consumer.", "true", "'false'", configured));
+        new ArrayList<>(replaced(Keys.AUTO_COMMIT, "consumer.", "true", "false", configured));
     if (configured.exactlyOnce().isPresent()) {
       problems.addAll(
-          replaced(Keys.IDEMPOTENCE, "producer.", "false", "'true' with exactly-once", configured));
+          replaced(Keys.IDEMPOTENCE, "producer.", "false", "true with exactly-once", configured));
       problems.addAll(
           replaced(
               Keys.ISOLATION_LEVEL,
               "consumer.",
               "read_uncommitted",
-              "'read_committed' with exactly-once",
+              "read_committed with exactly-once",
               configured));
     }
     return problems;
@@ -64,11 +64,8 @@ public final class StreamsOverrideIgnored implements Rule {
 
   private static Problem problem(Setting setting, String forced, Streams.Configured configured) {
     return configured.explained(
-        Problem.at(
-            setting.site(),
-            "'%s' is '%s'%s, which has no effect: Kafka Streams sets it to %s."
-                    .formatted(
-                        setting.spelling(), Streams.text(setting), configured.inProfile(), forced)
-                + " Remove the setting, so that the configuration says what runs."));
+        Problem.at(setting.site(), "%s, which has no effect.".formatted(configured.phrase(setting)))
+            .withWhy("Kafka Streams always sets it to %s.".formatted(forced))
+            .withFix("Remove %s.".formatted(setting.spelling())));
   }
 }

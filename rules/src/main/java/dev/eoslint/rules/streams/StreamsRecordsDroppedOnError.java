@@ -21,7 +21,7 @@ import java.util.Set;
  */
 @RuleInfo(
     name = "streams-records-dropped-on-error",
-    title = "Exception handler that drops records",
+    title = "Streams exception handler drops records",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
@@ -82,16 +82,17 @@ public final class StreamsRecordsDroppedOnError implements Rule {
     }
     Problem problem =
         Problem.at(
-            setting.site(),
-            "'%s' is '%s'%s, which logs a record that fails and goes on without it."
+                setting.site(),
+                "Exception handler %s drops records that fail%s."
                     .formatted(
-                        setting.spelling(),
-                        handler.substring(handler.lastIndexOf('.') + 1),
-                        configured.inProfile())
-                + " The record is lost although its offset is committed; let the application fail,"
-                + " or write such records to a dead letter topic.");
+                        handler.substring(handler.lastIndexOf('.') + 1), configured.inProfile()))
+            .withWhy("Their offsets are still committed, so the records are lost.")
+            .withFix(
+                ("Use a handler that writes to a dead-letter topic, or remove %s so that the"
+                        + " application stops on such a record.")
+                    .formatted(setting.spelling()));
     if (own.isPresent()) {
-      problem = problem.withRelated(own.get(), "always goes on");
+      problem = problem.withRelated(own.get(), "always continues");
     }
     return Optional.of(configured.explained(problem));
   }

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 @RuleInfo(
     name = "streams-side-producer",
-    title = "Send beside a Kafka Streams topology",
+    title = "Separate producer inside a Streams topology",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
@@ -47,22 +47,22 @@ public final class StreamsSideProducer implements Rule {
       Action.Send send, TopologyStep step, Optional<Setting> exactlyOnce) {
     String consequence =
         exactlyOnce.isPresent()
-            ? "The record is outside of the transaction of the task: it is visible at once, stays"
-                + " when the task fails, and is then sent again"
-            : "When a task fails, its records are processed again, and then this is sent again";
+            ? "The send is not part of the task's transaction: it survives an abort and is"
+                + " duplicated on retry."
+            : "The send is repeated when a failed task reprocesses its records.";
     Problem problem =
         Problem.at(
                 send.site(),
-                "The code of '%s' sends%s with a producer that is not the one of Kafka Streams."
-                        .formatted(step.operator(), to(send))
-                    + " %s; forward the record to a sink of the topology instead."
-                        .formatted(consequence))
-            .withRelated(step.entry(), "the code of the topology")
+                "%s() sends%s with a separate producer.".formatted(step.operator(), to(send)))
+            .withWhy(consequence)
+            .withFix(
+                "Write the record through the topology, with to() or context.forward() to a sink.")
+            .withRelated(step.entry(), "the topology step")
             .withPath(send.path())
             .withSeverity(
                 exactlyOnce.isPresent() && !isSideTopic(send) ? Severity.WARNING : Severity.INFO);
     return exactlyOnce
-        .map(setting -> problem.withRelated(setting.site(), "asks for exactly-once"))
+        .map(setting -> problem.withRelated(setting.site(), "enables exactly-once"))
         .orElse(problem);
   }
 

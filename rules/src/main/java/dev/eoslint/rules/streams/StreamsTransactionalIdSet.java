@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 @RuleInfo(
     name = "streams-transactional-id-set",
-    title = "Transactional id in the configuration of Kafka Streams",
+    title = "Transactional id set for Kafka Streams",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -50,22 +50,30 @@ public final class StreamsTransactionalIdSet implements Rule {
           configured
               .explained(
                   Problem.at(
-                      id.site(),
-                      "'%s' has no effect%s: with exactly-once Kafka Streams makes the"
-                              .formatted(id.spelling(), configured.inProfile())
-                          + " transactional ids itself, from the application id. Remove the"
-                          + " setting."))
+                          id.site(),
+                          "%s has no effect%s.".formatted(id.spelling(), configured.inProfile()))
+                      .withWhy(
+                          "With exactly-once, Kafka Streams derives its transactional ids from"
+                              + " application.id.")
+                      .withFix("Remove %s.".formatted(id.spelling())))
               .withSeverity(Severity.INFO));
     } else if (configured.atLeastOnce()) {
       return Optional.of(
           configured.explained(
               Problem.at(
-                  id.site(),
-                  "'%s' makes the producers of this at-least-once application transactional%s,"
-                          .formatted(id.spelling(), configured.inProfile())
-                      + " but Kafka Streams never initialises their transactions. The first send"
-                      + " fails with an IllegalStateException; set 'processing.guarantee' to"
-                      + " 'exactly_once_v2' instead.")));
+                      id.site(),
+                      "%s is set on an at-least-once application%s."
+                          .formatted(id.spelling(), configured.inProfile()))
+                  .withWhy(
+                      "Kafka Streams never initializes transactions in this mode, so the first send"
+                          + " throws IllegalStateException.")
+                  .withFix(
+                      "Remove %s. For transactions, %s."
+                          .formatted(
+                              id.spelling(),
+                              configured
+                                  .set(Keys.PROCESSING_GUARANTEE, "exactly_once_v2")
+                                  .clause()))));
     }
     return Optional.empty();
   }

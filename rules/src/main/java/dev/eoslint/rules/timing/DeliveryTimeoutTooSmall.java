@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.Amount;
 import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingFix;
 import dev.eoslint.rules.setting.Stated;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "delivery-timeout-too-small",
-    title = "Delivery timeout below the time of one request",
+    title = "Delivery timeout is shorter than one request",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -31,6 +32,8 @@ public final class DeliveryTimeoutTooSmall implements Rule {
 
   /** Older clients have no such key (KIP-91). */
   private static final KafkaVersion FIRST_WITH_KEY = KafkaVersion.of(2, 1);
+
+  private static final long DEFAULT_DELIVERY_TIMEOUT = 120_000;
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -55,7 +58,7 @@ public final class DeliveryTimeoutTooSmall implements Rule {
     return delivery
         .filter(amount -> amount.number() < needed)
         .flatMap(Amount::stated)
-        .map(stated -> problem(producer, stated, linger.get(), request.get()));
+        .map(stated -> problem(producer, stated, linger.get(), request.get(), needed));
   }
 
   /** The default was 0 before version 4.0. */
@@ -66,15 +69,19 @@ public final class DeliveryTimeoutTooSmall implements Rule {
   }
 
   private static Problem problem(
-      ConfiguredClient producer, Stated stated, Amount linger, Amount request) {
+      ConfiguredClient producer, Stated stated, Amount linger, Amount request, long needed) {
     Problem problem =
-        producer.problem(
-            stated,
-            linger.isFixed() && request.isFixed() ? Severity.ERROR : Severity.WARNING,
-            ("%s, which is less than %s and %s together. Kafka rejects that with a ConfigException"
-                    + " when the producer is created; raise the delivery timeout or lower"
-                    + " 'request.timeout.ms'.")
-                .formatted(producer.phrase(stated), linger.phrase(), request.phrase()));
+        producer
+            .problem(
+                stated,
+                linger.isFixed() && request.isFixed() ? Severity.ERROR : Severity.WARNING,
+                "%s, less than linger.ms + request.timeout.ms.".formatted(producer.phrase(stated)))
+            .withWhy(
+                "With %s and %s, the producer constructor throws ConfigException."
+                    .formatted(linger.phrase(), request.phrase()))
+            .withFix(
+                SettingFix.change(stated.setting(), Math.max(needed, DEFAULT_DELIVERY_TIMEOUT))
+                    .text(", or lower request.timeout.ms."));
     return request
         .stated()
         .map(each -> problem.withRelated(each.setting().site(), "the request timeout"))

@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.Amount;
 import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingFix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "oversized-transaction",
-    title = "Transaction that can hold far too many records",
+    title = "Transaction is too large",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -38,6 +39,14 @@ public final class OversizedTransaction implements Rule {
 
   /** What one transaction collects by itself is known better than how much one poll returns. */
   private static final long MOST_COUNTED = 100_000;
+
+  private static final int DEFAULT_POLL_RECORDS = 500;
+  private static final String WHY =
+      "A long transaction delays read_committed consumers, risks a timeout, and is"
+          + " redone in full after an abort.";
+  private static final String SPLIT =
+      "Unless the whole input must be atomic, commit every few thousand records and"
+          + " resume from the last commit after a failure.";
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -91,11 +100,9 @@ public final class OversizedTransaction implements Rule {
             records ->
                 Problem.at(
                         records.setting().site(),
-                        reading.phrase(records)
-                            + " for a consumer whose records are processed in one transaction for"
-                            + " each poll. Such a transaction is open for long, readers of"
-                            + " committed records wait for it, and all of it is done again when it"
-                            + " aborts; take fewer records.")
+                        "%s, and each poll is one transaction.".formatted(reading.phrase(records)))
+                    .withWhy(WHY)
+                    .withFix(SettingFix.change(records.setting(), DEFAULT_POLL_RECORDS).text())
                     .withConfidence(Confidence.HIGH)
                     .withRelated(transaction.begin(), transaction.kind().phrase()));
   }
@@ -103,11 +110,9 @@ public final class OversizedTransaction implements Rule {
   private static Problem problem(CountedCommit commit, TransactionScope transaction) {
     return Problem.at(
             commit.site(),
-            ("The transaction is committed when %d records were counted. Readers of committed"
-                    + " records wait until then, the broker aborts it when that takes longer than"
-                    + " its timeout, and all of it is done again when it aborts; commit after fewer"
-                    + " records.")
-                .formatted(commit.records()))
+            "The transaction is committed only after %s records.".formatted(commit.records()))
+        .withWhy(WHY)
+        .withFix("Commit every few thousand records.")
         .withRelated(transaction.begin(), transaction.kind().phrase())
         .withPath(commit.path());
   }
@@ -115,11 +120,9 @@ public final class OversizedTransaction implements Rule {
   private static Problem problem(CollectedBatch batch, TransactionScope transaction) {
     return Problem.at(
             batch.site(),
-            ("All that was collected is sent in one transaction when it has come to %d records."
-                    + " Readers of committed records wait until it is sent, and all of it is done"
-                    + " again when the transaction aborts; send it in several transactions, or"
-                    + " collect less.")
-                .formatted(batch.records()))
+            "A batch of %s records is sent in one transaction.".formatted(batch.records()))
+        .withWhy(WHY)
+        .withFix("Lower the batch size to a few thousand records.")
         .withRelated(transaction.begin(), transaction.kind().phrase())
         .withPath(batch.path());
   }
@@ -129,16 +132,11 @@ public final class OversizedTransaction implements Rule {
     Problem problem =
         Problem.at(
                 commit.site(),
-                ("The transaction is committed when %d ms have passed, and it has a %s. %s; commit"
-                        + " after less time.")
-                    .formatted(
-                        commit.milliseconds(),
-                        timeout.phrase(),
-                        tooLate
-                            ? "The broker aborts it before, the commit fails for good, and all of"
-                                + " it is done again"
-                            : "Readers of committed records wait until then, and what is left of"
-                                + " the timeout has to suffice for the next poll and the commit"))
+                "The transaction is committed only after %s ms, with %s."
+                    .formatted(commit.milliseconds(), timeout.phrase()))
+            .withWhy(
+                tooLate ? "The broker aborts the transaction first, so the commit fails." : WHY)
+            .withFix("Commit at least every %s ms.".formatted(timeout.number() / 2))
             .withRelated(transaction.begin(), transaction.kind().phrase())
             .withPath(commit.path());
     return timeout
@@ -149,11 +147,9 @@ public final class OversizedTransaction implements Rule {
 
   private static Problem problem(WholeInput input, TransactionScope transaction) {
     return Problem.at(
-            input.site(),
-            ("This loop sends %s in one transaction, however many there are. Readers of committed"
-                    + " records wait until it ends, the broker aborts it after its timeout, and all"
-                    + " of it is done again then; commit after some number of records.")
-                .formatted(input.input()))
+            input.site(), "This loop sends %s in one transaction.".formatted(input.input()))
+        .withWhy(WHY)
+        .withFix(SPLIT)
         .withSeverity(input.oneShot() ? Severity.INFO : Severity.WARNING)
         .withRelated(transaction.begin(), transaction.kind().phrase())
         .withPath(input.path());

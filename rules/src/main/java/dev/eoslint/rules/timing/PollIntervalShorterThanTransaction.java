@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingFix;
 import dev.eoslint.rules.setting.Stated;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "poll-interval-shorter-than-transaction",
-    title = "Poll interval below the transaction timeout",
+    title = "Transaction can outlast max.poll.interval.ms",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -58,7 +59,7 @@ public final class PollIntervalShorterThanTransaction implements Rule {
     List<Problem> problems = new ArrayList<>();
     for (ConfiguredClient reading : ConfiguredClient.of(pipeline.consumer(), application)) {
       PollWork.of(reading, transaction, ConfiguredClient.of(producer, application))
-          .ifPresent(work -> problems.add(work.problem()));
+          .ifPresent(work -> problems.add(work.problem(reading)));
       for (ConfiguredClient writing : ConfiguredClient.of(producer, application)) {
         Optional<Stated> interval = reading.stated(Keys.MAX_POLL_INTERVAL).filter(Stated::isFixed);
         Optional<Stated> timeout = writing.stated(Keys.TRANSACTION_TIMEOUT).filter(Stated::isFixed);
@@ -83,12 +84,14 @@ public final class PollIntervalShorterThanTransaction implements Rule {
             .problem(
                 interval,
                 Severity.WARNING,
-                ("%s, which is less than the '%s' of '%s' on the producer of this pipeline. The"
-                        + " consumer is removed from its group while the transaction may still run,"
-                        + " and its offsets are then rejected, so that the batch is done again;"
-                        + " lower the transaction timeout below the poll interval.")
-                    .formatted(
-                        reading.phrase(interval), timeout.setting().spelling(), timeout.text()))
+                "%s, less than the transaction timeout of %s ms."
+                    .formatted(reading.phrase(interval), timeout.text()))
+            .withWhy(
+                "The consumer can be removed from its group during a transaction. Its offsets"
+                    + " are then rejected and the batch is redone.")
+            .withFix(
+                SettingFix.change(interval.setting(), timeout.text())
+                    .text(" or more, or lower %s.".formatted(timeout.setting().spelling())))
             .withRelated(timeout.setting().site(), "the transaction timeout")
             .withRelated(transaction.begin(), transaction.kind().phrase()));
   }

@@ -72,19 +72,20 @@ record PollWork(
   }
 
   /** Returns the problem. */
-  Problem problem() {
+  Problem problem(ConfiguredClient consumer) {
+    long fitting = interval.number() / 2 / (milliseconds / records.number());
     return Problem.at(
             longest.site(),
-            ("'%s' waits %d ms for each record, which makes up to %d ms between two polls with a"
-                    + " %s, and the consumer has a %s. It is removed from its group before the"
-                    + " batch is committed, and the batch is done again; take fewer records, or"
-                    + " wait less.")
-                .formatted(
-                    longest.call(),
-                    time(longest),
-                    milliseconds,
-                    records.phrase(),
-                    interval.phrase()))
+            "%s() waits %s ms per record, so one poll can take %s ms."
+                .formatted(longest.call(), time(longest), milliseconds))
+        .withWhy(
+            ("With %s, that exceeds %s. The consumer is removed from its group and the"
+                    + " batch is redone.")
+                .formatted(records.phrase(), interval.phrase()))
+        .withFix(
+            fitting > 0
+                ? consumer.set(Keys.MAX_POLL_RECORDS, fitting).text(", or shorten the wait.")
+                : "Shorten the wait, or raise max.poll.interval.ms.")
         .withRelated(transaction.begin(), transaction.kind().phrase())
         .withPath(longest.path());
   }

@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
-import dev.eoslint.rules.setting.Amount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,16 +21,12 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "transaction-outlives-timeout",
-    title = "Transaction that takes longer than its timeout",
+    title = "Transaction can outlast its timeout",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
     tags = {"producer", "transactions", "timeouts"})
 public final class TransactionOutlivesTimeout implements Rule {
-
-  private static final String CONSEQUENCE =
-      " The broker aborts a transaction that is open for longer than its timeout, the commit then"
-          + " fails for good, and the work is done again; ";
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -50,11 +45,14 @@ public final class TransactionOutlivesTimeout implements Rule {
   private static Problem endless(Wait wait, Length.Until until, TransactionScope transaction) {
     return Problem.at(
             wait.site(),
-            ("'%s' waits inside of a Kafka transaction until %s, which can take longer than the"
-                        + " timeout of the transaction.")
-                    .formatted(wait.call(), until.event())
-                + CONSEQUENCE
-                + "wait before the first record is sent, or with a time limit.")
+            "%s() blocks inside a Kafka transaction until %s."
+                .formatted(wait.call(), until.event()))
+        .withWhy(
+            "The broker aborts the transaction after transaction.timeout.ms, and the"
+                + " commit then fails.")
+        .withFix(
+            "Wait before the transaction's first send, or use a time limit well below the"
+                + " timeout.")
         .withRelated(transaction.begin(), transaction.kind().phrase())
         .withPath(wait.path());
   }
@@ -62,7 +60,7 @@ public final class TransactionOutlivesTimeout implements Rule {
   private static void judge(Waiting waiting, List<Problem> problems) {
     for (Wait wait : waiting.longEnoughAlone()) {
       problems.add(
-          problem(wait, waiting, single(wait, waiting))
+          problem(wait, waiting, single(wait))
               .withSeverity(isCertain(wait) ? Severity.ERROR : Severity.WARNING));
     }
     if (waiting.longEnoughAlone().isEmpty()) {
@@ -81,40 +79,38 @@ public final class TransactionOutlivesTimeout implements Rule {
     return wait.length() instanceof Length.Exactly && !wait.conditional();
   }
 
-  private static String single(Wait wait, Waiting waiting) {
-    return "'%s' waits %s%d ms inside of a Kafka transaction, which has a %s."
-        .formatted(
-            wait.call(),
-            wait.length() instanceof Length.AtMost ? "up to " : "",
-            Waiting.milliseconds(wait),
-            waiting.timeout().phrase());
+  private static String single(Wait wait) {
+    return waits(wait) + " inside a Kafka transaction.";
   }
 
   private static String sum(Waiting waiting) {
-    return "This code waits %d ms in all inside of a Kafka transaction, which has a %s."
-        .formatted(waiting.sum(), waiting.timeout().phrase());
+    return "The waits inside this Kafka transaction add up to %s ms.".formatted(waiting.sum());
   }
 
   private static String product(Wait wait, Waiting waiting) {
-    Amount records = waiting.records().orElseThrow();
-    return ("'%s' waits %s%d ms for each record inside of a Kafka transaction, which makes up to"
-            + " %d ms with a %s, and the transaction has a %s.")
+    long records = waiting.records().orElseThrow().number();
+    return "%s per record, so a transaction of %s records can take %s ms."
+        .formatted(waits(wait), records, waiting.forEachRecord() * records);
+  }
+
+  private static String waits(Wait wait) {
+    return "%s() waits %s%s ms"
         .formatted(
             wait.call(),
             wait.length() instanceof Length.AtMost ? "up to " : "",
-            Waiting.milliseconds(wait),
-            waiting.forEachRecord() * records.number(),
-            records.phrase(),
-            waiting.timeout().phrase());
+            Waiting.milliseconds(wait));
   }
 
-  private static Problem problem(Wait wait, Waiting waiting, String first) {
+  private static Problem problem(Wait wait, Waiting waiting, String message) {
     Problem problem =
-        Problem.at(
-                wait.site(),
-                first
-                    + CONSEQUENCE
-                    + "wait before the first record is sent, or make the transaction smaller.")
+        Problem.at(wait.site(), message)
+            .withWhy(
+                "The broker aborts the transaction after %s, and the commit then fails."
+                    .formatted(waiting.timeout().phrase()))
+            .withFix(
+                wait.forEachRecord() && Waiting.milliseconds(wait) < waiting.timeout().number()
+                    ? "Lower max.poll.records, or shorten the wait."
+                    : "Move the wait before the transaction's first send, or shorten it.")
             .withConfidence(
                 wait.length() instanceof Length.Exactly ? Confidence.HIGH : Confidence.LOW)
             .withRelated(waiting.transaction().begin(), waiting.transaction().kind().phrase())

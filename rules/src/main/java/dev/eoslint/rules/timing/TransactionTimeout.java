@@ -40,7 +40,7 @@ record TransactionTimeout(
 
   private static final long DEFAULT_LIMIT = 900_000;
   private static final long LONG = 300_000;
-  private static final long DEFAULT = 60_000;
+  static final long DEFAULT = 60_000;
 
   /** Returns the timeouts of one kind. */
   static List<TransactionTimeout> of(Kind kind, KafkaApplication application) {

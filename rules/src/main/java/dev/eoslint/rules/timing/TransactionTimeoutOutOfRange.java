@@ -1,12 +1,14 @@
 package dev.eoslint.rules.timing;
 
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.ConfiguredClient;
+import dev.eoslint.rules.setting.SettingFix;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,19 +20,12 @@ import java.util.stream.Stream;
  */
 @RuleInfo(
     name = "transaction-timeout-out-of-range",
-    title = "Transaction timeout that no broker grants",
+    title = "Transaction timeout is rejected by the broker",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "timeouts"})
 public final class TransactionTimeoutOutOfRange implements Rule {
-
-  private static final String NEVER_BEGINS =
-      "'initTransactions' does not succeed and ends with a TimeoutException after 'max.block.ms';"
-          + " set a positive number of milliseconds.";
-  private static final String NEVER_STARTS =
-      "No task of this Kafka Streams application can begin its work; remove the setting, because"
-          + " what Kafka Streams sets itself is right.";
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -51,40 +46,45 @@ public final class TransactionTimeoutOutOfRange implements Rule {
     ConfiguredClient producer = timeout.producer();
     boolean byDefault = timeout.kind() == TransactionTimeout.Kind.ABOVE_DEFAULT_OF_BROKER;
     Problem problem =
-        producer.problem(
-            timeout.stated(),
-            byDefault ? Severity.WARNING : Severity.ERROR,
-            producer.phrase(timeout.stated()) + consequence(timeout));
+        producer
+            .problem(
+                timeout.stated(),
+                byDefault ? Severity.WARNING : Severity.ERROR,
+                producer.phrase(timeout.stated()) + violation(timeout))
+            .withWhy(why(timeout))
+            .withFix(fix(timeout));
     return timeout
         .broker()
-        .map(broker -> problem.withRelated(broker.site(), "the limit of the broker"))
+        .map(broker -> problem.withRelated(broker.site(), "the broker's limit"))
         .orElse(problem);
   }
 
-  private static String consequence(TransactionTimeout timeout) {
-    boolean ofStreams = timeout.producer().isOfStreams();
+  private static String violation(TransactionTimeout timeout) {
     return switch (timeout.kind()) {
-      case NOT_POSITIVE ->
-          ", but a transaction needs a timeout above 0. "
-              + (ofStreams ? NEVER_STARTS : NEVER_BEGINS);
-      case ABOVE_BROKER ->
-          ", but the broker of this project allows '%d' at most. 'initTransactions'"
-                  .formatted(timeout.limit())
-              + " fails with a KafkaException, and "
-              + victim(ofStreams)
-              + "; lower the timeout or raise 'transaction.max.timeout.ms'.";
-      default ->
-          ", but brokers allow '%d' at most unless their".formatted(timeout.limit())
-              + " 'transaction.max.timeout.ms' is raised. 'initTransactions' then fails with a"
-              + " KafkaException, and "
-              + victim(ofStreams)
-              + "; lower the timeout.";
+      case NOT_POSITIVE -> ", but it must be positive.";
+      case ABOVE_BROKER -> ", above the broker's limit of %s.".formatted(timeout.limit());
+      default -> ", above the default broker limit of %s.".formatted(timeout.limit());
     };
   }
 
-  private static String victim(boolean ofStreams) {
-    return ofStreams
-        ? "no task of this Kafka Streams application can begin its work"
-        : "the producer is of no use after that";
+  private static String why(TransactionTimeout timeout) {
+    String failure =
+        timeout.kind() == TransactionTimeout.Kind.NOT_POSITIVE
+            ? "times out after max.block.ms"
+            : "fails with a KafkaException";
+    return "initTransactions() %s, so %s."
+        .formatted(
+            failure,
+            timeout.producer().isOfStreams()
+                ? "no Kafka Streams task can start"
+                : "the producer is unusable");
+  }
+
+  private static String fix(TransactionTimeout timeout) {
+    Setting setting = timeout.stated().setting();
+    return timeout.kind() == TransactionTimeout.Kind.NOT_POSITIVE
+        ? "Remove %s to use the default.".formatted(setting.spelling())
+        : SettingFix.change(setting, timeout.limit())
+            .text(" or less, or raise transaction.max.timeout.ms on the brokers.");
   }
 }

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.ConfiguredClient;
+import dev.eoslint.rules.setting.SettingFix;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,7 +20,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "transaction-timeout-too-long",
-    title = "Transaction timeout that holds readers up for minutes",
+    title = "Transaction timeout is too long",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -41,16 +42,17 @@ public final class TransactionTimeoutTooLong implements Rule {
   private static Problem problem(TransactionTimeout timeout, Severity severity) {
     ConfiguredClient producer = timeout.producer();
     return producer.withIdentity(
-        producer.problem(
-            timeout.stated(),
-            severity,
-            ("%s. After a crash inside a transaction, 'read_committed' readers of its partitions"
-                    + " can"
-                    + " wait for %d seconds; make transactions shorter and lower the timeout to"
-                    + " what"
-                    + " the longest of them takes.")
-                .formatted(
-                    producer.phrase(timeout.stated()),
-                    timeout.stated().number().orElse(0) / MILLISECONDS_PER_SECOND)));
+        producer
+            .problem(
+                timeout.stated(),
+                severity,
+                "%s, above the default of %s."
+                    .formatted(producer.phrase(timeout.stated()), TransactionTimeout.DEFAULT))
+            .withWhy(
+                "A crash during a transaction can block read_committed consumers for %s seconds."
+                    .formatted(timeout.stated().number().orElse(0) / MILLISECONDS_PER_SECOND))
+            .withFix(
+                SettingFix.change(timeout.stated().setting(), TransactionTimeout.DEFAULT)
+                    .text(", once every transaction finishes well within that time.")));
   }
 }

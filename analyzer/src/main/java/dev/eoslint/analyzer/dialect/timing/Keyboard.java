@@ -69,7 +69,7 @@ final class Keyboard {
                         Map.of(TYPED, AbstractValue.known("true", invocation.site())))));
   }
 
-  /** Returns whether the call waits until somebody types something. */
+  /** Returns whether the call waits until the user enters input. */
   static boolean isRead(Invocation invocation) {
     return READING.contains(invocation.method())
         && invocation.receiver().filter(from -> isTyped(from, invocation)).isPresent();

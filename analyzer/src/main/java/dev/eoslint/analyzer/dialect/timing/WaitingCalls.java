@@ -57,7 +57,7 @@ final class WaitingCalls {
           .map(time -> new Waiting("TimeUnit.sleep", new Length.Exactly(time)));
     } else if (Keyboard.isRead(invocation)) {
       return Optional.of(
-          new Waiting(Keyboard.nameOf(invocation), new Length.Until("somebody types something")));
+          new Waiting(Keyboard.nameOf(invocation), new Length.Until("the user enters input")));
     }
     return isOnQueue(invocation) || invocation.isOn(Latches.TYPE) || invocation.isOn(HTTP_CLIENT)
         ? forOthers(invocation, latches)
@@ -69,12 +69,10 @@ final class WaitingCalls {
     int arguments = invocation.arguments().size();
     if (method.equals("take") && arguments == 0) {
       return Optional.of(
-          new Waiting(
-              nameOf(invocation), new Length.Until("somebody puts something in the queue")));
+          new Waiting(nameOf(invocation), new Length.Until("the queue has an element")));
     } else if (method.equals("await") && arguments == 0) {
       return latches.waitsForOthers(invocation)
-          ? Optional.of(
-              new Waiting(nameOf(invocation), new Length.Until("somebody counts the latch down")))
+          ? Optional.of(new Waiting(nameOf(invocation), new Length.Until("the latch is released")))
           : Optional.empty();
     } else if ((method.equals("poll") || method.equals("await")) && arguments == 2) {
       return Milliseconds.of(invocation.arguments().get(0), invocation.arguments().get(1))

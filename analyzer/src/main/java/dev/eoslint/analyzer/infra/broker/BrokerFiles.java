@@ -107,7 +107,9 @@ final class BrokerFiles {
     return new BrokerCount(
         Math.max(ids.size(), 1),
         Precision.AT_LEAST,
-        ids.size() > 1 ? "%d files describe brokers".formatted(ids.size()) : "one file is in view",
+        ids.size() > 1
+            ? "%d files describe brokers".formatted(ids.size())
+            : "there is only one broker file",
         Optional.of(nodes.get(nodes.size() - 1).site()));
   }
 
@@ -117,7 +119,7 @@ final class BrokerFiles {
       return named;
     }
     if (nodes.stream().allMatch(node -> HostLists.areLocal(HostLists.addresses(node.settings())))) {
-      return Optional.of("it is only reached on its own machine");
+      return Optional.of("it only listens on localhost");
     }
     boolean temporary =
         nodes.stream()
@@ -126,7 +128,7 @@ final class BrokerFiles {
                     LOG_FOLDERS.stream()
                         .flatMap(key -> HostLists.text(node.settings(), key).stream())
                         .anyMatch(folder -> folder.startsWith("/tmp/")));
-    return temporary ? Optional.of("it keeps its data below '/tmp'") : Optional.empty();
+    return temporary ? Optional.of("it stores its data under '/tmp'") : Optional.empty();
   }
 
   /**

@@ -106,7 +106,8 @@ final class ChartValues {
     }
     int sum = numbers.values().stream().mapToInt(Integer::intValue).sum();
     return numbers.isEmpty()
-        ? new BrokerCount(1, Precision.AT_LEAST, "its number is not in view", Optional.empty())
+        ? new BrokerCount(
+            1, Precision.AT_LEAST, "the number of brokers is unknown", Optional.empty())
         : new BrokerCount(
             Math.max(sum, 1),
             Precision.SHOWN,

@@ -58,7 +58,7 @@ public final class DevelopmentSigns {
             .limit(parts.length - 1L)
             .filter(part -> WORDS.contains(part.toLowerCase(Locale.ROOT)))
             .findFirst()
-            .map(part -> "its file lies in a folder '" + part + "'");
+            .map(part -> "its file is in folder '" + part + "'");
     return folder.or(
         () ->
             names.stream()

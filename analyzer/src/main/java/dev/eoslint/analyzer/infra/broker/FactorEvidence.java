@@ -41,7 +41,7 @@ final class FactorEvidence {
                 new BrokerCount(
                     number(setting),
                     Precision.AT_LEAST,
-                    "'%s' asks for %d brokers".formatted(setting.spelling(), number(setting)),
+                    "%s implies %d brokers".formatted(setting.spelling(), number(setting)),
                     Optional.of(setting.site())))
         .orElse(count);
   }

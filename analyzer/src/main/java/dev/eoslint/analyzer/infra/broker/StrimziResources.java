@@ -107,7 +107,7 @@ final class StrimziResources {
       OptionalInt replicas = resource.number(key);
       if (replicas.isEmpty()) {
         return new BrokerCount(
-            1, Precision.AT_LEAST, "its number is not in view", Optional.empty());
+            1, Precision.AT_LEAST, "the number of brokers is unknown", Optional.empty());
       }
       sum += replicas.getAsInt();
     }

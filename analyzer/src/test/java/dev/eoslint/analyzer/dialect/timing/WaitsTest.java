@@ -109,16 +109,16 @@ final class WaitsTest {
   @Test
   void peopleAndOtherThreadsAreWaitedFor() {
     assertThat(waitsBehindWrite("System.in.read();"))
-        .containsExactly("until somebody types something after a write");
+        .containsExactly("until the user enters input after a write");
     assertThat(waitsBehindWrite("new Scanner(System.in).nextLine();"))
-        .containsExactly("until somebody types something after a write");
+        .containsExactly("until the user enters input after a write");
     assertThat(waitsBehindWrite("new Scanner(\"text\").nextLine();")).isEmpty();
     assertThat(waitsBehindWrite("queue.take();"))
-        .containsExactly("until somebody puts something in the queue after a write");
+        .containsExactly("until the queue has an element after a write");
     assertThat(waitsBehindWrite("queue.poll(2, TimeUnit.SECONDS);"))
         .containsExactly("up to 2000 ms after a write");
     assertThat(waitsBehindWrite("ready.await();"))
-        .containsExactly("until somebody counts the latch down after a write");
+        .containsExactly("until the latch is released after a write");
   }
 
   @Test

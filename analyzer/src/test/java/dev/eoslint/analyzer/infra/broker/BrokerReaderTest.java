@@ -184,7 +184,7 @@ final class BrokerReaderTest {
 
     assertThat(cluster.size().number()).isEqualTo(3);
     assertThat(cluster.size().evidence())
-        .isEqualTo("'offsets.topic.replication.factor' asks for 3 brokers");
+        .isEqualTo("offsets.topic.replication.factor implies 3 brokers");
   }
 
   @Test

@@ -57,8 +57,7 @@ public final class StaticMembers {
     if (!attributes.containsKey(MEMBER) || !attributes.containsKey(GROUP)) {
       return new Copies.One();
     } else if (creation.frame().repeatedElsewhere() && !loops.isEmpty()) {
-      return new Copies.Several(
-          loops.get(0), "several threads started from here create it at the same time");
+      return new Copies.Several(loops.get(0), "several threads each create one");
     }
     return new TreeSet<>(creation.state().objectsWithStatus())
         .stream()
@@ -74,7 +73,7 @@ public final class StaticMembers {
         ? new Copies.Several(
             loops.get(loops.size() - 1),
             "a loop creates the consumer again while the earlier ones stay open")
-        : new Copies.Several(earlier, "an earlier consumer with it is still open");
+        : new Copies.Several(earlier, "an earlier consumer with the same id is still open");
   }
 
   /** One that has polled on this thread may be replaced because it failed. */

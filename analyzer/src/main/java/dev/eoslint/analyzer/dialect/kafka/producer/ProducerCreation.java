@@ -123,8 +123,7 @@ public final class ProducerCreation {
       return new Copies.One();
     } else if (invocation.frame().repeatedElsewhere()) {
       List<Site> loops = invocation.frame().loops();
-      return new Copies.Several(
-          loops.get(0), "several threads started from here create it at the same time");
+      return new Copies.Several(loops.get(0), "several threads each create one");
     }
     Set<Integer> twins = twins(value.get(), servers, invocation.state());
     boolean replaces =
@@ -200,7 +199,7 @@ public final class ProducerCreation {
     List<Site> loops = invocation.frame().loops();
     if (earlier.filter(invocation.site()::equals).isEmpty()) {
       return new Copies.Several(
-          earlier.orElse(invocation.site()), "an earlier producer with it is still open");
+          earlier.orElse(invocation.site()), "an earlier producer with the same id is still open");
     } else if (!loops.isEmpty()) {
       return new Copies.Several(
           loops.get(loops.size() - 1),
@@ -209,6 +208,6 @@ public final class ProducerCreation {
     List<CallStep> path = invocation.frame().path();
     return new Copies.Several(
         path.isEmpty() ? invocation.site() : path.get(path.size() - 1).site(),
-        "this call creates the producer again while the earlier one stays open");
+        "a second call creates the producer again while the earlier one stays open");
   }
 }
