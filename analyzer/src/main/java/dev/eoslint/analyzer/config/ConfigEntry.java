@@ -29,4 +29,9 @@ public record ConfigEntry(
         valueSite.endLine(),
         valueSite.endColumn());
   }
+
+  /** Returns the same entry with another value. */
+  public ConfigEntry withValue(String other) {
+    return new ConfigEntry(key, other, keySite, valueSite, style);
+  }
 }

@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.config.spring;
 
+import dev.eoslint.analyzer.config.placeholder.PlaceholderSyntax;
+import dev.eoslint.analyzer.config.placeholder.Placeholders;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
@@ -24,7 +26,25 @@ final class EnvironmentVariables {
   /** Creates the environment that holds these variables. */
   EnvironmentVariables(Map<String, Value> byName) {
     this.byName = new TreeMap<>(byName);
+    this.byName.replaceAll((name, value) -> resolved(value, byName));
     this.byName.forEach((name, value) -> byLetters.put(letters(name), value));
+  }
+
+  /** Spring resolves the placeholders that the platform left in the value of a variable. */
+  private static Value resolved(Value value, Map<String, Value> variables) {
+    if (value instanceof Value.Composite composite) {
+      return Value.concatenation(
+          composite.parts().stream().map(part -> resolved(part, variables)).toList());
+    }
+    Optional<String> text = value.text().filter(known -> known.contains("${"));
+    Optional<Site> site = value.innermostOrigin();
+    return text.isPresent() && site.isPresent()
+        ? Placeholders.resolve(
+            text.get(),
+            site.get(),
+            PlaceholderSyntax.PROPERTIES,
+            name -> Optional.ofNullable(variables.get(name)))
+        : value;
   }
 
   /** Returns the variable that sets a property, in whatever way both are spelled. */

@@ -141,7 +141,10 @@ final class BrokerContainers {
           container.workload(),
           container.declaration(),
           BrokerImages.version(container),
-          settings.values().stream().sorted(Comparator.comparing(Setting::site)).toList());
+          settings.values().stream().sorted(Comparator.comparing(Setting::site)).toList(),
+          container.configuredInline()
+              && !settings.isEmpty()
+              && BrokerImages.keepsKafkaDefaults(container));
     }
   }
 }

@@ -33,6 +33,10 @@ final class BrokerImages {
 
   private static final Pattern SCALA_IN_FRONT = Pattern.compile("2\\.1[0-3]-(\\d.*)");
 
+  private static final Pattern WITHOUT_SAMPLE_FILE =
+      Pattern.compile(
+          "(?:.*/)?(?:apache/kafka(?:-native)?|confluentinc/cp-(?:kafka|server|enterprise-kafka))");
+
   private BrokerImages() {}
 
   /**
@@ -50,6 +54,14 @@ final class BrokerImages {
   /** Returns whether the image reads variables with the prefix {@code KAFKA_CFG_} only. */
   static boolean isBitnami(DeployedContainer container) {
     return BITNAMI.matcher(container.repository().toLowerCase(Locale.ROOT)).matches();
+  }
+
+  /**
+   * Returns whether an image builds its configuration from the variables alone. Others, such as
+   * Bitnami's, add them to a sample file that is made for a single broker.
+   */
+  static boolean keepsKafkaDefaults(DeployedContainer container) {
+    return WITHOUT_SAMPLE_FILE.matcher(container.repository() + "/" + container.image()).matches();
   }
 
   /** Returns the version of Kafka in an image. */

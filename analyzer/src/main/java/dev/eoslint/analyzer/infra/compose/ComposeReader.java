@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.infra.workload.ContainerVariables;
 import dev.eoslint.analyzer.infra.workload.ImageName;
 import dev.eoslint.analyzer.infra.workload.InstanceCount;
 import dev.eoslint.analyzer.infra.workload.InstanceCounts;
+import dev.eoslint.analyzer.infra.workload.InstanceVariables;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.Workload.Platform;
@@ -50,6 +51,9 @@ public final class ComposeReader {
           "scale",
           "stop_grace_period");
 
+  private static final Set<String> OTHER_CONFIGURATION =
+      Set.of("build", "command", "configs", "entrypoint", "env_file", "extends");
+  private static final Pattern CONFIGURATION_PATH = Pattern.compile("/etc/|/config|\\.properties");
   private static final Pattern PORT = Pattern.compile("(?i).*port.*");
 
   /** What Swarm puts in for each task of a service. */
@@ -106,6 +110,16 @@ public final class ComposeReader {
     return service(document, name).items("profiles").stream()
         .flatMap(item -> item.text("").stream())
         .toList();
+  }
+
+  /** Returns whether the {@code environment} of a service is all that configures its image. */
+  public static boolean isConfiguredInline(ManifestView document, String name) {
+    return service(document, name).entries().stream()
+        .noneMatch(
+            entry ->
+                OTHER_CONFIGURATION.contains(topName(entry.key()))
+                    || (topName(entry.key()).equals("volumes")
+                        && CONFIGURATION_PATH.matcher(entry.value()).find()));
   }
 
   private static ManifestView service(ManifestView document, String name) {
@@ -186,28 +200,38 @@ public final class ComposeReader {
 
   private static Map<String, List<Value>> variables(ManifestView service) {
     ContainerVariables variables = new ContainerVariables();
+    if (instances(service).filter(count -> count.number() > 1).isPresent()) {
+      service
+          .entry("hostname")
+          .ifPresent(entry -> set("HOSTNAME", interpolated(entry), service, variables));
+    }
     service
         .below("environment")
         .entries()
-        .forEach(entry -> set(entry.key(), entry, service, variables));
+        .forEach(entry -> set(entry.key(), interpolated(entry), service, variables));
     for (ManifestView item : service.items("environment")) {
       item.entry("")
+          .map(ComposeReader::interpolated)
           .ifPresent(
               entry -> {
                 int equals = entry.value().indexOf('=');
                 String name = equals < 0 ? entry.value() : entry.value().substring(0, equals);
                 String value = equals < 0 ? "${" + name + "}" : entry.value().substring(equals + 1);
-                set(name, withValue(entry, value), service, variables);
+                set(name, entry.withValue(value), service, variables);
               });
     }
     for (String key : List.of("entrypoint", "command")) {
-      service.entry(key).ifPresent(entry -> variables.addArguments(entry.value(), entry.site()));
+      service
+          .entry(key)
+          .ifPresent(entry -> variables.addArguments(interpolated(entry).value(), entry.site()));
       service
           .items(key)
           .forEach(
               item ->
                   item.entry("")
-                      .ifPresent(entry -> variables.addArguments(entry.value(), entry.site())));
+                      .ifPresent(
+                          entry ->
+                              variables.addArguments(interpolated(entry).value(), entry.site())));
     }
     return variables.toMap();
   }
@@ -224,8 +248,8 @@ public final class ComposeReader {
     }
   }
 
-  private static ConfigEntry withValue(ConfigEntry entry, String value) {
-    return new ConfigEntry(entry.key(), value, entry.keySite(), entry.valueSite(), entry.style());
+  private static ConfigEntry interpolated(ConfigEntry entry) {
+    return entry.withValue(InstanceVariables.inCompose(entry.value()));
   }
 
   /** Returns the folder of the Dockerfile, then that of the context. */

@@ -139,20 +139,23 @@ public final class DeploymentReader {
       }
     }
     List<Workload> plain = manifests.workloads();
-    plain.forEach(workload -> addContainers(workload, "", List.of()));
+    plain.forEach(workload -> addContainers(workload, "", List.of(), false));
     parts.addAll(plain);
     int reading = 0;
     for (List<Workload> workloads : charts.readings()) {
       String readingName = "reading " + reading++;
-      workloads.forEach(workload -> addContainers(workload, readingName, List.of()));
+      workloads.forEach(workload -> addContainers(workload, readingName, List.of(), false));
       parts.addAll(workloads);
     }
     return parts;
   }
 
-  private void addContainers(Workload workload, String reading, List<String> profiles) {
+  private void addContainers(
+      Workload workload, String reading, List<String> profiles, boolean configuredInline) {
     workload.containers().stream()
-        .map(container -> DeployedContainer.of(workload, container, reading, profiles))
+        .map(
+            container ->
+                DeployedContainer.of(workload, container, reading, profiles, configuredInline))
         .forEach(containers::add);
   }
 
@@ -161,11 +164,21 @@ public final class DeploymentReader {
     ManifestView compose =
         ManifestView.of(document, EntryValues.asWritten(PlaceholderSyntax.SHELL));
     if (ComposeReader.isCompose(compose)) {
+      boolean overridden =
+          files.ofKind(FileKind.YAML).stream()
+              .anyMatch(
+                  other ->
+                      other.folder().equals(file.folder())
+                          && other.name().contains("compose.override."));
       parts.addAll(ComposeReader.workloads(compose, file.folder()));
       ComposeReader.services(compose, file.folder())
           .forEach(
               service ->
-                  addContainers(service, "", ComposeReader.profiles(compose, service.name())));
+                  addContainers(
+                      service,
+                      "",
+                      ComposeReader.profiles(compose, service.name()),
+                      !overridden && ComposeReader.isConfiguredInline(compose, service.name())));
     } else if (isKustomization(file)) {
       manifests.addKustomization(
           ManifestView.of(document, EntryValues.asWritten(PlaceholderSyntax.PROPERTIES)));

@@ -1,14 +1,17 @@
 package dev.eoslint.analyzer.infra.kubernetes;
 
 import dev.eoslint.analyzer.config.ConfigDocument;
+import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigReader;
 import dev.eoslint.analyzer.config.ConfigReaders;
+import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
 import dev.eoslint.analyzer.config.placeholder.PropertyLookup;
 import dev.eoslint.analyzer.infra.workload.Container;
 import dev.eoslint.analyzer.infra.workload.ContainerVariables;
 import dev.eoslint.analyzer.infra.workload.ImageName;
 import dev.eoslint.analyzer.infra.workload.InstanceCount;
 import dev.eoslint.analyzer.infra.workload.InstanceCounts;
+import dev.eoslint.analyzer.infra.workload.InstanceVariables;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.Workload.Platform;
@@ -122,8 +125,9 @@ public final class KubernetesReader {
       return workload(manifest, kind, InstanceCounts.greatest(manifest, "spec.replicas", kind));
     }
     return switch (kind) {
-      case "HorizontalPodAutoscaler" -> scaler(manifest, kind, "spec.maxReplicas");
-      case "ScaledObject" -> scaler(manifest, kind, "spec.maxReplicaCount");
+      case "HorizontalPodAutoscaler" ->
+          scaler(manifest, kind, Autoscalers.horizontal(manifest, kind));
+      case "ScaledObject" -> scaler(manifest, kind, Autoscalers.keda(manifest, kind));
       case "Service" -> knativeService(manifest);
       default -> Stream.empty();
     };
@@ -139,14 +143,9 @@ public final class KubernetesReader {
     return part(manifest, "metadata.name", kind, instances, containers, labels(manifest, pod));
   }
 
-  private Stream<Workload> scaler(ManifestView manifest, String kind, String maximum) {
-    return part(
-        manifest,
-        "spec.scaleTargetRef.name",
-        kind,
-        InstanceCounts.greatest(manifest, maximum, kind),
-        List.of(),
-        List.of());
+  private Stream<Workload> scaler(
+      ManifestView manifest, String kind, Optional<InstanceCount> instances) {
+    return part(manifest, "spec.scaleTargetRef.name", kind, instances, List.of(), List.of());
   }
 
   private Stream<Workload> kustomized(ManifestView item) {
@@ -297,13 +296,23 @@ public final class KubernetesReader {
           PodFields.value(
               field.get(), name.get(), item.site("valueFrom.fieldRef.fieldPath").orElse(site)));
     } else if (item.entry("value").isPresent()) {
-      item.entry("value").ifPresent(entry -> variables.set(name.get(), entry, item));
+      item.entry("value")
+          .ifPresent(entry -> variables.set(name.get(), asPassedOn(entry, variables), item));
     } else {
       variables.set(
           name.get(),
           referenced(item)
               .orElseGet(() -> new Value.External(name.get(), Optional.empty(), List.of(site))));
     }
+  }
+
+  /** Overlays and included templates can define more variables, though hardly HOSTNAME. */
+  private ConfigEntry asPassedOn(ConfigEntry entry, ContainerVariables earlier) {
+    boolean complete = chart.isEmpty() && kustomizations.isEmpty();
+    return entry.withValue(
+        InstanceVariables.inKubernetes(
+            entry.value(),
+            name -> !earlier.isSet(name) && (complete || InstanceUniqueNames.isNameOfPod(name))));
   }
 
   /** Returns the value of a key in a ConfigMap of the tree, if overlays do not differ. */

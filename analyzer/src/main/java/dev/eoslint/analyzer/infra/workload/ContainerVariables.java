@@ -73,6 +73,11 @@ public final class ContainerVariables {
         : value;
   }
 
+  /** Returns whether a variable has been set so far. */
+  public boolean isSet(String name) {
+    return variables.containsKey(name);
+  }
+
   private PropertyLookup lookup() {
     return name -> Optional.ofNullable(variables.get(name));
   }

@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param instances how many of it run at least at some time
  * @param variables its environment variables. A variable has several values when the file sets it
  *     several times
+ * @param configuredInline whether nothing but these variables configures the image
  */
 public record DeployedContainer(
     String workload,
@@ -31,7 +32,8 @@ public record DeployedContainer(
     String image,
     Optional<String> tag,
     int instances,
-    Map<String, List<Value>> variables) {
+    Map<String, List<Value>> variables,
+    boolean configuredInline) {
 
   /** Copies the collections. */
   public DeployedContainer {
@@ -40,7 +42,11 @@ public record DeployedContainer(
   }
 
   public static DeployedContainer of(
-      Workload workload, Container container, String reading, List<String> profiles) {
+      Workload workload,
+      Container container,
+      String reading,
+      List<String> profiles,
+      boolean configuredInline) {
     return new DeployedContainer(
         workload.displayName(),
         workload.declaration(),
@@ -51,6 +57,7 @@ public record DeployedContainer(
         container.image().map(ImageName::name).orElse(""),
         container.tag(),
         workload.count().number(),
-        container.variables());
+        container.variables(),
+        configuredInline);
   }
 }
