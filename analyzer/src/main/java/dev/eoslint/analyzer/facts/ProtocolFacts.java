@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Collects what is seen of the protocol of transactions over all executions. */
 public final class ProtocolFacts {
@@ -25,6 +26,9 @@ public final class ProtocolFacts {
   private final Set<Site> begunWithLess = new HashSet<>();
   private final FaultFacts faults = new FaultFacts();
   private final ClosingFacts closings = new ClosingFacts();
+  private final Set<CommitBeside> commitsBeside = new LinkedHashSet<>();
+
+  private record CommitBeside(PollingFault fault, int consumer, ScopeFact transaction) {}
 
   /** Returns what the protocol allows and goes wrong all the same. */
   public FaultFacts faults() {
@@ -72,6 +76,14 @@ public final class ProtocolFacts {
     pollingFaults.add(fault);
   }
 
+  /**
+   * Records a commit of {@code consumer} next to {@code transaction}. It is no fault if the
+   * transaction turns out to commit another consumer's offsets, so that this one only triggers it.
+   */
+  public void addCommitBeside(PollingFault fault, int consumer, ScopeFact transaction) {
+    commitsBeside.add(new CommitBeside(fault, consumer, transaction));
+  }
+
   /** Remembers a transaction that several threads begin on one producer. */
   public void addConcurrentTransaction(ConcurrentTransaction transaction) {
     concurrentTransactions.add(transaction);
@@ -96,7 +108,11 @@ public final class ProtocolFacts {
   }
 
   public List<PollingFault> pollingFaults() {
-    return List.copyOf(pollingFaults);
+    Stream<PollingFault> commits =
+        commitsBeside.stream()
+            .filter(commit -> !commit.transaction().commitsOnlyForOthers(commit.consumer()))
+            .map(CommitBeside::fault);
+    return Stream.concat(pollingFaults.stream(), commits).distinct().toList();
   }
 
   public List<ConcurrentTransaction> concurrentTransactions() {

@@ -35,6 +35,8 @@ public final class ScopeFact implements Frame.WatchedScope {
   private final Set<Integer> consumers = new TreeSet<>();
   private Optional<MethodSymbol> beginner = Optional.empty();
   private boolean leftToCallback;
+  private boolean sendsOffsets;
+  private final Set<Integer> offsetOwners = new TreeSet<>();
   private final Set<Integer> possibleConsumers = new TreeSet<>();
   private final Set<Site> sendingLoops = new LinkedHashSet<>();
   private List<Site> conditions = List.of();
@@ -128,6 +130,17 @@ public final class ScopeFact implements Frame.WatchedScope {
     consumers.add(id);
   }
 
+  /** Records that it commits offsets, which may be those of the consumers {@code ids}. */
+  public void addOffsetOwners(List<Integer> ids) {
+    sendsOffsets = true;
+    offsetOwners.addAll(ids);
+  }
+
+  /** Returns whether it commits offsets, but none of the consumer {@code id}. */
+  boolean commitsOnlyForOthers(int id) {
+    return sendsOffsets && !offsetOwners.contains(id);
+  }
+
   /** Returns the method whose code begins it. */
   public Optional<MethodSymbol> beginner() {
     return beginner;
@@ -138,12 +151,12 @@ public final class ScopeFact implements Frame.WatchedScope {
     beginner = Optional.of(method);
   }
 
-  /** Returns whether the callback of a send commits or aborts it. */
+  /** Returns whether a send callback or another task commits or aborts it. */
   public boolean leftToCallback() {
     return leftToCallback;
   }
 
-  /** Says that the callback of a send commits or aborts it. */
+  /** Says that a send callback or another task commits or aborts it. */
   public void leaveToCallback() {
     leftToCallback = true;
   }

@@ -44,6 +44,10 @@ public record PollingFault(Kind kind, Site site, Site other, List<CallStep> path
      * Code that stands between the consumer and the application, the class at {@code other}, makes
      * records anew at {@code site} without the offsets that follow them.
      */
-    NEXT_OFFSETS_DROPPED
+    NEXT_OFFSETS_DROPPED,
+    /** The commit at {@code site} covers the records that the poll at {@code other} discards. */
+    COMMITS_DISCARDED_RECORDS,
+    /** The commit at {@code site} does not wait for the tasks submitted at {@code other}. */
+    COMMITS_BEFORE_TASKS_END
   }
 }

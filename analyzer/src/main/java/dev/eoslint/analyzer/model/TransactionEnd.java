@@ -32,6 +32,10 @@ public record TransactionEnd(
     /** The code ends normally, and it is open. */
     LEFT_OPEN,
     /** An exception leaves the code, and it is open. */
-    LEFT_BY_EXCEPTION
+    LEFT_BY_EXCEPTION,
+    /** A {@code throw} statement leaves the code, and it is open. */
+    LEFT_BY_THROW,
+    /** The producer is closed although nothing failed, and the code ends normally. */
+    DISCARDED
   }
 }

@@ -7,8 +7,10 @@ import dev.eoslint.analyzer.dialect.kafka.consumer.PlainLoops;
 import dev.eoslint.analyzer.dialect.kafka.consumer.RebalanceCommits;
 import dev.eoslint.analyzer.dialect.kafka.consumer.RebalanceListeners;
 import dev.eoslint.analyzer.dialect.kafka.consumer.Rounds;
+import dev.eoslint.analyzer.dialect.kafka.consumer.StartupPolls;
 import dev.eoslint.analyzer.dialect.kafka.consumer.StaticMembers;
 import dev.eoslint.analyzer.dialect.kafka.consumer.Subscriptions;
+import dev.eoslint.analyzer.dialect.kafka.consumer.UnawaitedTasks;
 import dev.eoslint.analyzer.dialect.kafka.offsets.BatchEnds;
 import dev.eoslint.analyzer.dialect.kafka.offsets.ConsumerCommits;
 import dev.eoslint.analyzer.dialect.kafka.transaction.CountedBatches;
@@ -53,6 +55,8 @@ final class ConsumerSemantics {
   private final RebalanceCommits rebalances;
   private final RebalanceListeners listeners;
   private final ConsumerCommits commits;
+  private final StartupPolls startupPolls;
+  private final UnawaitedTasks tasks;
 
   ConsumerSemantics(FactCollector facts) {
     this.facts = facts;
@@ -61,11 +65,18 @@ final class ConsumerSemantics {
     this.rebalances = new RebalanceCommits(facts);
     this.listeners = new RebalanceListeners(facts, rebalances);
     this.commits = new ConsumerCommits(facts, loops, rebalances);
+    this.startupPolls = new StartupPolls(facts);
+    this.tasks = new UnawaitedTasks(facts);
   }
 
   /** Notes a call of any library. */
   void called(Invocation invocation) {
     rebalances.called(invocation);
+    tasks.called(invocation);
+  }
+
+  void resultDropped(AbstractValue result, Site call, State state) {
+    startupPolls.dropped(result, call, state);
   }
 
   Optional<AbstractValue> call(Invocation invocation) {
@@ -74,6 +85,7 @@ final class ConsumerSemantics {
     }
     List<Integer> consumers =
         invocation.receiver().map(AbstractValue::references).orElseGet(List::of);
+    startupPolls.called(invocation);
     consumers.forEach(consumer -> apply(consumer, invocation));
     if (invocation.method().equals("poll")) {
       return Optional.of(records(consumers, invocation));
@@ -189,22 +201,6 @@ final class ConsumerSemantics {
     }
   }
 
-  private static Subscription subscriptionOf(int consumer, State state) {
-    Set<Subscription> all =
-        state.statuses(consumer).stream()
-            .map(
-                status -> {
-                  if (status instanceof ConsumerTypestate.Idle idle) {
-                    return idle.subscription();
-                  }
-                  return status instanceof ConsumerTypestate.Polled polled
-                      ? polled.subscription()
-                      : Subscription.UNSEEN;
-                })
-            .collect(Collectors.toSet());
-    return all.size() == 1 ? all.iterator().next() : Subscription.UNSEEN;
-  }
-
   private void addTopics(int consumer, Invocation invocation) {
     topics(invocation)
         .forEach(topic -> facts.client(consumer).ifPresent(fact -> fact.addTopic(topic)));
@@ -246,7 +242,7 @@ final class ConsumerSemantics {
                 invocation.site(),
                 invocation.frame().loops(),
                 invocation.frame().detachments(),
-                subscriptionOf(consumer, invocation.state()),
+                Subscriptions.of(consumer, invocation.state()),
                 Round.fresh()));
     facts.client(consumer).ifPresent(ClientFact::markReading);
   }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.dialect.kafka.api.KafkaExceptions;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.kafka.consumer.Batches;
 import dev.eoslint.analyzer.dialect.kafka.consumer.PlainLoops;
+import dev.eoslint.analyzer.dialect.kafka.consumer.RecordParameters;
 import dev.eoslint.analyzer.dialect.kafka.consumer.ShareConsumers;
 import dev.eoslint.analyzer.dialect.kafka.consumer.StaticMembers;
 import dev.eoslint.analyzer.dialect.kafka.consumer.StopSignals;
@@ -207,12 +208,19 @@ public final class KafkaClientSemantics implements LibrarySemantics {
   @Override
   public void resultDropped(AbstractValue result, Site call, State state, Frame frame) {
     results.dropped(result, call, state, frame);
+    consumers.resultDropped(result, call, state);
   }
 
   @Override
   public void calledAgain(
       MethodSymbol method, List<AbstractValue> arguments, Site call, State state, Frame frame) {
     results.calledAgain(method, arguments, call, state, frame);
+  }
+
+  @Override
+  public List<AbstractValue> passedIn(
+      MethodSymbol method, List<AbstractValue> arguments, State state, Frame frame) {
+    return RecordParameters.attribute(method, arguments, state, frame);
   }
 
   @Override

@@ -167,7 +167,9 @@ final class ProducerSemantics {
     if (before instanceof ProducerTypestate.Closed closed) {
       return closed;
     } else if (before instanceof FatalError failed) {
-      return new ProducerTypestate.Closed(failed.caught());
+      return new ProducerTypestate.Closed(failed.caught(), Optional.empty());
+    } else if (before instanceof InTransaction open && open.caught().isEmpty()) {
+      return new ProducerTypestate.Closed(Optional.empty(), Optional.of(open.scope()));
     }
     return ProducerTypestate.Closed.normally();
   }

@@ -42,6 +42,9 @@ final class Closures {
       interpreter.laterChanges().forgetFlags(ownerOf(closure, path), path);
       apply(closure, arguments, new ExecutionContext(path, elsewhere, ends));
       interpreter.ended(path, ends, elsewhere);
+      if (path.isReachable()) {
+        at.state().protocol().afterTask(path.protocol());
+      }
       return AbstractValue.opaque();
     }
     ExecutionContext perhaps =

@@ -10,9 +10,12 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.List;
+import java.util.Set;
 
 /** Forgets what is not for ever, because methods of an object change it after construction. */
 final class LaterChanges {
+
+  private static final Set<String> CONFIGURATION_TYPES = Set.of("String", "Map", "Properties");
 
   private final FieldChanges fieldChanges;
   private final List<LibrarySemantics> semantics;
@@ -33,15 +36,28 @@ final class LaterChanges {
   }
 
   private void forget(FieldSymbol field, AbstractValue value, AbstractValue self, State state) {
-    if (!state.objects(value, ConfigMap.class).isEmpty() && fieldChanges.isFilledLater(field)) {
+    if (state.objects(value, ConfigMap.class).stream().anyMatch(map -> mayChange(field, map))) {
       value.references().forEach(id -> overwrite(id, state));
     }
     boolean replaceable =
-        value instanceof AbstractValue.Scalar || isPlainLibraryObject(value, state);
+        value instanceof AbstractValue.Scalar
+            || (value instanceof AbstractValue.Null && isConfiguration(field))
+            || isPlainLibraryObject(value, state);
     if (replaceable && fieldChanges.isAssignedLater(field)) {
       Fields.write(
           self, field.declaration().name(), AbstractValue.derivedFrom(value.sources()), state);
     }
+  }
+
+  /** A map that construction leaves empty is there for a getter's caller or a subclass to fill. */
+  private boolean mayChange(FieldSymbol field, ConfigMap map) {
+    return map.entries().isEmpty()
+        || fieldChanges.isFilledLater(field)
+        || fieldChanges.isAssignedLater(field);
+  }
+
+  private static boolean isConfiguration(FieldSymbol field) {
+    return CONFIGURATION_TYPES.contains(field.declaration().type().simpleName());
   }
 
   private static List<FieldSymbol> fields(TypeSymbol type) {

@@ -133,6 +133,9 @@ final class LoopRun {
   private void test() {
     if (loop.kind() == Statement.LoopKind.FOR_EACH) {
       leaving.add(round.state().fork());
+      loop.iterable()
+          .flatMap(items -> TestedFlags.emptiness(items, round))
+          .ifPresent(empty -> round.state().protocol().exclude(empty, true));
       return;
     } else if (loop.condition().isEmpty()) {
       leftByJumpsOnly = true;

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.query.Decisions;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.Variable;
@@ -68,6 +69,7 @@ final class Statements {
       return false;
     } else if (statement instanceof Statement.Throw thrown) {
       AbstractValue exception = interpreter.evaluate(thrown.exception(), at);
+      at.state().changeAllStatuses(Typestate::whenThrown);
       at.exits()
           .throwsFrom(
               interpreter.exceptionTypes().thrown(thrown.exception(), exception, at), at.state());

@@ -5,11 +5,11 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.domain.Locals;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.exception.Exits;
+import dev.eoslint.analyzer.engine.query.StaticAssignments;
 import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -29,7 +29,7 @@ final class StaticFields {
 
   private final Interpreter interpreter;
   private final Map<FieldSymbol, AbstractValue> constants = new HashMap<>();
-  private final Map<FieldSymbol, Boolean> reassigned = new HashMap<>();
+  private final StaticAssignments assignments = new StaticAssignments();
 
   StaticFields(Interpreter interpreter) {
     this.interpreter = interpreter;
@@ -59,7 +59,7 @@ final class StaticFields {
       constants.put(field, value);
       return value;
     }
-    return isReassigned(field) ? AbstractValue.opaque() : value;
+    return assignments.mayBeReassigned(field) ? AbstractValue.opaque() : value;
   }
 
   /**
@@ -136,6 +136,13 @@ final class StaticFields {
             ? interpreter.construction().initialValue(field.declaration(), inside)
             : new AbstractValue.Null();
     Fields.write(holder, name, initial, at.state());
+    for (int id : initial.references()) {
+      at.state()
+          .object(id, ConfigMap.class)
+          .filter(
+              map -> !field.declaration().isFinal() && StaticAssignments.isAssignedInOwnFile(field))
+          .ifPresent(map -> at.state().update(id, map.overwritten()));
+    }
     field.owner().declaration().initialisers().stream()
         .filter(TypeDeclaration.Initialiser::isStatic)
         .filter(block -> mentions(block.body(), name))
@@ -147,37 +154,11 @@ final class StaticFields {
     AtomicBoolean found = new AtomicBoolean();
     new TreeWalk(
             expression -> {
-              if (names(expression, name)) {
+              if (StaticAssignments.names(expression, name)) {
                 found.set(true);
               }
             })
         .visit(block);
     return found.get();
-  }
-
-  /** Returns whether code other than its initialiser gives a value to a static field. */
-  private boolean isReassigned(FieldSymbol field) {
-    return reassigned.computeIfAbsent(field, StaticFields::findsAssignment);
-  }
-
-  private static boolean findsAssignment(FieldSymbol field) {
-    if (!field.declaration().modifiers().contains("private")) {
-      return true;
-    }
-    AtomicBoolean found = new AtomicBoolean();
-    new TreeWalk(
-            expression -> {
-              if (expression instanceof Expression.Assignment assignment
-                  && names(assignment.target(), field.declaration().name())) {
-                found.set(true);
-              }
-            })
-        .visit(field.owner().declaration());
-    return found.get();
-  }
-
-  private static boolean names(Expression target, String name) {
-    return (target instanceof Expression.Name simple && simple.identifier().equals(name))
-        || (target instanceof Expression.Select select && select.name().equals(name));
   }
 }

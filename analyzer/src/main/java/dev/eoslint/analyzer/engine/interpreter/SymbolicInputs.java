@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.engine.query.Lifecycle;
 import dev.eoslint.analyzer.engine.spi.AnnotationRole;
+import dev.eoslint.analyzer.engine.spi.CompositeSemantics;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
@@ -47,7 +48,9 @@ final class SymbolicInputs {
               .injected(parameter, method.owner(), state, frame)
               .orElseGet(() -> fromOutside(parameter, method.owner(), state, frame)));
     }
-    return arguments;
+    return frame.scopes().isEmpty()
+        ? new CompositeSemantics(interpreter.semantics()).passedIn(method, arguments, state, frame)
+        : arguments;
   }
 
   private AbstractValue fromOutside(Variable variable, TypeSymbol owner, State state, Frame frame) {

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds the flags that expressions read: variables, fields, lasting properties of objects. */
 final class TestedFlags {
@@ -15,6 +16,8 @@ final class TestedFlags {
   /** Beginnings of the names of methods that tell a lasting property. */
   private static final List<String> PROPERTY_NAMES =
       List.of("is", "get", "uses", "supports", "should");
+
+  private static final Set<String> AGAINST_ZERO = Set.of(">", "!=", "==");
 
   private TestedFlags() {}
 
@@ -45,6 +48,12 @@ final class TestedFlags {
     if (condition instanceof Expression.Unary unary && unary.operator().equals("!")) {
       return tests(unary.operand(), at).stream().map(Test::opposite).toList();
     }
+    if (condition instanceof Expression.Binary binary) {
+      Optional<Test> empty = countAgainstZero(binary, at);
+      if (empty.isPresent()) {
+        return List.of(empty.get());
+      }
+    }
     Optional<Comparison> comparison =
         Comparison.in(condition, at.frame().type(), name -> at.state().variable(name).isPresent());
     if (comparison.isPresent()) {
@@ -55,6 +64,31 @@ final class TestedFlags {
     List<Test> tests = new ArrayList<>();
     flags(condition, at).forEach(flag -> tests.add(new Test(flag, false, Optional.empty())));
     return tests;
+  }
+
+  /** {@code items.count() > 0} asks the same as {@code !items.isEmpty()}. */
+  private static Optional<Test> countAgainstZero(Expression.Binary binary, ExecutionContext at) {
+    if (binary.left() instanceof Expression.Call call
+        && call.name().equals("count")
+        && call.arguments().isEmpty()
+        && binary.right() instanceof Expression.Literal literal
+        && literal.text().equals("0")
+        && AGAINST_ZERO.contains(binary.operator())) {
+      return call.scope()
+          .flatMap(items -> emptiness(items, at))
+          .map(flag -> new Test(flag, !binary.operator().equals("=="), Optional.empty()));
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the flag {@code items.isEmpty()} of a local collection that the code did not build. */
+  static Optional<Flag> emptiness(Expression items, ExecutionContext at) {
+    return items instanceof Expression.Name name
+        ? at.state()
+            .variable(name.identifier())
+            .filter(AbstractValue.Opaque.class::isInstance)
+            .flatMap(value -> property(name.identifier(), "isEmpty", at))
+        : Optional.empty();
   }
 
   private static Test test(Flag flag, Comparison comparison) {

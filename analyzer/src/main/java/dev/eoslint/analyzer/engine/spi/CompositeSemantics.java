@@ -99,4 +99,14 @@ public record CompositeSemantics(List<LibrarySemantics> parts) implements Librar
   public boolean knowsType(String qualifiedName) {
     return parts.stream().anyMatch(part -> part.knowsType(qualifiedName));
   }
+
+  @Override
+  public List<AbstractValue> passedIn(
+      MethodSymbol method, List<AbstractValue> arguments, State state, Frame frame) {
+    List<AbstractValue> refined = arguments;
+    for (LibrarySemantics part : parts) {
+      refined = part.passedIn(method, refined, state, frame);
+    }
+    return refined;
+  }
 }

@@ -109,6 +109,15 @@ public interface LibrarySemantics {
   default void calledAgain(
       MethodSymbol method, List<AbstractValue> arguments, Site call, State state, Frame frame) {}
 
+  /**
+   * Returns the arguments that an unknown caller passes to {@code method}, with what these
+   * semantics know about how they are related.
+   */
+  default List<AbstractValue> passedIn(
+      MethodSymbol method, List<AbstractValue> arguments, State state, Frame frame) {
+    return arguments;
+  }
+
   /** Returns the value of the constant {@code typeName.field}, if these semantics know it. */
   default Optional<AbstractValue> constant(String typeName, String field, Site site) {
     return Optional.empty();

@@ -97,6 +97,18 @@ public final class ProtocolStates {
     return true;
   }
 
+  /** Takes over what a task that started from these states and ended in {@code task} did. */
+  public void afterTask(ProtocolStates task) {
+    for (int id : idsOf(Typestate::isOfClient)) {
+      Set<Typestate> before = of(id);
+      Set<Typestate> after = new LinkedHashSet<>();
+      task.of(id).forEach(status -> status.afterTask(before).ifPresent(after::add));
+      if (!after.isEmpty()) {
+        set(id, GuardedTypestates.anyOf(after));
+      }
+    }
+  }
+
   /** Lets each of {@code ids} be in any of the states that one of them can be in. */
   void confuse(List<Integer> ids) {
     ids.stream()

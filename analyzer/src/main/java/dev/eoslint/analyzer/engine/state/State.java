@@ -93,6 +93,7 @@ public final class State {
         (joined, state) -> {
           State other = state.fork();
           AllocationSiteMerge.unite(joined, other);
+          GuardFlags.reconcile(joined, other);
           joined.joinWith(other);
         });
   }

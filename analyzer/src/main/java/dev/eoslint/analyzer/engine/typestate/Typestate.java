@@ -46,6 +46,21 @@ public interface Typestate {
     return afterUnseenUse();
   }
 
+  /** Returns the protocol state after a {@code throw} statement. */
+  default Typestate whenThrown() {
+    return this;
+  }
+
+  /**
+   * Returns what the code that started a task can assume once the task has ended in this state;
+   * empty if it keeps its own view.
+   *
+   * @param before the states that were possible when the task was started
+   */
+  default Optional<Typestate> afterTask(Set<Typestate> before) {
+    return Optional.empty();
+  }
+
   /** Returns the protocol state of an object that a call returns and nothing takes. */
   default Typestate whenDiscarded() {
     return this;

@@ -32,7 +32,8 @@ public final class PipelineJoining {
             transaction.scope(),
             polls(id, invocation.state()).stream().allMatch(poll -> takesWhole(poll, transaction)));
     transaction.scope().addConsumer(id);
-    polls(id, invocation.state()).forEach(poll -> noteEarlierCommit(poll, transaction, invocation));
+    polls(id, invocation.state())
+        .forEach(poll -> noteEarlierCommit(id, poll, transaction, invocation));
     Rounds.change(id, invocation.state(), round -> round.in(transaction.scope()));
   }
 
@@ -43,19 +44,24 @@ public final class PipelineJoining {
   }
 
   private void noteEarlierCommit(
-      ConsumerTypestate.Polled poll, InTransaction transaction, Invocation invocation) {
+      int consumer,
+      ConsumerTypestate.Polled poll,
+      InTransaction transaction,
+      Invocation invocation) {
     poll.round()
         .committed()
         .ifPresent(
             commit ->
                 facts
                     .protocol()
-                    .addPollingFault(
+                    .addCommitBeside(
                         new PollingFault(
                             PollingFault.Kind.COMMITS_BESIDE_TRANSACTION,
                             commit,
                             transaction.scope().begin(),
-                            invocation.frame().path())));
+                            invocation.frame().path()),
+                        consumer,
+                        transaction.scope()));
   }
 
   public static List<ConsumerTypestate.Polled> polls(int id, State state) {

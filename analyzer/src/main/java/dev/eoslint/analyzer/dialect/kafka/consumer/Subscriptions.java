@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.kafka.consumer;
 
 import dev.eoslint.analyzer.dialect.kafka.typestate.ConsumerTypestate;
+import dev.eoslint.analyzer.dialect.kafka.typestate.ConsumerTypestate.Subscription;
 import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -14,7 +15,9 @@ import dev.eoslint.analyzer.model.SpanningTransaction;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Who learns of a rebalance, and the transactions that one would meet. */
 public final class Subscriptions {
@@ -28,6 +31,25 @@ public final class Subscriptions {
 
   public Subscriptions(FactCollector facts) {
     this.facts = facts;
+  }
+
+  /** Returns who decides which partitions {@code consumer} reads. */
+  public static Subscription of(int consumer, State state) {
+    Set<Subscription> all =
+        state.statuses(consumer).stream()
+            .map(
+                status -> {
+                  if (status instanceof ConsumerTypestate.Idle idle) {
+                    return idle.subscription();
+                  }
+                  return status instanceof ConsumerTypestate.Polled polled
+                      ? polled.subscription()
+                      : Subscription.UNSEEN;
+                })
+            .collect(Collectors.toSet());
+    return all.size() > 1
+        ? Subscription.EITHER
+        : all.stream().findFirst().orElse(Subscription.UNSEEN);
   }
 
   /** Remembers whether a rebalance listener comes with a subscription. */

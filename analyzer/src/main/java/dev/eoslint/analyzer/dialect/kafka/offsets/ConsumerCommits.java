@@ -63,14 +63,15 @@ public final class ConsumerCommits {
         polls.stream().noneMatch(poll -> commit.frame().loops().containsAll(poll.loops()));
     if (behindLoop && ofPosition) {
       Rounds.uncommitted(consumer, state)
-          .forEach(scope -> note(PollingFault.Kind.COMMITS_UNCOMMITTED, scope, commit));
+          .forEach(scope -> note(PollingFault.Kind.COMMITS_UNCOMMITTED, consumer, scope, commit));
     } else if (!behindLoop) {
       polls.stream()
           .map(ConsumerTypestate.Polled::round)
           .filter(round -> !round.positioned())
           .filter(round -> !givesUp(round, commit))
           .flatMap(round -> round.transaction().stream())
-          .forEach(scope -> note(PollingFault.Kind.COMMITS_BESIDE_TRANSACTION, scope, commit));
+          .forEach(
+              scope -> note(PollingFault.Kind.COMMITS_BESIDE_TRANSACTION, consumer, scope, commit));
     }
   }
 
@@ -80,10 +81,12 @@ public final class ConsumerCommits {
         && commit.frame().conditions().stream().anyMatch(commit.engine()::isThreshold);
   }
 
-  private void note(PollingFault.Kind kind, ScopeFact scope, Invocation commit) {
+  private void note(PollingFault.Kind kind, int consumer, ScopeFact scope, Invocation commit) {
     facts
         .protocol()
-        .addPollingFault(
-            new PollingFault(kind, commit.site(), scope.begin(), commit.frame().path()));
+        .addCommitBeside(
+            new PollingFault(kind, commit.site(), scope.begin(), commit.frame().path()),
+            consumer,
+            scope);
   }
 }

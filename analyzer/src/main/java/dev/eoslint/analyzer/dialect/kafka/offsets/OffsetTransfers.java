@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.facts.OffsetsFact;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.GroupReference;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +50,9 @@ public final class OffsetTransfers {
     for (InTransaction transaction : open) {
       transaction.scope().add(OpenTransactions.relativeTo(commit, transaction));
       TransactionClock.start(transaction.scope(), invocation.state());
-      polling.addAll(polling(transaction, invocation));
+      polling.addAll(polling(transaction, group, invocation));
+      transaction.scope().addOffsetOwners(polling);
+      transaction.scope().addOffsetOwners(consumersBehind(metadata, polling));
       for (int consumer : consumersBehind(metadata, polling)) {
         pipelines.join(consumer, transaction, invocation);
       }
@@ -125,7 +128,7 @@ public final class OffsetTransfers {
               .orElseGet(AbstractValue::opaque)
               .asValue());
     } else if (group instanceof AbstractValue.Scalar || isText(group)) {
-      return new GroupReference.GroupId(group.asValue(), isPassedOn(invocation));
+      return new GroupReference.GroupId(group.asValue(), isPassedOn(group, invocation));
     }
     return new GroupReference.Unseen();
   }
@@ -135,13 +138,14 @@ public final class OffsetTransfers {
         && opaque.type().filter(type -> type.is("java.lang.String")).isPresent();
   }
 
-  /** A wrapper of a producer has the same method. */
-  private static boolean isPassedOn(Invocation invocation) {
-    return invocation
-        .frame()
-        .method()
-        .filter(method -> method.declaration().name().equals(invocation.method()))
-        .isPresent();
+  /** A decorator of a producer has the same method and leaves the group to its caller. */
+  private static boolean isPassedOn(AbstractValue group, Invocation invocation) {
+    return invocation.frame().method().stream()
+        .map(MethodSymbol::declaration)
+        .filter(method -> method.name().equals(invocation.method()))
+        .flatMap(method -> method.parameters().stream())
+        .flatMap(parameter -> invocation.state().variable(parameter.name()).stream())
+        .anyMatch(value -> value.equals(group));
   }
 
   /** Metadata that was read before the loop does not know of rebalances inside of it. */
@@ -155,11 +159,17 @@ public final class OffsetTransfers {
                         && !metadata.loops().containsAll(poll.loops()));
   }
 
-  private static boolean isFromGroup(int consumer, State state) {
+  /** A consumer that is passed in counts as subscribed unless the code assigns its partitions. */
+  private boolean isFromGroup(int consumer, State state) {
+    boolean passedIn = facts.client(consumer).isEmpty();
     List<ConsumerTypestate.Polled> polls = PipelineJoining.polls(consumer, state);
     return !polls.isEmpty()
         && polls.stream()
-            .allMatch(poll -> poll.subscription() == ConsumerTypestate.Subscription.GROUP);
+            .map(ConsumerTypestate.Polled::subscription)
+            .allMatch(
+                how ->
+                    how == ConsumerTypestate.Subscription.GROUP
+                        || (passedIn && how == ConsumerTypestate.Subscription.UNSEEN));
   }
 
   private static boolean isForeign(List<GroupMetadata> metadata, List<Integer> polled) {
@@ -169,7 +179,8 @@ public final class OffsetTransfers {
   }
 
   /** The consumers whose data flows into the offsets, or else those that poll in the same loop. */
-  private static List<Integer> polling(InTransaction transaction, Invocation invocation) {
+  private List<Integer> polling(
+      InTransaction transaction, AbstractValue group, Invocation invocation) {
     Set<Integer> sources =
         Sources.ofAll(invocation.argument(0).map(List::of).orElseGet(List::of), invocation.state());
     List<Integer> found = new ArrayList<>();
@@ -181,12 +192,32 @@ public final class OffsetTransfers {
     }
     if (found.isEmpty()) {
       for (int object : invocation.state().objectsWithStatus()) {
-        if (pollsWith(object, transaction, invocation.state())) {
+        if (pollsWith(object, transaction, invocation.state())
+            && mayBeOf(object, group, invocation.state())) {
           found.add(object);
         }
       }
     }
     return found;
+  }
+
+  private boolean mayBeOf(int consumer, AbstractValue group, State state) {
+    List<GroupMetadata> metadata = metadata(group, state);
+    if (!metadata.isEmpty()) {
+      return metadata.stream().anyMatch(each -> each.consumer() == consumer);
+    }
+    Optional<String> named =
+        state
+            .object(group, LibraryObject.class)
+            .flatMap(bare -> bare.attribute(OffsetSemantics.GROUP_ID))
+            .orElse(group)
+            .text();
+    return named.isEmpty()
+        || facts.client(consumer).stream()
+            .flatMap(client -> client.configs().stream())
+            .flatMap(config -> config.lastSetting("group.id").stream())
+            .flatMap(setting -> setting.value().text().stream())
+            .allMatch(named.get()::equals);
   }
 
   /** The group metadata names the consumer; else it is the only one that can be meant. */

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.kafka.transaction;
 import dev.eoslint.analyzer.dialect.kafka.producer.HeldRecords;
 import dev.eoslint.analyzer.dialect.kafka.typestate.FatalError;
 import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
+import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
 import dev.eoslint.analyzer.engine.spi.Failure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
@@ -12,6 +13,7 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.model.TransactionEnd;
 import dev.eoslint.analyzer.model.TransactionEnd.Outcome;
 import java.util.Optional;
@@ -36,11 +38,23 @@ public final class ExecutionEnds {
                   ? saysMore(exception.get()) && !isFromOutside(object, state)
                   : open.isLeftIn(statuses);
           if (left && !isHandedOn(open, object, state)) {
-            noteLeft(open, exception.isEmpty(), object, state);
+            noteLeft(
+                open,
+                exception.isEmpty() ? Outcome.LEFT_OPEN : Outcome.LEFT_BY_EXCEPTION,
+                object,
+                state);
           }
+          if (open.thrown() && !isFromOutside(object, state) && !isClosedByAnotherThread(object)) {
+            noteLeft(open, Outcome.LEFT_BY_THROW, object, state);
+          }
+        } else if (status instanceof ProducerTypestate.Closed closed && exception.isEmpty()) {
+          closed.discarded().ifPresent(ExecutionEnds::noteDiscarded);
         } else if (status instanceof FatalError failed
             && exception.filter(ExecutionEnds::isVague).isEmpty()) {
-          facts.protocol().addUnclosed(ProtocolRecord.stateOf(failed));
+          // A guarded abort hides nothing from a caller that gets the failure anyway.
+          if (exception.isEmpty() || !failed.swallowed()) {
+            facts.protocol().addUnclosed(ProtocolRecord.stateOf(failed));
+          }
           noteKept(failed, object, state);
         }
       }
@@ -65,21 +79,30 @@ public final class ExecutionEnds {
     return !isVague(exception) && !exception.equals("java.lang.InterruptedException");
   }
 
-  private void noteLeft(InTransaction open, boolean normally, int producer, State state) {
+  private void noteLeft(InTransaction open, Outcome outcome, int producer, State state) {
     open.scope()
         .endsWith(
             new TransactionEnd(
-                normally ? Outcome.LEFT_OPEN : Outcome.LEFT_BY_EXCEPTION,
+                outcome,
                 Optional.empty(),
                 open.caught(),
                 !isFromOutside(producer, state) && !isLent(producer, state),
                 isLent(producer, state) || livesOn(producer, state)));
   }
 
+  private static void noteDiscarded(ScopeFact scope) {
+    scope.endsWith(
+        new TransactionEnd(Outcome.DISCARDED, Optional.empty(), Optional.empty(), false, false));
+  }
+
+  private boolean isClosedByAnotherThread(int producer) {
+    return facts.client(producer).filter(ClientFact::closedByAnotherThread).isPresent();
+  }
+
   /** Whether something that lives longer than the execution holds the producer or closes it. */
   private boolean livesOn(int producer, State state) {
     return isFromOutside(producer, state)
-        || facts.client(producer).filter(ClientFact::closedByAnotherThread).isPresent()
+        || isClosedByAnotherThread(producer)
         || state.objectIds().stream()
             .flatMap(id -> state.object(id).stream())
             .filter(Instance.class::isInstance)

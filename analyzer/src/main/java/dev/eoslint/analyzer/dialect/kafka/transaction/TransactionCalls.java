@@ -70,6 +70,7 @@ public final class TransactionCalls {
             frame.locks(),
             Optional.empty(),
             Optional.empty(),
+            false,
             false));
   }
 
@@ -180,6 +181,12 @@ public final class TransactionCalls {
       state.setStatus(
           producer, new ProducerTypestate.Ready(invocation.site(), kind, Optional.empty()));
       return;
+    }
+    for (Typestate status : state.statuses(producer)) {
+      if (status instanceof ProducerTypestate.BegunByTask begun
+          && !invocation.frame().handlesException()) {
+        begun.scope().leaveToCallback();
+      }
     }
     boolean possible =
         state.moveStatuses(

@@ -14,7 +14,9 @@ public sealed interface ConsumerTypestate extends Typestate {
     /** The group, since the consumer subscribes. */
     GROUP,
     /** The code, which assigns them or sets positions. */
-    CODE
+    CODE,
+    /** The group on some paths, the code on others. */
+    EITHER
   }
 
   /** A consumer that has not polled. */

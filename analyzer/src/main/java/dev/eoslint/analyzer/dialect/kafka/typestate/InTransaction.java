@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TransactionEnd;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,7 @@ import java.util.Set;
  * @param caught the handler that the failure came to
  * @param behindFenced whether that handler stands behind one of {@code ProducerFencedException},
  *     and no handler before it names another fatal error
+ * @param thrown whether an exception that the application itself raised is propagating
  */
 public record InTransaction(
     ScopeFact scope,
@@ -31,21 +33,26 @@ public record InTransaction(
     List<Frame.Lock> locks,
     Optional<Site> failed,
     Optional<ProducerState.Caught> caught,
-    boolean behindFenced)
+    boolean behindFenced,
+    boolean thrown)
     implements ProducerTypestate {
   public InTransaction {
     locks = List.copyOf(locks);
     loops = List.copyOf(loops);
   }
 
-  public InTransaction whenFailed(Site call) {
+  private InTransaction with(
+      Optional<Site> failure, Optional<ProducerState.Caught> handler, boolean afterFenced) {
     return new InTransaction(
-        scope, loops, detachments, conditional, locks, Optional.of(call), caught, behindFenced);
+        scope, loops, detachments, conditional, locks, failure, handler, afterFenced, false);
+  }
+
+  public InTransaction whenFailed(Site call) {
+    return with(Optional.of(call), caught, behindFenced);
   }
 
   public InTransaction recovered() {
-    return new InTransaction(
-        scope, loops, detachments, conditional, locks, Optional.empty(), Optional.empty(), false);
+    return with(Optional.empty(), Optional.empty(), false);
   }
 
   /**
@@ -88,12 +95,7 @@ public record InTransaction(
           false,
           Optional.empty());
     }
-    return new InTransaction(
-        scope,
-        loops,
-        detachments,
-        conditional,
-        locks,
+    return with(
         failed,
         Optional.of(ProducerTypestate.wayInto(handler)),
         KafkaExceptions.isFallbackOfFencing(handler));
@@ -104,15 +106,21 @@ public record InTransaction(
   public Typestate whenPerhapsToldApart() {
     return caught.isPresent()
         ? new InTransaction(
-            scope, loops, detachments, true, locks, Optional.empty(), Optional.empty(), false)
+            scope,
+            loops,
+            detachments,
+            true,
+            locks,
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            false)
         : this;
   }
 
   @Override
   public Typestate whenTypeTested() {
-    return behindFenced
-        ? new InTransaction(scope, loops, detachments, conditional, locks, failed, caught, false)
-        : this;
+    return behindFenced ? with(failed, caught, false) : this;
   }
 
   @Override
@@ -128,5 +136,23 @@ public record InTransaction(
   @Override
   public Typestate afterOtherMethods() {
     return new ProducerTypestate.Unseen();
+  }
+
+  @Override
+  public Typestate whenThrown() {
+    return failed.isEmpty() && caught.isEmpty()
+        ? new InTransaction(
+            scope, loops, detachments, conditional, locks, failed, caught, false, true)
+        : this;
+  }
+
+  @Override
+  public Optional<Typestate> afterTask(Set<Typestate> before) {
+    boolean begunByTask = before.stream().noneMatch(InTransaction.class::isInstance);
+    boolean commitsItself =
+        scope.ends().stream().anyMatch(end -> end.outcome() == TransactionEnd.Outcome.COMMITTED);
+    return begunByTask && !commitsItself
+        ? Optional.of(new ProducerTypestate.BegunByTask(scope))
+        : Optional.empty();
   }
 }

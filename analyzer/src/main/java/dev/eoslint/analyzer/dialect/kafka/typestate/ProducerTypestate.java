@@ -2,10 +2,12 @@ package dev.eoslint.analyzer.dialect.kafka.typestate;
 
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaExceptions;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The protocol states of producers.
@@ -16,6 +18,7 @@ public sealed interface ProducerTypestate extends Typestate
     permits InTransaction,
         FatalError,
         ProducerTypestate.Unseen,
+        ProducerTypestate.BegunByTask,
         ProducerTypestate.Initialised,
         ProducerTypestate.Created,
         ProducerTypestate.Ready,
@@ -29,6 +32,9 @@ public sealed interface ProducerTypestate extends Typestate
 
   /** A producer of which nothing is known. */
   record Unseen() implements ProducerTypestate {}
+
+  /** A producer on which a task, which may or may not have run yet, leaves a transaction open. */
+  record BegunByTask(ScopeFact scope) implements ProducerTypestate {}
 
   /** A producer that was initialised before other methods of its owner could be called. */
   record Initialised(Site since) implements ProducerTypestate {
@@ -73,6 +79,15 @@ public sealed interface ProducerTypestate extends Typestate
     public Typestate afterOtherMethods() {
       return by == ProducerCall.Kind.INITIALISE ? new Initialised(since) : new Unseen();
     }
+
+    @Override
+    public Optional<Typestate> afterTask(Set<Typestate> before) {
+      boolean advanced =
+          by == ProducerCall.Kind.INITIALISE
+              ? before.stream().allMatch(Created.class::isInstance)
+              : InTransaction.isCertain(before);
+      return advanced ? Optional.of(afterOtherMethods()) : Optional.empty();
+    }
   }
 
   /**
@@ -111,10 +126,17 @@ public sealed interface ProducerTypestate extends Typestate
    * A producer after {@code close}.
    *
    * @param after the handler that caught the fatal error after which it was closed
+   * @param discarded the transaction that the close aborted although no failure was caught
    */
-  record Closed(Optional<ProducerState.Caught> after) implements ProducerTypestate {
+  record Closed(Optional<ProducerState.Caught> after, Optional<ScopeFact> discarded)
+      implements ProducerTypestate {
     public static Closed normally() {
-      return new Closed(Optional.empty());
+      return new Closed(Optional.empty(), Optional.empty());
+    }
+
+    @Override
+    public Typestate whenCaught(Handler handler) {
+      return discarded.isPresent() ? normally() : this;
     }
 
     /** Another one may stand in its place. */

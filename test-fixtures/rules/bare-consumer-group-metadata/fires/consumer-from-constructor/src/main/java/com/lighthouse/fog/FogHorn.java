@@ -29,7 +29,7 @@ public class FogHorn {
             }
             signals.beginTransaction();
             batch.forEach(v -> signals.send(new ProducerRecord<>("horn-signals", v.key(), v.value())));
-            signals.sendOffsetsToTransaction(batch.nextOffsets(), new ConsumerGroupMetadata(groupId));
+            signals.sendOffsetsToTransaction(batch.nextOffsets(), new ConsumerGroupMetadata(groupId)); // expect: bare-consumer-group-metadata
             signals.commitTransaction();
         }
     }
