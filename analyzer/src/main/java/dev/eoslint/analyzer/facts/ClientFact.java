@@ -89,10 +89,10 @@ public final class ClientFact {
     }
   }
 
-  /** Replaces all identities by the one that was set last. */
-  public void replaceIdentities(TransactionalIdentity identity) {
+  /** Replaces all identities. */
+  public void replaceIdentities(List<TransactionalIdentity> replacements) {
     identities.clear();
-    identities.add(identity);
+    replacements.forEach(this::addIdentity);
   }
 
   public List<Value> topics() {

@@ -8,5 +8,6 @@ import java.util.Optional;
  *
  * @param maker the bean method that makes its factory; absent when Spring Boot makes it
  * @param creation the expression that creates the factory, under the same condition
+ * @param fix one sentence: how the container gets a manager
  */
-public record ContainerFact(Optional<Site> maker, Optional<Site> creation) {}
+public record ContainerFact(Optional<Site> maker, Optional<Site> creation, String fix) {}

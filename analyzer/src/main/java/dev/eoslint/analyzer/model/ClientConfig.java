@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.kafka.ConfigKeys;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The configuration of one client as far as the sources show it.
@@ -73,6 +74,32 @@ public record ClientConfig(
   public ClientConfig asIncomplete() {
     return new ClientConfig(
         role, settings, ignored, frameworkDefaults, false, profile, beginning, naming);
+  }
+
+  /** Returns this configuration with {@code overrides} written after its own settings. */
+  public ClientConfig withSettings(List<Setting> overrides) {
+    return new ClientConfig(
+        role,
+        Stream.concat(settings.stream(), overrides.stream()).toList(),
+        ignored,
+        frameworkDefaults,
+        complete,
+        profile,
+        beginning,
+        naming);
+  }
+
+  /** Returns this configuration with more settings that do not reach the client. */
+  public ClientConfig withIgnored(List<IgnoredSetting> more) {
+    return new ClientConfig(
+        role,
+        settings,
+        Stream.concat(ignored.stream(), more.stream()).distinct().toList(),
+        frameworkDefaults,
+        complete,
+        profile,
+        beginning,
+        naming);
   }
 
   /**

@@ -1,18 +1,23 @@
 package dev.eoslint.analyzer.dialect.spring;
 
+import dev.eoslint.analyzer.dialect.spring.bean.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** {@code ConcurrentKafkaListenerContainerFactory} and its {@code ContainerProperties}. */
 final class ContainerSemantics implements LibrarySemantics {
@@ -35,6 +40,20 @@ final class ContainerSemantics implements LibrarySemantics {
   /** Attribute of a container factory: its container properties, once they were asked for. */
   static final String PROPERTIES = "container properties";
 
+  /**
+   * Attribute of a container factory: consumer properties that a customizer gives each container.
+   */
+  static final String CONSUMER_OVERRIDES = "consumer overrides";
+
+  /** Attribute of a container factory: the template that sends the replies of its listeners. */
+  static final String REPLY_TEMPLATE = "reply template";
+
+  /** Attribute of container properties: present if they are a container's and not the factory's. */
+  private static final String COPY = "copy";
+
+  private static final String CONTAINER =
+      SpringTypes.KAFKA + "listener.ConcurrentMessageListenerContainer";
+
   private static final Set<String> MANAGER_SETTERS =
       Set.of("setTransactionManager", "setKafkaAwareTransactionManager");
 
@@ -50,16 +69,65 @@ final class ContainerSemantics implements LibrarySemantics {
   public Optional<AbstractValue> call(Invocation invocation) {
     String type = invocation.typeName();
     if (invocation.creates(SpringTypes.CONTAINER_FACTORY)) {
-      return Optional.of(unmanaged(SpringTypes.CONTAINER_FACTORY, Map.of(), invocation));
+      return Optional.of(
+          unmanaged(
+              SpringTypes.CONTAINER_FACTORY,
+              Optional.of(invocation.site()),
+              Map.of(),
+              invocation.state()));
     } else if (SpringTypes.declaredAs(SpringTypes.CONTAINER_FACTORY).contains(type)) {
       return Optional.of(onFactory(invocation));
     } else if (type.equals(SpringTypes.CONTAINER_PROPERTIES)) {
       return onProperties(invocation);
+    } else if (invocation.calls(CONTAINER, "getContainerProperties")) {
+      return invocation
+          .receiverAs(LibraryObject.class)
+          .flatMap(container -> container.attribute(PROPERTIES));
     } else if (SpringTypes.isBootConfigurer(type) && invocation.method().equals("configure")) {
       configure(invocation);
       return Optional.of(AbstractValue.opaque());
     }
     return Optional.empty();
+  }
+
+  /** Returns the container factory that Spring Boot defines. */
+  static AbstractValue bootFactory(AbstractValue consumers, Execution at) {
+    return unmanaged(
+        SpringTypes.CONTAINER_FACTORY,
+        Optional.empty(),
+        Map.of(BOOT, AbstractValue.opaque(), CONSUMERS, consumers),
+        at.state());
+  }
+
+  /**
+   * Records on {@code factory} what a customizer does to each of its containers.
+   *
+   * @param customizer changes a container, and returns whether its code is known
+   */
+  static void customize(AbstractValue factory, Execution at, Predicate<AbstractValue> customizer) {
+    AbstractValue properties =
+        unmanaged(
+            SpringTypes.CONTAINER_PROPERTIES,
+            Optional.empty(),
+            Map.of(OWNER, factory, COPY, AbstractValue.opaque()),
+            at.state());
+    AbstractValue container =
+        unmanaged(CONTAINER, Optional.empty(), Map.of(PROPERTIES, properties), at.state());
+    if (!customizer.test(container)
+        || !isUntouched(container, at)
+        || !isUntouched(properties, at)) {
+      doubt(factory, at.state());
+      at.setAttribute(factory, CONSUMER_OVERRIDES, AbstractValue.opaque());
+    }
+  }
+
+  /** Returns whether {@code object} was neither given a manager nor passed to unknown code. */
+  static boolean isUntouched(AbstractValue object, Execution at) {
+    return object
+        .onlyObject()
+        .map(at.state()::statuses)
+        .filter(Set.of(Management.NONE)::equals)
+        .isPresent();
   }
 
   /** Notes that an object of unknown type, which can be a container's, is given a manager. */
@@ -82,8 +150,15 @@ final class ContainerSemantics implements LibrarySemantics {
       case "getContainerProperties" -> {
         return properties(invocation);
       }
-      case "setContainerCustomizer" ->
-          invocation.receiver().ifPresent(factory -> doubt(factory, invocation));
+      case "setReplyTemplate" -> remember(REPLY_TEMPLATE, invocation);
+      case "setContainerCustomizer" -> {
+        Execution at = Execution.of(invocation);
+        AbstractValue customizer = invocation.argument(0).orElseGet(AbstractValue::opaque);
+        invocation
+            .receiver()
+            .ifPresent(
+                factory -> customize(factory, at, container -> at.apply(customizer, container)));
+      }
       default -> {
         // Other setters do not decide on transactions, batches or settings of consumers.
       }
@@ -101,7 +176,11 @@ final class ContainerSemantics implements LibrarySemantics {
         .orElseGet(
             () -> {
               AbstractValue properties =
-                  unmanaged(SpringTypes.CONTAINER_PROPERTIES, Map.of(OWNER, factory), invocation);
+                  unmanaged(
+                      SpringTypes.CONTAINER_PROPERTIES,
+                      Optional.of(invocation.site()),
+                      Map.of(OWNER, factory),
+                      invocation.state());
               set(factory, PROPERTIES, properties, invocation);
               return properties;
             });
@@ -119,10 +198,17 @@ final class ContainerSemantics implements LibrarySemantics {
       return Optional.empty();
     }
     AbstractValue argument = invocation.argument(0).orElseGet(AbstractValue::opaque);
+    String target =
+        invocation
+                .receiverAs(LibraryObject.class)
+                .flatMap(properties -> properties.attribute(COPY))
+                .isPresent()
+            ? CONSUMER_OVERRIDES
+            : LOST_PROPERTIES;
     switch (invocation.method()) {
-      case "setKafkaConsumerProperties" -> set(owner.get(), LOST_PROPERTIES, argument, invocation);
+      case "setKafkaConsumerProperties" -> set(owner.get(), target, argument, invocation);
       case "getKafkaConsumerProperties" -> {
-        return Optional.of(lostProperties(owner.get(), invocation));
+        return Optional.of(consumerProperties(owner.get(), target, Execution.of(invocation)));
       }
       default -> {
         // Other properties do not decide on transactions or settings of consumers.
@@ -133,7 +219,7 @@ final class ContainerSemantics implements LibrarySemantics {
 
   private void manage(AbstractValue factory, Invocation invocation) {
     set(factory, MANAGER, invocation.argument(0).orElseGet(AbstractValue::opaque), invocation);
-    doubt(factory, invocation);
+    doubt(factory, invocation.state());
     List<LibraryObject> known = invocation.state().objects(factory, LibraryObject.class);
     known.stream().flatMap(each -> each.creation().stream()).forEach(facts.containers()::manage);
     if (known.isEmpty()) {
@@ -141,15 +227,15 @@ final class ContainerSemantics implements LibrarySemantics {
     }
   }
 
-  private static void doubt(AbstractValue factory, Invocation invocation) {
-    factory
-        .references()
-        .forEach(id -> invocation.state().changeStatuses(id, Typestate::afterUnseenUse));
+  private static void doubt(AbstractValue factory, State state) {
+    factory.references().forEach(id -> state.changeStatuses(id, Typestate::afterUnseenUse));
   }
 
-  private static AbstractValue lostProperties(AbstractValue owner, Invocation invocation) {
-    AbstractValue properties = invocation.state().reference(ConfigMap.empty());
-    set(owner, LOST_PROPERTIES, properties, invocation);
+  private static AbstractValue consumerProperties(
+      AbstractValue owner, String attribute, Execution at) {
+    AbstractValue properties =
+        at.attribute(owner, attribute).orElseGet(() -> at.state().reference(ConfigMap.empty()));
+    at.setAttribute(owner, attribute, properties);
     return properties;
   }
 
@@ -174,23 +260,15 @@ final class ContainerSemantics implements LibrarySemantics {
 
   private static void set(
       AbstractValue owner, String attribute, AbstractValue value, Invocation invocation) {
-    for (int id : owner.references()) {
-      invocation
-          .state()
-          .object(id, LibraryObject.class)
-          .ifPresent(object -> invocation.state().update(id, object.with(attribute, value)));
-    }
+    Execution.of(invocation).setAttribute(owner, attribute, value);
   }
 
   private static AbstractValue unmanaged(
-      String type, Map<String, AbstractValue> attributes, Invocation invocation) {
+      String type, Optional<Site> creation, Map<String, AbstractValue> attributes, State state) {
     AbstractValue.Reference object =
-        invocation
-            .state()
-            .reference(
-                new LibraryObject(
-                    JavaType.library(type), Optional.of(invocation.site()), attributes));
-    invocation.state().setStatus(object.id(), Management.NONE);
+        state.reference(
+            new LibraryObject(JavaType.library(type), creation, new TreeMap<>(attributes)));
+    state.setStatus(object.id(), Management.NONE);
     return object;
   }
 }

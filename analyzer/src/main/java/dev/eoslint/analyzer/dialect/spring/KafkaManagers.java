@@ -50,7 +50,7 @@ final class KafkaManagers {
     if (name.isPresent()) {
       return isKafka(name.get(), file);
     }
-    List<SpringBeans.Bean> managers = beans.endingWith("TransactionManager", file);
+    List<SpringBeans.Bean> managers = beans.endingWith("TransactionManager");
     Optional<SpringBeans.Bean> primary =
         managers.stream().filter(SpringBeans.Bean::isPrimary).findFirst();
     if (primary.isPresent()) {
@@ -62,12 +62,12 @@ final class KafkaManagers {
 
   /** Returns whether the application has a Kafka transaction manager. */
   boolean exists(String file) {
-    return beans.endingWith("TransactionManager", file).stream().anyMatch(KafkaManagers::isKafka)
+    return beans.endingWith("TransactionManager").stream().anyMatch(KafkaManagers::isKafka)
         || BootSettings.hasManager(configurations.springEnvironment(file));
   }
 
   private boolean isKafka(String name, String file) {
-    Optional<SpringBeans.Bean> bean = beans.named(name, file);
+    Optional<SpringBeans.Bean> bean = beans.named(name).stream().findFirst();
     return bean.map(KafkaManagers::isKafka)
         .orElseGet(
             () ->

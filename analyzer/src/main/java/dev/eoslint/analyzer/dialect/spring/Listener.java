@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.dialect.spring;
 
+import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.Optional;
@@ -12,23 +12,16 @@ import java.util.Optional;
 /**
  * A listener method.
  *
- * @param annotation its {@code @KafkaListener}, which may stand on the class
+ * @param annotation its {@code @KafkaListener}, which may be on the class, inherited or composed
  */
-record Listener(MethodSymbol method, Annotation annotation) {
+record Listener(MethodSymbol method, MergedAnnotation annotation) {
 
   /** What the text of a member or of an argument is that says yes. */
   static final Optional<String> YES = Optional.of("true");
 
-  /** Returns the path of the file that declares it. */
-  String file() {
-    return method.owner().file().path();
-  }
-
   /** Returns the text of a member of the annotation, if it is written and known. */
   Optional<String> text(String member, State state, Frame frame, Engine engine) {
-    return annotation
-        .member(member)
-        .flatMap(value -> engine.evaluate(value, method.owner(), state, frame).text());
+    return annotation.member(member).flatMap(value -> value.text(state, frame, engine));
   }
 
   /**

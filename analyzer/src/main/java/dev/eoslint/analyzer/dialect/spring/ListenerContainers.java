@@ -1,43 +1,46 @@
 package dev.eoslint.analyzer.dialect.spring;
 
-import dev.eoslint.analyzer.config.spring.SpringEnvironment;
-import dev.eoslint.analyzer.dialect.spring.bean.Annotations;
+import dev.eoslint.analyzer.dialect.spring.bean.BeanType;
+import dev.eoslint.analyzer.dialect.spring.bean.Execution;
+import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
+import dev.eoslint.analyzer.dialect.spring.factory.AutoConfiguration;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
-import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.spi.Engine;
-import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.environment.Configurations;
-import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ContainerFact;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.model.IgnoredSetting;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Finds the container that drives a listener, and the factory that makes it.
+ * Finds the containers that drive a listener.
  *
- * <p>Source: {@code KafkaListenerAnnotationBeanPostProcessor} and {@code
- * KafkaMessageListenerContainer} of Spring for Apache Kafka, {@code
- * ConcurrentKafkaListenerContainerFactoryConfigurer} of Spring Boot.
+ * <p>Source: {@code KafkaListenerAnnotationBeanPostProcessor} of Spring for Apache Kafka; {@code
+ * KafkaAnnotationDrivenConfiguration} and {@code ConcurrentKafkaListenerContainerFactoryConfigurer}
+ * of Spring Boot.
  */
 final class ListenerContainers {
 
-  private static final String FACTORY = "containerFactory";
-  private static final String POST_PROCESSOR = "containerPostProcessor";
   private static final String DEFAULT_FACTORY = "kafkaListenerContainerFactory";
+  private static final BeanType BOOT_MANAGER = BeanType.ofObjects(SpringTypes.AWARE_MANAGER);
 
-  private final SpringApplication spring;
+  private final SpringBeans beans;
+  private final AutoConfiguration boot;
   private final Configurations configurations;
   private final FactCollector facts;
 
-  ListenerContainers(SpringApplication spring, Configurations configurations, FactCollector facts) {
-    this.spring = spring;
+  ListenerContainers(
+      SpringBeans beans,
+      AutoConfiguration boot,
+      Configurations configurations,
+      FactCollector facts) {
+    this.beans = beans;
+    this.boot = boot;
     this.configurations = configurations;
     this.facts = facts;
   }
@@ -45,156 +48,157 @@ final class ListenerContainers {
   /**
    * The container that drives a listener.
    *
-   * @param consumers its consumer factory, if the application defines one
-   * @param ownFactory whether the application defines the container factory
-   * @param transactional whether it has a Kafka transaction manager
-   * @param batches whether it is shown to pass on all records of a poll at once
-   * @param unmanaged how it is made, when it has no transaction manager for certain
-   * @param lost consumer properties that never reach the container
+   * @param factory its factory, with the attributes of {@link ContainerSemantics}; opaque if
+   *     unresolved
+   * @param manager its Kafka transaction manager
+   * @param batches whether it is known to pass on all records of a poll at once
+   * @param unmanaged how it is made, when it certainly has no transaction manager
+   * @param bypassed the settings of a consumer factory that Boot does not give to it
    */
   record Container(
-      Optional<ClientFact> consumers,
-      boolean ownFactory,
-      boolean transactional,
+      AbstractValue factory,
+      Optional<AbstractValue> manager,
       boolean batches,
       Optional<ContainerFact> unmanaged,
-      Optional<ConfigMap> lost) {}
+      List<IgnoredSetting> bypassed) {
+    boolean transactional() {
+      return manager.isPresent();
+    }
+  }
 
   /** Returns the container that drives {@code listener}. */
-  Container container(Listener listener, State state, Frame frame, Engine engine) {
-    return factory(listener, state, frame, engine)
-        .map(bean -> own(listener, bean, state, frame, engine))
-        .orElseGet(() -> boots(listener, state, frame, engine));
-  }
-
-  private Optional<SpringBeans.Bean> factory(
-      Listener listener, State state, Frame frame, Engine engine) {
-    Set<String> types = SpringTypes.declaredAs(SpringTypes.CONTAINER_FACTORY);
-    return spring
-        .beans()
-        .named(
-            listener.text(FACTORY, state, frame, engine).orElse(DEFAULT_FACTORY), listener.file())
-        .filter(bean -> types.contains(bean.type().name()));
-  }
-
-  private Container boots(Listener listener, State state, Frame frame, Engine engine) {
-    String file = listener.file();
-    return new Container(
-        ownConsumers(file, state, frame, engine),
-        false,
-        spring.managers().exists(file),
-        listener
-            .takesBatches(state, frame, engine)
-            .orElseGet(() -> BootSettings.listensInBatches(environment(listener))),
-        Optional.empty(),
-        Optional.empty());
-  }
-
-  private SpringEnvironment environment(Listener listener) {
-    return configurations.springEnvironment(listener.file());
-  }
-
-  private Container own(
-      Listener listener, SpringBeans.Bean bean, State state, Frame frame, Engine engine) {
-    AbstractValue made = spring.create(bean, state, frame, engine);
-    Optional<LibraryObject> factory = state.object(made, LibraryObject.class);
-    boolean transactional = isTransactional(factory, listener.file(), state);
+  Container container(Listener listener, Execution at) {
+    Optional<String> name = factoryName(listener, at);
+    List<SpringBeans.Bean> named =
+        SpringBeans.visibleFrom(
+            listener.method().owner(), name.map(beans::named).orElseGet(List::of));
+    Optional<SpringBeans.Bean> bean = SpringBeans.unique(named);
+    boolean boots =
+        named.isEmpty()
+            && name.filter(DEFAULT_FACTORY::equals).isPresent()
+            && beans.ofType(SpringTypes.declaredAs(SpringTypes.CONTAINER_FACTORY)).stream()
+                .noneMatch(other -> other.names().isEmpty());
+    AbstractValue factory =
+        boots
+            ? bootFactory(at)
+            : bean.map(own -> boot.beanFactory().create(own, at)).orElseGet(AbstractValue::opaque);
+    boolean configured = at.attribute(factory, ContainerSemantics.BOOT).isPresent();
+    Optional<AbstractValue> manager =
+        at.attribute(factory, ContainerSemantics.MANAGER)
+            .or(() -> configured ? managerFromBoot(at) : Optional.empty())
+            .filter(value -> SpringTypes.isKafkaAware(value, at.state()));
     boolean unmanaged =
-        !transactional
-            && isNamed(listener, state, frame, engine)
+        manager.isEmpty()
             && !isChangedLater(listener)
-            && hasNoManager(made, state);
+            && isUntouched(factory, at)
+            && (!configured || bootFindsNoManager());
     return new Container(
-        consumers(factory),
-        true,
-        transactional,
+        factory,
+        manager,
         listener
-            .takesBatches(state, frame, engine)
-            .orElseGet(() -> passesBatches(factory, listener)),
-        factory
+            .takesBatches(at.state(), at.frame(), at.engine())
+            .or(
+                () ->
+                    at.attribute(factory, ContainerSemantics.BATCH)
+                        .map(batch -> batch.isKnown(true)))
+            .orElseGet(
+                () ->
+                    configured
+                        && BootSettings.listensInBatches(configurations.springEnvironment())),
+        at.state()
+            .object(factory, LibraryObject.class)
             .filter(known -> unmanaged)
             .map(
                 known ->
                     new ContainerFact(
-                        Optional.of(bean.method().declaration().nameSite()), known.creation())),
-        factory
-            .flatMap(known -> known.attribute(ContainerSemantics.LOST_PROPERTIES))
-            .flatMap(lost -> state.object(lost, ConfigMap.class)));
+                        bean.map(SpringBeans.Bean::site),
+                        known.creation(),
+                        managerFix(configured))),
+        boots ? bypassedSettings(at) : List.of());
   }
 
-  private boolean isTransactional(Optional<LibraryObject> factory, String file, State state) {
-    return factory
-            .flatMap(known -> known.attribute(ContainerSemantics.MANAGER))
-            .filter(manager -> SpringTypes.isKafkaAware(manager, state))
-            .isPresent()
-        || (isConfiguredByBoot(factory) && spring.managers().exists(file));
+  private Optional<String> factoryName(Listener listener, Execution at) {
+    if (listener.annotation().member("containerFactory").isEmpty()) {
+      return Optional.of(DEFAULT_FACTORY);
+    }
+    return listener
+        .text("containerFactory", at.state(), at.frame(), at.engine())
+        .flatMap(
+            text ->
+                configurations
+                    .springEnvironment()
+                    .resolve(text, listener.annotation().site())
+                    .text())
+        .map(name -> name.isEmpty() ? DEFAULT_FACTORY : name);
   }
 
-  private boolean passesBatches(Optional<LibraryObject> factory, Listener listener) {
-    return factory
-        .flatMap(known -> known.attribute(ContainerSemantics.BATCH))
-        .map(batch -> batch.text().equals(Listener.YES))
-        .orElseGet(
-            () ->
-                isConfiguredByBoot(factory)
-                    && BootSettings.listensInBatches(environment(listener)));
+  private AbstractValue bootFactory(Execution at) {
+    AbstractValue factory = ContainerSemantics.bootFactory(boot.consumerFactory(at), at);
+    ContainerSemantics.customize(
+        factory,
+        at,
+        container -> boot.beanFactory().customize("ContainerCustomizer", container, at));
+    return factory;
   }
 
-  private static boolean isConfiguredByBoot(Optional<LibraryObject> factory) {
-    return factory.flatMap(known -> known.attribute(ContainerSemantics.BOOT)).isPresent();
+  private Optional<AbstractValue> managerFromBoot(Execution at) {
+    List<SpringBeans.Bean> candidates = beans.candidates(BOOT_MANAGER);
+    return candidates.isEmpty() && boot.definesManager()
+        ? Optional.of(boot.transactionManager(at))
+        : SpringBeans.unique(candidates).map(bean -> boot.beanFactory().create(bean, at));
   }
 
-  private Optional<ClientFact> consumers(Optional<LibraryObject> factory) {
-    return factory
-        .flatMap(known -> known.attribute(ContainerSemantics.CONSUMERS))
-        .map(AbstractValue::references)
-        .filter(ids -> ids.size() == 1)
-        .flatMap(ids -> facts.client(ids.get(0)));
+  /** A bean that is declared by a general type matches only if it happens to be created early. */
+  private boolean bootFindsNoManager() {
+    return configurations.springEnvironment().complete()
+        && beans.candidates(BOOT_MANAGER).isEmpty()
+        && beans.endingWith("TransactionManager").stream()
+            .noneMatch(
+                bean ->
+                    SpringTypes.declaredAs(SpringTypes.AWARE_MANAGER).contains(bean.type().name())
+                        ? bean.isConditional()
+                        : bean.method().owner().resolveName("KafkaTransactionManager").isPresent()
+                            && bean.type().name().startsWith("org.springframework.transaction."));
   }
 
-  /** A factory whose name is not known may be another one than that of the default name. */
-  private static boolean isNamed(Listener listener, State state, Frame frame, Engine engine) {
-    return listener.annotation().member(FACTORY).isEmpty()
-        || listener.text(FACTORY, state, frame, engine).isPresent();
+  private String managerFix(boolean configuredByBoot) {
+    if (!configuredByBoot) {
+      return "Give the container factory a KafkaTransactionManager with"
+          + " getContainerProperties().setKafkaAwareTransactionManager()"
+          + " (setTransactionManager() before Spring Kafka 3.2).";
+    }
+    return "Declare the manager bean as KafkaTransactionManager<Object, Object>: Spring Boot gives"
+        + " no other type arguments to its containers.";
+  }
+
+  private List<IgnoredSetting> bypassedSettings(Execution at) {
+    if (!beans.candidates(BeanType.ofObjects(SpringTypes.CONSUMER_FACTORY)).isEmpty()) {
+      return List.of();
+    }
+    return SpringBeans.unique(beans.candidates(BeanType.raw(SpringTypes.CONSUMER_FACTORY)))
+        .flatMap(bean -> boot.beanFactory().create(bean, at).onlyObject())
+        .flatMap(facts::client)
+        .stream()
+        .flatMap(factory -> factory.configs().get(0).settings().stream())
+        .map(
+            setting ->
+                new IgnoredSetting(
+                    setting,
+                    "The listener uses Spring Boot's container factory, which only takes a"
+                        + " ConsumerFactory<Object, Object> bean.",
+                    false))
+        .toList();
   }
 
   /** Retry topics and post-processors have containers of their own or change the one at hand. */
   private static boolean isChangedLater(Listener listener) {
-    return listener.annotation().member(POST_PROCESSOR).isPresent()
-        || Annotations.find(
-                listener.method().declaration().annotations(),
-                SpringTypes.RETRYABLE_TOPIC,
-                listener.method().owner())
-            .isPresent();
+    return listener.annotation().member("containerPostProcessor").isPresent()
+        || !MergedAnnotations.on(listener.method(), SpringTypes.RETRYABLE_TOPIC).isEmpty();
   }
 
-  private static boolean hasNoManager(AbstractValue factory, State state) {
-    return state
-            .object(factory, LibraryObject.class)
-            .filter(known -> known.attribute(ContainerSemantics.BOOT).isEmpty())
-            .isPresent()
-        && isUntouched(factory, state)
-        && state
-            .object(factory, LibraryObject.class)
-            .flatMap(known -> known.attribute(ContainerSemantics.PROPERTIES))
-            .filter(properties -> !isUntouched(properties, state))
-            .isEmpty();
-  }
-
-  private static boolean isUntouched(AbstractValue object, State state) {
-    return object.references().size() == 1
-        && state.statuses(object.references().get(0)).equals(Set.of(Management.NONE));
-  }
-
-  /** Boot's container factory takes the consumer factory of the application if there is one. */
-  private Optional<ClientFact> ownConsumers(String file, State state, Frame frame, Engine engine) {
-    List<SpringBeans.Bean> factories =
-        spring.beans().ofType(SpringTypes.declaredAs(SpringTypes.CONSUMER_FACTORY), file);
-    if (factories.size() != 1) {
-      return Optional.empty();
-    }
-    return spring.create(factories.get(0), state, frame, engine).references().stream()
-        .findFirst()
-        .flatMap(facts::client);
+  private static boolean isUntouched(AbstractValue factory, Execution at) {
+    return Stream.concat(
+            Stream.of(factory), at.attribute(factory, ContainerSemantics.PROPERTIES).stream())
+        .allMatch(object -> ContainerSemantics.isUntouched(object, at));
   }
 }

@@ -1,18 +1,15 @@
 package dev.eoslint.analyzer.dialect.spring;
 
+import dev.eoslint.analyzer.dialect.spring.bean.BeanFactory;
 import dev.eoslint.analyzer.dialect.spring.bean.BoundSettings;
-import dev.eoslint.analyzer.dialect.spring.bean.InjectedProperties;
-import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
-import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.dialect.spring.bean.Execution;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.AnnotationRole;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.ir.Variable;
-import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Optional;
 import java.util.Set;
@@ -20,21 +17,21 @@ import java.util.Set;
 /** What Spring injects. */
 final class SpringFrameworkModel implements FrameworkModel {
 
-  private final SpringApplication spring;
-  private final InjectedProperties injected;
+  private final BeanFactory beans;
+  private final SpringListeners listeners;
   private final BoundSettings settings;
 
-  SpringFrameworkModel(SpringApplication spring, Configurations configurations) {
-    this.spring = spring;
-    this.injected = new InjectedProperties(configurations);
-    this.settings = new BoundSettings(spring.beans(), configurations);
+  SpringFrameworkModel(BeanFactory beans, SpringListeners listeners, BoundSettings settings) {
+    this.beans = beans;
+    this.listeners = listeners;
+    this.settings = settings;
   }
 
   @Override
   public Set<String> annotations(AnnotationRole role) {
     return switch (role) {
-      case INJECTED_CONSTRUCTOR -> Set.of("Autowired");
-      case INITIALISER -> Set.of("EventListener");
+      case INJECTED_CONSTRUCTOR, INITIALISER -> Set.of("Autowired");
+
       case PREFERRED_IMPLEMENTATION -> Set.of("Primary");
     };
   }
@@ -52,31 +49,13 @@ final class SpringFrameworkModel implements FrameworkModel {
   @Override
   public Optional<AbstractValue> inject(
       Variable variable, TypeSymbol owner, State state, Frame frame, Engine engine) {
-    Optional<Integer> listener = spring.listeners().readerOf(variable, state);
+    Execution at = new Execution(state, frame, engine);
+    Optional<Integer> listener = listeners.readerOf(variable, at);
     if (listener.isPresent()) {
       return Optional.of(
           new AbstractValue.Opaque(
               Optional.of(owner.resolve(variable.type())), Set.of(listener.get())));
     }
-    Optional<AbstractValue> configured =
-        injected.value(variable.annotations(), owner, state, frame, engine);
-    if (configured.isPresent()) {
-      return configured;
-    }
-    return bean(variable, owner, state, frame, engine);
-  }
-
-  private Optional<AbstractValue> bean(
-      Variable variable, TypeSymbol owner, State state, Frame frame, Engine engine) {
-    JavaType type = owner.resolve(variable.type());
-    if (!SpringTypes.isKnown(type.name())) {
-      return Optional.empty();
-    }
-    String file = owner.file().path();
-    Optional<SpringBeans.Bean> candidate = spring.beans().candidate(variable, type, file);
-    if (candidate.isPresent()) {
-      return Optional.of(spring.create(candidate.get(), state, frame, engine));
-    }
-    return spring.bootBean(type, file, state).map(AbstractValue.Reference::new);
+    return beans.inject(variable, owner, at);
   }
 }

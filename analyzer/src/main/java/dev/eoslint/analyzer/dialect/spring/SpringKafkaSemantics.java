@@ -1,11 +1,16 @@
 package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.config.spring.SpringProperties;
+import dev.eoslint.analyzer.dialect.spring.bean.BeanFactory;
+import dev.eoslint.analyzer.dialect.spring.bean.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringNames;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootPropertiesSemantics;
+import dev.eoslint.analyzer.dialect.spring.factory.FactorySemantics;
+import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactories;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.jdk.ExternalValues;
+import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.environment.Configurations;
@@ -16,19 +21,17 @@ import java.util.Optional;
 /** What the classes of Spring Kafka do, each group in a class of its own. */
 final class SpringKafkaSemantics implements LibrarySemantics {
 
-  /** Attribute of templates and managers: their producer factory. */
-  static final String FACTORY = "producer factory";
-
   private final Configurations configurations;
   private final ContainerSemantics containers;
   private final List<LibrarySemantics> parts;
 
-  SpringKafkaSemantics(Configurations configurations, FactCollector facts) {
+  SpringKafkaSemantics(
+      Configurations configurations, ProducerFactories producers, FactCollector facts) {
     this.configurations = configurations;
     this.containers = new ContainerSemantics(facts);
     this.parts =
         List.of(
-            new FactorySemantics(facts),
+            new FactorySemantics(configurations, producers, facts),
             new TemplateSemantics(facts),
             containers,
             new AcknowledgmentSemantics(facts),
@@ -46,7 +49,9 @@ final class SpringKafkaSemantics implements LibrarySemantics {
     if (type.isEmpty()) {
       containers.noteSetter(invocation);
     }
-    if (!SpringTypes.isKnown(type)) {
+    if (type.equals(SpringTypes.OBJECT_PROVIDER)) {
+      return provided(invocation);
+    } else if (!SpringTypes.isKnown(type)) {
       return Optional.empty();
     } else if (type.equals(SpringTypes.ENVIRONMENT)) {
       return environmentProperty(invocation);
@@ -60,6 +65,29 @@ final class SpringKafkaSemantics implements LibrarySemantics {
     return Optional.empty();
   }
 
+  private static Optional<AbstractValue> provided(Invocation call) {
+    Execution at = Execution.of(call);
+    Optional<AbstractValue> bean =
+        call.receiver().flatMap(provider -> at.attribute(provider, BeanFactory.PROVIDED));
+    return switch (call.method()) {
+      case "getObject", "getIfAvailable", "getIfUnique" -> bean;
+      case "ifAvailable", "ifUnique" ->
+          bean.flatMap(
+              known ->
+                  call.argument(0)
+                      .map(
+                          callback ->
+                              at.engine()
+                                  .run(
+                                      callback,
+                                      List.of(known),
+                                      at.state(),
+                                      at.frame(),
+                                      Engine.Timing.IN_PLACE)));
+      default -> Optional.empty();
+    };
+  }
+
   private Optional<AbstractValue> environmentProperty(Invocation invocation) {
     boolean reads =
         invocation.method().equals("getProperty")
@@ -69,10 +97,7 @@ final class SpringKafkaSemantics implements LibrarySemantics {
     if (name.isEmpty()) {
       return Optional.empty();
     }
-    SpringProperties properties =
-        configurations
-            .springEnvironment(invocation.frame().type().file().path())
-            .properties(Optional.empty());
+    SpringProperties properties = configurations.springEnvironment().properties(Optional.empty());
     AbstractValue value =
         AbstractValue.of(properties.resolve("${" + name.get() + "}", invocation.site()));
     return Optional.of(

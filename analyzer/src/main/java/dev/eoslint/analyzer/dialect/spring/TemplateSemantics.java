@@ -13,11 +13,9 @@ import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Copies;
-import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -57,7 +55,7 @@ final class TemplateSemantics implements LibrarySemantics {
       case "executeInTransaction" -> executeInTransaction(invocation);
       case "sendOffsetsToTransaction" -> sendOffsets(invocation);
       case "execute" -> execute(invocation);
-      case "setTransactionIdPrefix" -> setPrefix(invocation);
+
       default -> invocation.derivedResult();
     };
   }
@@ -88,7 +86,7 @@ final class TemplateSemantics implements LibrarySemantics {
     Map<String, AbstractValue> attributes = new LinkedHashMap<>();
     invocation
         .argument(0)
-        .ifPresent(factory -> attributes.put(SpringKafkaSemantics.FACTORY, factory));
+        .ifPresent(factory -> attributes.put(SpringTypes.FACTORY_ATTRIBUTE, factory));
     return invocation
         .state()
         .reference(
@@ -99,7 +97,7 @@ final class TemplateSemantics implements LibrarySemantics {
     return invocation
         .state()
         .object(holder, LibraryObject.class)
-        .flatMap(object -> object.attribute(SpringKafkaSemantics.FACTORY))
+        .flatMap(object -> object.attribute(SpringTypes.FACTORY_ATTRIBUTE))
         .map(AbstractValue::references)
         .filter(ids -> ids.size() == 1)
         .flatMap(ids -> facts.client(ids.get(0)));
@@ -189,19 +187,6 @@ final class TemplateSemantics implements LibrarySemantics {
                         invocation.frame().inScope(scope),
                         Timing.IN_PLACE))
         .orElseGet(AbstractValue::opaque);
-  }
-
-  private AbstractValue setPrefix(Invocation invocation) {
-    ClientFact template =
-        new ClientFact(
-            invocation.site(),
-            Framework.SPRING_KAFKA,
-            invocation.frame().path(),
-            Optional.empty(),
-            List.of(ClientConfig.unknown(ClientRole.PRODUCER)));
-    template.addIdentity(Prefixes.of(invocation));
-    facts.addProducer(template);
-    return AbstractValue.opaque();
   }
 
   private Optional<AbstractValue> onTransactionTemplate(Invocation invocation) {

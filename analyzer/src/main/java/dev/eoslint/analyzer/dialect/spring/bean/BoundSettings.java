@@ -9,8 +9,6 @@ import dev.eoslint.analyzer.engine.state.ConfigMap.Entry;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.environment.Configurations;
-import dev.eoslint.analyzer.ir.Annotation;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -64,25 +62,16 @@ public final class BoundSettings {
 
   /** Writes what the properties say into {@code object}, one of {@code type}. */
   public void fill(AbstractValue object, TypeSymbol type, State state) {
-    prefix(type).ifPresent(prefix -> new Filling(environment(type), state).fill(object, prefix));
-  }
-
-  private SpringEnvironment environment(TypeSymbol type) {
-    return configurations.springEnvironment(type.file().path());
+    prefix(type)
+        .ifPresent(
+            prefix -> new Filling(configurations.springEnvironment(), state).fill(object, prefix));
   }
 
   private Optional<String> prefix(TypeSymbol type) {
     return Annotations.find(type.declaration().annotations(), ANNOTATION, type)
         .or(() -> beans.annotationOfMaker(type, ANNOTATION))
-        .flatMap(BoundSettings::prefix);
-  }
-
-  private static Optional<String> prefix(Annotation annotation) {
-    return annotation
-        .member("prefix")
-        .or(() -> annotation.member("value"))
-        .filter(Expression.Literal.class::isInstance)
-        .map(literal -> ((Expression.Literal) literal).text());
+        .flatMap(annotation -> annotation.member("prefix").or(() -> annotation.member("value")))
+        .flatMap(prefix -> new AnnotationValue(prefix, type).text());
   }
 
   /** One object that is filled, with the objects inside of it. */
@@ -115,7 +104,7 @@ public final class BoundSettings {
     }
 
     private AbstractValue value(JavaType type, String name, AbstractValue before, int depth) {
-      if (type.arrayDepth() > 0) {
+      if (type.arrayDepth() > 0 || SpringTypes.isBootProperties(type.name())) {
         return AbstractValue.ofType(type);
       } else if (PLAIN.contains(type.name())) {
         return scalar(name, before);

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.spring.bean;
 
-import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine;
@@ -18,7 +17,7 @@ import java.util.Set;
  * <p>Source: {@code @Value} of Spring and of Micronaut; {@code @ConfigProperty} of MicroProfile
  * Config, which Quarkus uses.
  */
-public final class InjectedProperties {
+final class InjectedProperties {
 
   private static final Set<String> WITH_PLACEHOLDERS =
       Set.of(
@@ -29,25 +28,25 @@ public final class InjectedProperties {
 
   private final Configurations configurations;
 
-  public InjectedProperties(Configurations configurations) {
+  InjectedProperties(Configurations configurations) {
     this.configurations = configurations;
   }
 
   /** Returns what the annotations of a field or parameter ask for, if they ask for a property. */
-  public Optional<AbstractValue> value(
+  Optional<AbstractValue> value(
       List<Annotation> annotations, TypeSymbol owner, State state, Frame frame, Engine engine) {
     for (Annotation annotation : annotations) {
       String meaning = Annotations.means(annotation, owner);
       if (WITH_PLACEHOLDERS.contains(meaning)) {
         Optional<String> text = text(annotation, "value", owner, state, frame, engine);
-        return Optional.of(resolved(text, annotation, owner));
+        return Optional.of(resolved(text, annotation));
       } else if (meaning.equals(BY_NAME)) {
         Optional<String> name = text(annotation, "name", owner, state, frame, engine);
         Optional<String> otherwise = text(annotation, "defaultValue", owner, state, frame, engine);
         Optional<String> placeholder =
-            name.filter(each -> !variesWithProfiles(each, owner))
+            name.filter(each -> !variesWithProfiles(each))
                 .map(each -> "${" + each + otherwise.map(":"::concat).orElse("") + "}");
-        return Optional.of(resolved(placeholder, annotation, owner));
+        return Optional.of(resolved(placeholder, annotation));
       }
     }
     return Optional.empty();
@@ -65,20 +64,18 @@ public final class InjectedProperties {
         .flatMap(written -> engine.evaluate(written, owner, state, frame).text());
   }
 
-  private AbstractValue resolved(Optional<String> text, Annotation annotation, TypeSymbol owner) {
+  private AbstractValue resolved(Optional<String> text, Annotation annotation) {
     return text.map(
-            written -> AbstractValue.of(environment(owner).resolve(written, annotation.site())))
+            written ->
+                AbstractValue.of(
+                    configurations.springEnvironment().resolve(written, annotation.site())))
         .orElseGet(AbstractValue::opaque);
   }
 
   /** Quarkus writes {@code %prod.name} for the value that holds in a profile. */
-  private boolean variesWithProfiles(String name, TypeSymbol owner) {
-    return environment(owner).views().stream()
+  private boolean variesWithProfiles(String name) {
+    return configurations.springEnvironment().views().stream()
         .flatMap(view -> view.all().stream())
         .anyMatch(each -> each.key().startsWith("%") && each.key().endsWith("." + name));
-  }
-
-  private SpringEnvironment environment(TypeSymbol owner) {
-    return configurations.springEnvironment(owner.file().path());
   }
 }

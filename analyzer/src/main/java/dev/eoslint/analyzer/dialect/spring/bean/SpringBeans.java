@@ -1,134 +1,212 @@
 package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.ir.Annotation;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
-import dev.eoslint.analyzer.ir.Variable;
-import dev.eoslint.analyzer.project.Modules;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.Deferred;
+import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** The bean methods of the application. */
+/**
+ * The bean definitions of the application and of the modules that it depends on.
+ *
+ * <p>Source: {@code DefaultListableBeanFactory} of the Spring Framework.
+ */
 public final class SpringBeans {
 
   private static final String BEAN = "org.springframework.context.annotation.Bean";
   private static final Set<String> QUALIFIERS = Set.of("Qualifier", "Named", "Resource");
 
-  private final Modules modules;
-  private final List<Bean> beans = new ArrayList<>();
+  private final JavaProject project;
+  private final Deferred<List<Bean>> beans = new Deferred<>(this::scan);
 
-  public SpringBeans(List<TypeSymbol> types, Modules modules) {
-    this.modules = modules;
-    for (TypeSymbol type : types) {
-      for (Method method : type.declaration().methods()) {
-        Annotations.find(method.annotations(), BEAN, type)
-            .ifPresent(annotation -> beans.add(bean(type, method, annotation)));
-      }
-    }
+  public SpringBeans(JavaProject project) {
+    this.project = project;
   }
 
   /**
    * A bean method.
    *
-   * @param method the method
-   * @param type what it is declared to return
-   * @param names the names of the bean
+   * @param type its declared return type
+   * @param names the names of the bean; empty if they are constants of a library
    */
   public record Bean(MethodSymbol method, JavaType type, List<String> names) {
 
-    public boolean isPrimary() {
-      return method.declaration().annotations().stream()
-          .anyMatch(annotation -> annotation.simpleName().equals("Primary"));
+    public Site site() {
+      return method.declaration().nameSite();
     }
+
+    public boolean isPrimary() {
+      return isAnnotated("Primary");
+    }
+
+    /** Returns whether a profile or another condition decides on its existence. */
+    public boolean isConditional() {
+      return ConditionalBeans.isConditional(method);
+    }
+
+    boolean answersTo(String qualifier) {
+      return names.contains(qualifier)
+          || qualifier(method.declaration().annotations(), method.owner())
+              .flatMap(AnnotationValue::text)
+              .filter(qualifier::equals)
+              .isPresent();
+    }
+
+    private BeanType genericType() {
+      return BeanType.of(method.declaration().returnType(), method.owner());
+    }
+
+    private boolean isAnnotated(String simpleName) {
+      return method.declaration().annotations().stream()
+          .anyMatch(annotation -> annotation.simpleName().equals(simpleName));
+    }
+  }
+
+  private List<Bean> scan() {
+    List<Bean> found = new ArrayList<>();
+    for (TypeSymbol type : typesMentioning("Bean")) {
+      for (Method method : type.declaration().methods()) {
+        Annotations.find(method.annotations(), BEAN, type)
+            .ifPresent(annotation -> found.add(bean(type, method, annotation)));
+      }
+    }
+    return found;
   }
 
   private static Bean bean(TypeSymbol type, Method method, Annotation annotation) {
-    List<String> names = new ArrayList<>();
-    for (String member : List.of("value", "name")) {
-      for (Expression element : Annotations.elements(annotation, member)) {
-        if (element instanceof Expression.Literal literal) {
-          names.add(literal.text());
-        }
-      }
-    }
-    if (names.isEmpty()) {
-      names.add(method.name());
-    }
+    List<String> names =
+        AnnotationValue.of(annotation, "value", type)
+            .or(() -> AnnotationValue.of(annotation, "name", type))
+            .map(value -> value.elements().stream().flatMap(name -> name.text().stream()).toList())
+            .orElseGet(() -> List.of(method.name()));
     return new Bean(new MethodSymbol(type, method), type.resolve(method.returnType()), names);
   }
 
-  /** Returns the beans of the module of {@code file} that are declared as one of {@code types}. */
-  public List<Bean> ofType(Set<String> types, String file) {
-    return beans.stream()
-        .filter(bean -> types.contains(bean.type().name()))
-        .filter(bean -> inModule(bean, file))
+  /** Returns the types of the files that contain {@code word}. */
+  public List<TypeSymbol> typesMentioning(String word) {
+    return project.filesContaining(word).stream()
+        .flatMap(file -> project.typesIn(file).stream())
         .toList();
+  }
+
+  /** Returns whether any Java file contains one of {@code words}. */
+  public boolean mentions(String... words) {
+    return Stream.of(words).anyMatch(word -> !project.filesContaining(word).isEmpty());
+  }
+
+  /** Returns the annotated classes that extend or implement a library type. */
+  public List<TypeSymbol> components(String simpleName) {
+    return typesMentioning(simpleName).stream()
+        .filter(type -> !type.declaration().annotations().isEmpty())
+        .filter(
+            type ->
+                type.superTypes().stream()
+                    .anyMatch(parent -> parent.simpleName().equals(simpleName)))
+        .toList();
+  }
+
+  /** Returns the beans that are declared as one of {@code types} or as a subtype in the project. */
+  public List<Bean> ofType(Set<String> types) {
+    return matching(
+        bean ->
+            types.contains(bean.type().name())
+                || bean.type()
+                    .symbol()
+                    .filter(type -> !Collections.disjoint(type.superTypeNames(), types))
+                    .isPresent());
+  }
+
+  /** Returns the beans whose declared type has a name with this ending. */
+  public List<Bean> endingWith(String ending) {
+    return matching(bean -> bean.type().name().endsWith(ending));
+  }
+
+  /** Returns the beans called {@code name}. Conditions allow more than one. */
+  public List<Bean> named(String name) {
+    return withoutBackedOff(matching(bean -> bean.names().contains(name)));
   }
 
   /**
    * Returns the annotation {@code qualifiedName} of the only bean method that makes a {@code type}.
    */
-  public Optional<Annotation> annotationOfMaker(TypeSymbol type, String qualifiedName) {
-    List<Bean> makers = ofType(Set.of(type.qualifiedName()), type.file().path());
-    return makers.size() == 1
-        ? Annotations.find(
-            makers.get(0).method().declaration().annotations(),
-            qualifiedName,
-            makers.get(0).method().owner())
-        : Optional.empty();
+  Optional<Annotation> annotationOfMaker(TypeSymbol type, String qualifiedName) {
+    return only(matching(bean -> bean.type().is(type.qualifiedName())))
+        .map(Bean::method)
+        .flatMap(
+            method ->
+                Annotations.find(
+                    method.declaration().annotations(), qualifiedName, method.owner()));
   }
 
-  /** Returns the beans of the module whose declared type has this simple name ending. */
-  public List<Bean> endingWith(String ending, String file) {
-    return beans.stream()
-        .filter(bean -> bean.type().name().endsWith(ending))
-        .filter(bean -> inModule(bean, file))
+  /** Returns the beans that can be injected as {@code dependency}. */
+  public List<Bean> candidates(BeanType dependency) {
+    List<Bean> all = ofType(SpringTypes.declaredAs(dependency.name()));
+    List<Bean> exact =
+        all.stream().filter(bean -> dependency.acceptsArgumentsOf(bean.genericType())).toList();
+    return withoutBackedOff(
+        exact.isEmpty()
+            ? all.stream().filter(bean -> bean.genericType().hasUnresolvableGenerics()).toList()
+            : exact);
+  }
+
+  /** Returns the only candidate, or else the only primary one. */
+  public static Optional<Bean> unique(List<Bean> candidates) {
+    return only(candidates).or(() -> only(candidates.stream().filter(Bean::isPrimary).toList()));
+  }
+
+  /**
+   * Drops the namesakes that are further from {@code user}. One context cannot hold two
+   * unconditional beans of one name, so they belong to applications that scan different packages.
+   */
+  public static List<Bean> visibleFrom(TypeSymbol user, List<Bean> candidates) {
+    return candidates.stream()
+        .filter(
+            bean ->
+                candidates.stream()
+                    .noneMatch(
+                        other ->
+                            !other.isConditional()
+                                && other.names().equals(bean.names())
+                                && sharedFolders(other, user) > sharedFolders(bean, user)))
         .toList();
   }
 
-  /** Returns the bean called {@code name}. */
-  public Optional<Bean> named(String name, String file) {
-    return beans.stream()
-        .filter(bean -> bean.names().contains(name))
-        .filter(bean -> inModule(bean, file))
-        .findFirst();
+  private static int sharedFolders(Bean bean, TypeSymbol user) {
+    int shared = Arrays.mismatch(bean.site().file().split("/"), user.file().path().split("/"));
+    return shared < 0 ? Integer.MAX_VALUE : shared;
   }
 
-  /** Returns the bean that Spring puts into {@code variable}, or nothing when that is not clear. */
-  public Optional<Bean> candidate(Variable variable, JavaType type, String file) {
-    List<Bean> candidates = ofType(SpringTypes.declaredAs(type.name()), file);
-    Optional<String> qualifier = qualifier(variable);
-    if (qualifier.isPresent()) {
-      return candidates.stream().filter(bean -> bean.names().contains(qualifier.get())).findFirst();
-    } else if (candidates.size() == 1) {
-      return Optional.of(candidates.get(0));
-    }
-    return candidates.stream()
-        .filter(Bean::isPrimary)
-        .findFirst()
-        .or(
-            () ->
-                candidates.stream()
-                    .filter(bean -> bean.names().contains(variable.name()))
-                    .findFirst());
-  }
-
-  private static Optional<String> qualifier(Variable variable) {
-    return variable.annotations().stream()
+  static Optional<AnnotationValue> qualifier(List<Annotation> annotations, TypeSymbol scope) {
+    return annotations.stream()
         .filter(annotation -> QUALIFIERS.contains(annotation.simpleName()))
         .flatMap(
             annotation -> annotation.member("value").or(() -> annotation.member("name")).stream())
-        .filter(Expression.Literal.class::isInstance)
-        .map(literal -> ((Expression.Literal) literal).text())
+        .map(value -> new AnnotationValue(value, scope))
         .findFirst();
   }
 
-  private boolean inModule(Bean bean, String file) {
-    return modules.owning(bean.method().owner().file().path()).equals(modules.owning(file));
+  private List<Bean> matching(Predicate<Bean> test) {
+    return beans.get().stream().filter(test).toList();
+  }
+
+  private static List<Bean> withoutBackedOff(List<Bean> candidates) {
+    List<Bean> regular =
+        candidates.stream().filter(bean -> !bean.isAnnotated("ConditionalOnMissingBean")).toList();
+    return regular.isEmpty() ? candidates : regular;
+  }
+
+  private static Optional<Bean> only(List<Bean> beans) {
+    return beans.size() == 1 ? Optional.of(beans.get(0)) : Optional.empty();
   }
 }

@@ -16,23 +16,33 @@ public final class SpringNames {
               List.of("Autowired", "Qualifier", "Value")),
           Map.entry(
               "org.springframework.boot.autoconfigure.kafka",
-              List.of("ConcurrentKafkaListenerContainerFactoryConfigurer", "KafkaProperties")),
+              List.of(
+                  "ConcurrentKafkaListenerContainerFactoryConfigurer",
+                  "DefaultKafkaConsumerFactoryCustomizer",
+                  "DefaultKafkaProducerFactoryCustomizer",
+                  "KafkaProperties")),
           Map.entry(
               "org.springframework.boot.context.properties", List.of("ConfigurationProperties")),
           Map.entry(
               "org.springframework.boot.kafka.autoconfigure",
-              List.of("ConcurrentKafkaListenerContainerFactoryConfigurer", "KafkaProperties")),
+              List.of(
+                  "ConcurrentKafkaListenerContainerFactoryConfigurer",
+                  "DefaultKafkaConsumerFactoryCustomizer",
+                  "DefaultKafkaProducerFactoryCustomizer",
+                  "KafkaProperties")),
           Map.entry(
               "org.springframework.context.annotation",
               List.of("Bean", "Conditional", "Configuration", "Primary", "Profile")),
+          Map.entry("org.springframework.messaging.handler.annotation", List.of("SendTo")),
           Map.entry("org.springframework.core.env", List.of("Environment")),
           Map.entry(
               "org.springframework.kafka.annotation",
-              List.of("KafkaHandler", "KafkaListener", "RetryableTopic")),
+              List.of("KafkaHandler", "KafkaListener", "KafkaListeners", "RetryableTopic")),
           Map.entry(
               "org.springframework.kafka.config",
               List.of(
                   "ConcurrentKafkaListenerContainerFactory",
+                  "ContainerCustomizer",
                   "KafkaListenerContainerFactory",
                   "KafkaStreamsConfiguration",
                   "StreamsBuilderFactoryBean")),

@@ -40,7 +40,15 @@ public final class SpringTypes {
       "org.springframework.transaction.support.TransactionTemplate";
   public static final String PLATFORM_MANAGER =
       "org.springframework.transaction.PlatformTransactionManager";
+  public static final String OBJECT_PROVIDER = "org.springframework.beans.factory.ObjectProvider";
+  public static final String SEND_TO = "org.springframework.messaging.handler.annotation.SendTo";
   public static final String ENVIRONMENT = "org.springframework.core.env.Environment";
+
+  /** Attribute of templates and transaction managers: their producer factory. */
+  public static final String FACTORY_ATTRIBUTE = "producer factory";
+
+  private static final String REPLYING_TEMPLATE = KAFKA + "requestreply.ReplyingKafkaTemplate";
+  private static final String ROUTING_TEMPLATE = KAFKA + "core.RoutingKafkaTemplate";
 
   private static final Set<String> BOOT_PROPERTIES =
       Set.of(
@@ -67,10 +75,10 @@ public final class SpringTypes {
           DEFAULT_PRODUCER_FACTORY, Set.of(PRODUCER_FACTORY, DEFAULT_PRODUCER_FACTORY),
           CONSUMER_FACTORY, Set.of(CONSUMER_FACTORY, DEFAULT_CONSUMER_FACTORY),
           DEFAULT_CONSUMER_FACTORY, Set.of(CONSUMER_FACTORY, DEFAULT_CONSUMER_FACTORY),
-          TEMPLATE, Set.of(TEMPLATE, OPERATIONS),
-          OPERATIONS, Set.of(TEMPLATE, OPERATIONS),
+          TEMPLATE, Set.of(TEMPLATE, OPERATIONS, REPLYING_TEMPLATE, ROUTING_TEMPLATE),
+          OPERATIONS, Set.of(TEMPLATE, OPERATIONS, REPLYING_TEMPLATE, ROUTING_TEMPLATE),
           MANAGER, Set.of(MANAGER, AWARE_MANAGER),
-          AWARE_MANAGER, Set.of(MANAGER, AWARE_MANAGER),
+          AWARE_MANAGER, Set.of(MANAGER, AWARE_MANAGER, CHAINED_MANAGER),
           CONTAINER_FACTORY, Set.of(CONTAINER_FACTORY, CONTAINER_FACTORY_TYPE),
           CONTAINER_FACTORY_TYPE, Set.of(CONTAINER_FACTORY, CONTAINER_FACTORY_TYPE));
 

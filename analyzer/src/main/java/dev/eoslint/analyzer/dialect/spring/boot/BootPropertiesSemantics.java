@@ -1,19 +1,18 @@
 package dev.eoslint.analyzer.dialect.spring.boot;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
-import dev.eoslint.analyzer.config.spring.SpringProperties;
-import dev.eoslint.analyzer.config.spring.SpringProperty;
+import dev.eoslint.analyzer.dialect.spring.bean.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
-import dev.eoslint.analyzer.engine.state.ConfigMap.Entry;
+import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.symbols.JavaType;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Spring Boot's {@code KafkaProperties}: the object that holds {@code spring.kafka.*}, the objects
- * inside of it, and the maps that it builds.
+ * Spring Boot's {@code KafkaProperties} bean: the groups of properties inside it, and the maps that
+ * it builds.
  *
  * <p>Source: {@code KafkaProperties} of Spring Boot.
  */
@@ -35,6 +34,7 @@ public final class BootPropertiesSemantics implements LibrarySemantics {
       Set.of("Admin", "Consumer", "Listener", "Producer", "Streams", "Template");
 
   private final Configurations configurations;
+  private boolean setterCalled;
 
   public BootPropertiesSemantics(Configurations configurations) {
     this.configurations = configurations;
@@ -42,92 +42,99 @@ public final class BootPropertiesSemantics implements LibrarySemantics {
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
+    // An instance that the application creates or binds itself holds other properties.
     Optional<JavaType> type =
-        invocation.type().filter(known -> SpringTypes.isBootProperties(known.name()));
+        invocation
+            .receiverAs(HeapObject.LibraryObject.class)
+            .map(HeapObject.LibraryObject::type)
+            .filter(known -> SpringTypes.isBootProperties(known.name()));
     if (type.isEmpty()) {
       return Optional.empty();
     }
-    boolean reads = invocation.method().startsWith("get") && invocation.arguments().isEmpty();
-    return reads
-        ? Optional.of(read(type.get(), invocation.method().substring(3), invocation))
-        : built(invocation);
+    String method = invocation.method();
+    setterCalled |= method.startsWith("set");
+    return method.startsWith("get") && invocation.arguments().isEmpty()
+        ? Optional.of(read(type.get(), method.substring(3), invocation))
+        : build(type.get(), invocation);
   }
 
   private AbstractValue read(JavaType holder, String property, Invocation invocation) {
+    State state = invocation.state();
     if (GROUPS.contains(property)) {
-      return invocation
-          .state()
-          .reference(
-              SpringTypes.provided(JavaType.library(holder.name() + "." + property), Map.of()));
+      return state.reference(
+          SpringTypes.provided(JavaType.library(holder.name() + "." + property), Map.of()));
     }
-    String name = ROOT + groupOf(holder) + "." + property;
+    String group = groupOf(holder);
     if (property.equals("Properties")) {
-      return invocation.state().reference(free(name, environment(invocation)));
+      return Execution.of(invocation)
+          .singleton(group, () -> state.reference(freeProperties(group)));
     }
-    List<AbstractValue> values = new ArrayList<>();
-    for (SpringProperties view : environment(invocation).views()) {
-      values.add(
-          view.find(name)
-              .map(found -> AbstractValue.of(found.value()))
-              .orElseGet(AbstractValue::opaque));
-    }
-    return AbstractValue.join(values);
+    return AbstractValue.join(
+        configurations.springEnvironment().views().stream()
+            .map(
+                view ->
+                    view.find(group + "." + property)
+                        .map(found -> AbstractValue.of(found.value()))
+                        .orElseGet(AbstractValue::opaque))
+            .toList());
   }
 
-  /** Returns {@code .producer} for the type {@code KafkaProperties.Producer}. */
+  /** Returns {@code spring.kafka.producer} for the type {@code KafkaProperties.Producer}. */
   private static String groupOf(JavaType holder) {
     return GROUPS.contains(holder.simpleName())
-        ? "." + holder.simpleName().toLowerCase(Locale.ROOT)
-        : "";
+        ? ROOT + "." + holder.simpleName().toLowerCase(Locale.ROOT)
+        : ROOT;
   }
 
-  /** Environment variables may add entries, so that such a map is never complete. */
-  private static ConfigMap free(String name, SpringEnvironment environment) {
-    ConfigMap map = ConfigMap.empty().incomplete();
-    if (environment.views().size() == 1) {
-      for (SpringProperty property : environment.views().get(0).under(name)) {
-        map =
-            map.with(
-                property.key(),
-                new Entry(
-                    AbstractValue.of(property.value()), property.site(), property.key(), false));
-      }
-    }
-    return map;
+  private ConfigMap freeProperties(String group) {
+    SpringEnvironment environment = configurations.springEnvironment();
+    return ProfileMaps.join(
+        environment.views().stream()
+            .map(
+                view ->
+                    ProfileMaps.map(
+                        view.under(group + ".properties").stream()
+                            .map(
+                                each ->
+                                    new Setting(
+                                        each.key(), each.value(), each.site(), each.key(), false))
+                            .toList(),
+                        environment.complete()))
+            .toList());
   }
 
-  /**
-   * {@code build...Properties}: what the files say is in it; environment variables and customizers
-   * may add more, so that it is never complete.
-   */
-  private Optional<AbstractValue> built(Invocation invocation) {
-    SpringEnvironment environment = environment(invocation);
+  private Optional<AbstractValue> build(JavaType holder, Invocation invocation) {
+    SpringEnvironment environment = configurations.springEnvironment();
+    boolean groupOnly = invocation.method().equals("buildProperties");
     List<ClientConfig> configs =
-        switch (invocation.method()) {
+        switch (groupOnly ? "build" + holder.simpleName() + "Properties" : invocation.method()) {
           case "buildConsumerProperties" -> BootSettings.consumers(environment);
-          case "buildProducerProperties" -> BootSettings.producers(environment);
+          case "buildProducerProperties" -> BootSettings.producerProperties(environment);
           case "buildStreamsProperties" -> BootSettings.streams(environment);
           default -> List.of();
         };
-    return configs.stream()
-        .filter(config -> config.profile().isEmpty())
-        .findFirst()
-        .map(config -> invocation.state().reference(asMap(config)));
-  }
-
-  private SpringEnvironment environment(Invocation invocation) {
-    return configurations.springEnvironment(invocation.frame().type().file().path());
-  }
-
-  private static ConfigMap asMap(ClientConfig config) {
-    ConfigMap map = ConfigMap.empty().incomplete();
-    for (Setting setting : config.settings()) {
-      map =
-          map.with(
-              setting.key(),
-              new Entry(
-                  AbstractValue.of(setting.value()), setting.site(), setting.spelling(), false));
+    if (configs.isEmpty()) {
+      return Optional.empty();
     }
-    return map;
+    ConfigMap map = ProfileMaps.of(configs, invocation.site());
+    if (groupOnly) {
+      map = ProfileMaps.withoutCommonProperties(map);
+    }
+    boolean changed =
+        setterCalled
+            || isChanged(ROOT, invocation.state())
+            || isChanged(
+                ROOT + "." + configs.get(0).role().name().toLowerCase(Locale.ROOT),
+                invocation.state());
+    return Optional.of(invocation.state().reference(changed ? map.overwritten() : map));
+  }
+
+  /** {@code getProperties()} hands out the live map. */
+  private boolean isChanged(String group, State state) {
+    return state
+        .singleton(group)
+        .flatMap(id -> state.object(id, ConfigMap.class))
+        .filter(map -> !map.entries().equals(freeProperties(group).entries()))
+        .isPresent();
   }
 }

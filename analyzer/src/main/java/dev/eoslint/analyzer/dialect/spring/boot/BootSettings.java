@@ -24,13 +24,14 @@ import java.util.Optional;
  */
 public final class BootSettings {
 
-  private static final String COMMON = "spring.kafka.properties";
+  static final String SERVERS = "spring.kafka.bootstrap-servers";
+  static final String COMMON = "spring.kafka.properties";
   private static final String ISOLATION = "isolation.level";
   private static final String TRANSACTIONAL_ID = "transactional.id";
   private static final String PRODUCER = "spring.kafka.producer";
-  private static final String PREFIX = PRODUCER + ".transaction-id-prefix";
+  private static final String TEMPLATE_PREFIX = "spring.kafka.template.transaction-id-prefix";
+  public static final String PREFIX = PRODUCER + ".transaction-id-prefix";
   private static final String LISTENER_TYPE = "spring.kafka.listener.type";
-  private static final String FREE_ID = PRODUCER + ".properties";
 
   public static final FrameworkDefault CONTAINER_AUTO_COMMIT =
       new FrameworkDefault(
@@ -54,11 +55,9 @@ public final class BootSettings {
               "bootstrap-servers", "bootstrap.servers",
               "client-id", "client.id"));
 
-  /** A prefix counts as the id, since every producer of the factory gets an id made from it. */
   private static final Map<String, String> PRODUCER_FIELDS =
       fields(
           Map.of(
-              "transaction-id-prefix", TRANSACTIONAL_ID,
               "acks", "acks",
               "retries", "retries",
               "bootstrap-servers", "bootstrap.servers",
@@ -99,22 +98,36 @@ public final class BootSettings {
     return environment.views().stream().map(view -> consumer(view, environment)).toList();
   }
 
-  /** Returns the configuration that Boot gives to producers, once for each profile. */
+  /** Returns what {@code buildProducerProperties} holds, once for each profile: not the prefix. */
+  public static List<ClientConfig> producerProperties(SpringEnvironment environment) {
+    return environment.views().stream().map(view -> producer(view, environment)).toList();
+  }
+
+  /** Returns the configuration of Boot's own producer factory, with its prefix as the id. */
   public static List<ClientConfig> producers(SpringEnvironment environment) {
     return environment.views().stream()
         .map(
             view ->
-                new ClientConfig(
-                        ClientRole.PRODUCER,
-                        withCommonServers(
-                            settings(view, PRODUCER, PRODUCER_FIELDS, List.of()), view),
-                        List.of(),
-                        List.of(),
-                        isComplete(view, environment),
-                        view.profile(),
-                        Optional.empty())
-                    .withNaming(naming(view, PRODUCER, PRODUCER_FIELDS)))
+                producer(view, environment)
+                    .withSettings(
+                        view
+                            .find(PREFIX)
+                            .map(prefix -> setting(TRANSACTIONAL_ID, prefix, prefix.key()))
+                            .stream()
+                            .toList()))
         .toList();
+  }
+
+  private static ClientConfig producer(SpringProperties view, SpringEnvironment environment) {
+    return new ClientConfig(
+            ClientRole.PRODUCER,
+            withCommonServers(settings(view, PRODUCER, PRODUCER_FIELDS, List.of()), view),
+            List.of(),
+            List.of(),
+            isComplete(view, environment),
+            view.profile(),
+            Optional.empty())
+        .withNaming(naming(view, PRODUCER, PRODUCER_FIELDS));
   }
 
   /**
@@ -136,7 +149,7 @@ public final class BootSettings {
 
   private static List<Setting> withCommonServers(List<Setting> own, SpringProperties view) {
     List<Setting> settings = new ArrayList<>();
-    view.find("spring.kafka.bootstrap-servers")
+    view.find(SERVERS)
         .map(property -> setting("bootstrap.servers", property, property.key()))
         .ifPresent(settings::add);
     settings.addAll(own);
@@ -178,8 +191,17 @@ public final class BootSettings {
 
   /** Returns the first place that sets something for Boot's producers alone, if there is one. */
   public static Optional<Site> producerSite(SpringEnvironment environment) {
+    return firstSite(PRODUCER, environment);
+  }
+
+  /** Returns the first place that sets anything under {@code spring.kafka}. */
+  public static Optional<Site> firstSite(SpringEnvironment environment) {
+    return firstSite("spring.kafka", environment);
+  }
+
+  private static Optional<Site> firstSite(String prefix, SpringEnvironment environment) {
     return environment.views().stream()
-        .flatMap(view -> view.under(PRODUCER).stream())
+        .flatMap(view -> view.under(prefix).stream())
         .map(SpringProperty::site)
         .min(Comparator.naturalOrder());
   }
@@ -269,13 +291,9 @@ public final class BootSettings {
         .toList();
   }
 
-  /** Returns the identities that Boot's producer factory has, one for each place that sets one. */
-  public static List<TransactionalIdentity> identities(SpringEnvironment environment) {
-    List<TransactionalIdentity> identities = new ArrayList<>();
-    for (SpringProperties view : environment.views()) {
-      identity(view).filter(each -> !identities.contains(each)).ifPresent(identities::add);
-    }
-    return identities;
+  /** Returns the prefixes of Boot's template, one for each place that sets one. */
+  public static List<TransactionalIdentity> identitiesOfTemplate(SpringEnvironment environment) {
+    return prefixes(TEMPLATE_PREFIX, environment);
   }
 
   /**
@@ -283,26 +301,15 @@ public final class BootSettings {
    * that sets one.
    */
   public static List<TransactionalIdentity> identitiesOfBinder(SpringEnvironment environment) {
+    return prefixes(BINDER_PREFIX, environment);
+  }
+
+  private static List<TransactionalIdentity> prefixes(String name, SpringEnvironment environment) {
     return environment.views().stream()
-        .flatMap(view -> prefix(BINDER_PREFIX, view).stream())
+        .flatMap(view -> view.find(name).stream())
+        .map(property -> new TransactionalIdentity(property.value(), property.site(), true))
         .distinct()
         .toList();
-  }
-
-  private static Optional<TransactionalIdentity> prefix(String name, SpringProperties view) {
-    return view.find(name)
-        .map(property -> new TransactionalIdentity(property.value(), property.site(), true));
-  }
-
-  private static Optional<TransactionalIdentity> identity(SpringProperties view) {
-    Optional<TransactionalIdentity> prefix = prefix(PREFIX, view);
-    if (prefix.isPresent()) {
-      return prefix;
-    }
-    return view.under(FREE_ID).stream()
-        .filter(property -> property.key().equals(TRANSACTIONAL_ID))
-        .map(property -> new TransactionalIdentity(property.value(), property.site(), true))
-        .findFirst();
   }
 
   /** Returns whether Boot defines its Kafka transaction manager in this view. */

@@ -1,0 +1,189 @@
+package dev.eoslint.analyzer.dialect.spring;
+
+import dev.eoslint.analyzer.dialect.spring.bean.AnnotationValue;
+import dev.eoslint.analyzer.dialect.spring.bean.Execution;
+import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
+import dev.eoslint.analyzer.dialect.spring.factory.AutoConfiguration;
+import dev.eoslint.analyzer.dialect.spring.factory.Overrides;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.kafka.ClientRole;
+import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Framework;
+import dev.eoslint.analyzer.model.IgnoredSetting;
+import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.Value;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeSet;
+
+/** Describes the consumer of a listener: its factory's settings, the overrides and the topics. */
+final class ListenerConsumers {
+
+  private final Configurations configurations;
+  private final AutoConfiguration boot;
+  private final FactCollector facts;
+
+  ListenerConsumers(Configurations configurations, AutoConfiguration boot, FactCollector facts) {
+    this.configurations = configurations;
+    this.boot = boot;
+    this.facts = facts;
+  }
+
+  ClientFact of(Listener listener, ListenerContainers.Container container, Execution at) {
+    Optional<ClientFact> factory =
+        at.attribute(container.factory(), ContainerSemantics.CONSUMERS)
+            .flatMap(AbstractValue::onlyObject)
+            .flatMap(facts::client);
+    if (factory.isEmpty()) {
+      facts.addGap(unresolved(listener, container, at));
+    }
+    List<IgnoredSetting> ignored = new ArrayList<>(lostProperties(container, at));
+    ignored.addAll(container.bypassed());
+    ClientFact consumer =
+        new ClientFact(
+            factory
+                .filter(own -> !boot.created(own))
+                .map(ClientFact::creation)
+                .orElse(listener.annotation().site()),
+            Framework.SPRING_KAFKA,
+            List.of(),
+            Optional.empty(),
+            factory
+                .map(known -> relevantProfiles(known.configs(), container))
+                .orElseGet(() -> List.of(ClientConfig.unknown(ClientRole.CONSUMER)))
+                .stream()
+                .map(config -> config.withIgnored(ignored))
+                .toList());
+    annotationProperties(listener, at).applyTo(consumer);
+    at.attribute(container.factory(), ContainerSemantics.CONSUMER_OVERRIDES)
+        .ifPresent(map -> Overrides.of(map, at.state()).applyTo(consumer));
+    consumer.markReading();
+    if (seeks(listener)) {
+      consumer.markKeepingPositions();
+    }
+    topics(listener.annotation()).forEach(topic -> consumer.addTopic(resolve(topic, at)));
+    return consumer;
+  }
+
+  /** Returns the string of an attribute with its placeholders resolved. */
+  Value resolve(AnnotationValue attribute, Execution at) {
+    return attribute
+        .text(at.state(), at.frame(), at.engine())
+        .map(text -> configurations.springEnvironment().resolve(text, attribute.site()))
+        .orElseGet(() -> Value.unknown(attribute.site()));
+  }
+
+  private static CoverageGap unresolved(
+      Listener listener, ListenerContainers.Container container, Execution at) {
+    String missing =
+        at.state().object(container.factory(), HeapObject.LibraryObject.class).isPresent()
+            ? "consumer factory"
+            : "container factory";
+    return new CoverageGap(
+        listener.annotation().site(),
+        CoverageGap.Kind.UNRESOLVED_FACTORY,
+        "The settings of listener '%s' were not checked: its %s is missing or ambiguous."
+            .formatted(listener.method().displayName(), missing),
+        "Include the module that defines the %s, or review its settings manually."
+            .formatted(missing));
+  }
+
+  /** A container that Boot makes transactional is so only in the profiles that set a prefix. */
+  private List<ClientConfig> relevantProfiles(
+      List<ClientConfig> configs, ListenerContainers.Container container) {
+    List<ClientConfig> transactional =
+        configs.stream()
+            .filter(
+                config ->
+                    BootSettings.hasManager(
+                        configurations.springEnvironment().properties(config.profile())))
+            .toList();
+    return container.transactional() && !transactional.isEmpty() ? transactional : configs;
+  }
+
+  private static List<IgnoredSetting> lostProperties(
+      ListenerContainers.Container container, Execution at) {
+    return at.attribute(container.factory(), ContainerSemantics.LOST_PROPERTIES).stream()
+        .flatMap(map -> Overrides.of(map, at.state()).settings().stream())
+        .map(
+            setting ->
+                new IgnoredSetting(
+                    setting,
+                    "A container factory does not pass its consumer properties on to its"
+                        + " containers.",
+                    true))
+        .toList();
+  }
+
+  private Overrides annotationProperties(Listener listener, Execution at) {
+    List<Setting> settings = new ArrayList<>();
+    boolean complete = true;
+    for (AnnotationValue element : listener.annotation().elements("properties")) {
+      Optional<Properties> properties =
+          resolve(element, at)
+              .text()
+              .filter(text -> isPlaceholder(element))
+              .or(() -> element.text(at.state(), at.frame(), at.engine()))
+              .flatMap(ListenerConsumers::parse);
+      complete &= properties.isPresent();
+      Properties known = properties.orElseGet(Properties::new);
+      for (String key : new TreeSet<>(known.stringPropertyNames())) {
+        settings.add(
+            new Setting(
+                key,
+                configurations
+                    .springEnvironment()
+                    .resolve(known.getProperty(key).strip(), element.site()),
+                element.site(),
+                key,
+                false));
+      }
+    }
+    return new Overrides(settings, complete);
+  }
+
+  private static boolean isPlaceholder(AnnotationValue element) {
+    return element.text().filter(text -> text.startsWith("${")).isPresent();
+  }
+
+  /** Returns nothing if an expression hides the keys, or if an escape is malformed. */
+  private static Optional<Properties> parse(String text) {
+    Properties properties = new Properties();
+    try {
+      properties.load(new StringReader(text));
+    } catch (IOException | IllegalArgumentException malformed) {
+      return Optional.empty();
+    }
+    return text.startsWith("${") || text.startsWith("#{")
+        ? Optional.empty()
+        : Optional.of(properties);
+  }
+
+  private static boolean seeks(Listener listener) {
+    return !Collections.disjoint(listener.method().owner().superTypeNames(), SpringTypes.SEEK_AWARE)
+        || !listener.annotation().elements("topicPartitions").isEmpty();
+  }
+
+  private static List<AnnotationValue> topics(MergedAnnotation annotation) {
+    List<AnnotationValue> topics = new ArrayList<>(annotation.elements("topics"));
+    for (AnnotationValue partition : annotation.elements("topicPartitions")) {
+      partition
+          .annotation()
+          .flatMap(nested -> AnnotationValue.of(nested, "topic", partition.scope()))
+          .ifPresent(topics::add);
+    }
+    return topics;
+  }
+}

@@ -1,0 +1,124 @@
+package dev.eoslint.analyzer.dialect.spring.bean;
+
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.spi.Engine;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The value of an annotation attribute.
+ *
+ * @param scope the type in which its names are resolved
+ */
+public record AnnotationValue(Expression expression, TypeSymbol scope) {
+
+  /** Bounds constants that refer to each other. */
+  private static final int MAX_PARTS = 64;
+
+  /** Returns the attribute {@code name} of an annotation that is written in {@code scope}. */
+  public static Optional<AnnotationValue> of(Annotation annotation, String name, TypeSymbol scope) {
+    return annotation.member(name).map(value -> new AnnotationValue(value, scope));
+  }
+
+  public Site site() {
+    return expression.site();
+  }
+
+  /** Returns the elements of an array, which can be written without braces. */
+  public List<AnnotationValue> elements() {
+    return expression instanceof Expression.ArrayCreation array
+        ? array.elements().stream().map(this::with).toList()
+        : List.of(this);
+  }
+
+  /** Returns the annotation that this value is. */
+  public Optional<Annotation> annotation() {
+    if (!(expression instanceof Expression.Creation creation)) {
+      return Optional.empty();
+    }
+    Map<String, Expression> members = new LinkedHashMap<>();
+    for (Expression argument : creation.arguments()) {
+      if (argument instanceof Expression.Assignment member
+          && member.target() instanceof Expression.Name name) {
+        members.put(name.identifier(), member.value());
+      }
+    }
+    return Optional.of(new Annotation(site(), creation.type().name(), members));
+  }
+
+  /** Returns the string that literals and constants of the project add up to. */
+  public Optional<String> text() {
+    StringBuilder text = new StringBuilder();
+    Deque<AnnotationValue> parts = new ArrayDeque<>(List.of(this));
+    for (int count = 0; count < MAX_PARTS && !parts.isEmpty(); count++) {
+      AnnotationValue part = parts.pop();
+      if (part.expression instanceof Expression.Literal literal) {
+        text.append(literal.text());
+      } else if (part.expression instanceof Expression.Binary sum && sum.operator().equals("+")) {
+        parts.push(part.with(sum.right()));
+        parts.push(part.with(sum.left()));
+      } else {
+        Optional<AnnotationValue> constant = part.field().flatMap(AnnotationValue::initialiser);
+        if (constant.isEmpty()) {
+          return Optional.empty();
+        }
+        parts.push(constant.get());
+      }
+    }
+    return parts.isEmpty() ? Optional.of(text.toString()) : Optional.empty();
+  }
+
+  /** Returns the string, which may also use the constants of known libraries. */
+  public Optional<String> text(State state, Frame frame, Engine engine) {
+    return engine.evaluate(expression, scope, state, frame).text();
+  }
+
+  private AnnotationValue with(Expression other) {
+    return new AnnotationValue(other, scope);
+  }
+
+  private static Optional<AnnotationValue> initialiser(TypeSymbol.FieldSymbol field) {
+    return field
+        .declaration()
+        .initialiser()
+        .map(value -> new AnnotationValue(value, field.owner()));
+  }
+
+  private Optional<TypeSymbol.FieldSymbol> field() {
+    if (expression instanceof Expression.Select select) {
+      return dottedName(select.scope())
+          .flatMap(scope::resolveName)
+          .flatMap(JavaType::symbol)
+          .flatMap(type -> type.field(select.name()));
+    }
+    return dottedName(expression)
+        .flatMap(name -> scope.fieldInScope(name).or(() -> imported(name)));
+  }
+
+  private Optional<TypeSymbol.FieldSymbol> imported(String name) {
+    return scope.file().imports().stream()
+        .filter(each -> each.mayImportMember(name))
+        .flatMap(each -> scope.named(each.memberOwner()).symbol().stream())
+        .flatMap(type -> type.field(name).stream())
+        .findFirst();
+  }
+
+  private static Optional<String> dottedName(Expression expression) {
+    if (expression instanceof Expression.Select select) {
+      return dottedName(select.scope()).map(scope -> scope + "." + select.name());
+    }
+    return expression instanceof Expression.Name name
+        ? Optional.of(name.identifier())
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,117 @@
+package dev.eoslint.analyzer.dialect.spring.bean;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Creates the beans of an application and resolves injection points. */
+public final class BeanFactory {
+
+  /** Attribute of an {@code ObjectProvider}: the bean that it provides. */
+  public static final String PROVIDED = "provided bean";
+
+  /** Types of beans that carry settings into bean methods. */
+  private static final Set<String> SETTINGS =
+      Set.of("java.lang.String", "java.util.Map", "java.util.Properties");
+
+  private final SpringBeans beans;
+  private final InjectedProperties properties;
+  private final Defaults defaults;
+  private final Set<SpringBeans.Bean> inCreation = new HashSet<>();
+
+  /** The beans that exist although the application does not define them. */
+  @FunctionalInterface
+  public interface Defaults {
+    /** Returns the bean of the type {@code qualifiedName}. */
+    Optional<AbstractValue> provide(String qualifiedName, Execution at);
+  }
+
+  public BeanFactory(SpringBeans beans, Configurations configurations, Defaults defaults) {
+    this.beans = beans;
+    this.properties = new InjectedProperties(configurations);
+    this.defaults = defaults;
+  }
+
+  /** Returns the result of a bean method, which runs once in each execution. */
+  public AbstractValue create(SpringBeans.Bean bean, Execution at) {
+    if (!inCreation.add(bean)) {
+      return AbstractValue.ofType(bean.type());
+    }
+    try {
+      return at.singleton("bean " + bean.site(), () -> invoke(bean.method(), at.atStartup()));
+    } finally {
+      inCreation.remove(bean);
+    }
+  }
+
+  private AbstractValue invoke(MethodSymbol method, Execution at) {
+    TypeSymbol owner = method.owner();
+    AbstractValue self =
+        method.declaration().isStatic()
+            ? new AbstractValue.Null()
+            : at.engine().singleton(owner, at.state(), at.frame());
+    List<AbstractValue> arguments =
+        method.declaration().parameters().stream()
+            .map(parameter -> inject(parameter, owner, at).orElseGet(AbstractValue::opaque))
+            .toList();
+    return at.engine()
+        .invoke(method, self, arguments, at.state(), at.frame(), method.declaration().nameSite());
+  }
+
+  /**
+   * Applies all customizers of a type to {@code target}; returns whether the code of all is known.
+   */
+  public boolean customize(String simpleName, AbstractValue target, Execution at) {
+    Execution startup = at.atStartup();
+    boolean known = true;
+    for (SpringBeans.Bean bean : beans.endingWith("." + simpleName)) {
+      known &= !bean.isConditional() && startup.apply(create(bean, startup), target);
+    }
+    for (TypeSymbol type : beans.components(simpleName)) {
+      known &= startup.apply(at.engine().singleton(type, at.state(), startup.frame()), target);
+    }
+    return known;
+  }
+
+  /** Returns the property or bean that Spring puts into a field or parameter of {@code owner}. */
+  public Optional<AbstractValue> inject(Variable variable, TypeSymbol owner, Execution at) {
+    return properties
+        .value(variable.annotations(), owner, at.state(), at.frame(), at.engine())
+        .or(
+            () ->
+                resolve(
+                    new InjectionPoint(variable, owner), BeanType.of(variable.type(), owner), at));
+  }
+
+  private Optional<AbstractValue> resolve(InjectionPoint point, BeanType type, Execution at) {
+    if (type.name().equals(SpringTypes.OBJECT_PROVIDER) && type.arguments().size() == 1) {
+      return resolve(point, type.arguments().get(0), at)
+          .map(
+              bean ->
+                  at.state()
+                      .reference(
+                          SpringTypes.provided(
+                              JavaType.library(type.name()), Map.of(PROVIDED, bean))));
+    } else if (SETTINGS.contains(type.name()) && point.isExplicit()) {
+      return point.choose(beans, type).map(bean -> create(bean, at));
+    } else if (!SpringTypes.isKnown(type.name())) {
+      return Optional.empty();
+    }
+    Optional<SpringBeans.Bean> bean = point.choose(beans, type);
+    if (bean.isPresent()) {
+      return Optional.of(create(bean.get(), at));
+    }
+    boolean defined = !beans.ofType(SpringTypes.declaredAs(type.name())).isEmpty();
+    return defined || !point.allowsBootBean()
+        ? Optional.empty()
+        : defaults.provide(type.name(), at);
+  }
+}

@@ -1,0 +1,128 @@
+package dev.eoslint.analyzer.dialect.spring.factory;
+
+import dev.eoslint.analyzer.config.spring.SpringEnvironment;
+import dev.eoslint.analyzer.dialect.spring.bean.ConditionalBeans;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
+import dev.eoslint.analyzer.dialect.spring.boot.ProfileMaps;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.ConfigView;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.kafka.ClientRole;
+import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.Copies;
+import dev.eoslint.analyzer.model.Framework;
+import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** {@code DefaultKafkaProducerFactory} and {@code DefaultKafkaConsumerFactory}. */
+public final class FactorySemantics implements LibrarySemantics {
+
+  private final Configurations configurations;
+  private final ProducerFactories producers;
+  private final FactCollector facts;
+
+  public FactorySemantics(
+      Configurations configurations, ProducerFactories producers, FactCollector facts) {
+    this.configurations = configurations;
+    this.producers = producers;
+    this.facts = facts;
+  }
+
+  @Override
+  public Optional<AbstractValue> call(Invocation invocation) {
+    if (invocation.creates(SpringTypes.DEFAULT_PRODUCER_FACTORY)) {
+      return Optional.of(createProducerFactory(invocation));
+    } else if (invocation.creates(SpringTypes.DEFAULT_CONSUMER_FACTORY)) {
+      AbstractValue.Reference factory = allocate(invocation);
+      facts.attach(factory.id(), fact(ClientRole.CONSUMER, invocation));
+      return Optional.of(factory);
+    }
+    return invocation
+        .receiver()
+        .flatMap(AbstractValue::onlyObject)
+        .flatMap(facts::client)
+        .flatMap(factory -> onFactory(factory, invocation));
+  }
+
+  private Optional<AbstractValue> onFactory(ClientFact factory, Invocation invocation) {
+    switch (invocation.method()) {
+      case "getConfigurationProperties" -> {
+        return Optional.of(
+            invocation
+                .state()
+                .reference(
+                    ProfileMaps.of(factory.configs(), invocation.site())
+                        .without(ProducerFactories.TRANSACTIONAL_ID)));
+      }
+      case "updateConfigs" -> update(factory, invocation);
+      case "removeConfig" -> Overrides.UNKNOWN.applyTo(factory);
+      default -> {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(AbstractValue.opaque());
+  }
+
+  private void update(ClientFact factory, Invocation invocation) {
+    Overrides overrides =
+        Overrides.of(invocation.argument(0).orElseGet(AbstractValue::opaque), invocation.state());
+    (invocation.frame().conditions().isEmpty() ? overrides : overrides.conditional())
+        .applyTo(factory);
+    if (overrides.settings().stream()
+        .anyMatch(setting -> setting.key().equals(ProducerFactories.TRANSACTIONAL_ID))) {
+      factory.replaceIdentities(ProducerFactories.identitiesIn(factory.configs()));
+    }
+  }
+
+  private AbstractValue createProducerFactory(Invocation invocation) {
+    ClientFact fact = fact(ClientRole.PRODUCER, invocation);
+    if (ConditionalBeans.isAround(invocation.frame())) {
+      // It may exclude the others.
+      fact.setCopies(new Copies.Unclear());
+    }
+    producers.register(fact, ProducerFactories.beanAround(invocation.frame()));
+    AbstractValue.Reference factory = allocate(invocation);
+    facts.addProducer(factory.id(), fact);
+    return factory;
+  }
+
+  private ClientFact fact(ClientRole role, Invocation invocation) {
+    boolean consumer = role == ClientRole.CONSUMER;
+    SpringEnvironment environment = configurations.springEnvironment();
+    ClientConfig config =
+        ConfigView.of(
+            role,
+            invocation.argument(0).orElseGet(AbstractValue::opaque),
+            invocation.state(),
+            consumer ? List.of(BootSettings.CONTAINER_AUTO_COMMIT) : List.of());
+    if (consumer && !ProfileMaps.isFromBoot(config)) {
+      config = config.withIgnored(BootSettings.isolationOutOfReach(environment));
+    }
+    return new ClientFact(
+        invocation.site(),
+        Framework.SPRING_KAFKA,
+        invocation.frame().path(),
+        Optional.empty(),
+        ProfileMaps.split(
+            config,
+            consumer
+                ? BootSettings.consumers(environment)
+                : BootSettings.producerProperties(environment)));
+  }
+
+  private static AbstractValue.Reference allocate(Invocation creation) {
+    return creation
+        .state()
+        .reference(
+            new LibraryObject(
+                JavaType.library(creation.typeName()), Optional.of(creation.site()), Map.of()));
+  }
+}

@@ -1,0 +1,95 @@
+package dev.eoslint.analyzer.dialect.spring.factory;
+
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.TransactionalIdentity;
+import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Who starts the transactions of one producer factory, and with which prefix. */
+public final class ProducerFactoryUsage {
+
+  /** What starts a transaction. */
+  public enum Initiator {
+    /** The container of a record listener, through the transaction manager. */
+    RECORD_LISTENER,
+    /** Any other user of the transaction manager. */
+    MANAGER,
+    /** A template without a prefix of its own. */
+    TEMPLATE
+  }
+
+  private final Optional<MethodSymbol> bean;
+  private final Set<Initiator> initiators = new HashSet<>();
+  private final Set<TransactionalIdentity> managerPrefixes = new LinkedHashSet<>();
+  private final Set<TransactionalIdentity> templatePrefixes = new LinkedHashSet<>();
+  private Optional<Setting> setByOtherBean = Optional.empty();
+  private boolean perPartition = true;
+
+  ProducerFactoryUsage(Optional<MethodSymbol> bean) {
+    this.bean = bean;
+  }
+
+  public void add(Initiator initiator) {
+    initiators.add(initiator);
+  }
+
+  void addManagerPrefix(TransactionalIdentity prefix) {
+    managerPrefixes.add(prefix);
+  }
+
+  void addTemplatePrefix(TransactionalIdentity prefix) {
+    templatePrefixes.add(prefix);
+  }
+
+  void setProducerPerPartition(boolean enabled) {
+    perPartition = enabled;
+  }
+
+  /** Sets the prefix of the factory itself, from the code of {@code frame}. */
+  void setPrefix(ClientFact factory, Setting prefix, Frame frame) {
+    apply(prefix, factory);
+    if (bean.filter(method -> !frame.entered().contains(method)).isPresent()) {
+      setByOtherBean = Optional.of(prefix);
+    }
+  }
+
+  static void apply(Setting prefix, ClientFact factory) {
+    new Overrides(List.of(prefix), true).applyTo(factory);
+    factory.replaceIdentities(ProducerFactories.identitiesIn(factory.configs()));
+  }
+
+  void settle(ClientFact factory, boolean idsPerPartition, boolean unknownTemplates) {
+    setByOtherBean.ifPresent(prefix -> apply(prefix, factory));
+    List<TransactionalIdentity> own = factory.identities();
+    List<TransactionalIdentity> used = new ArrayList<>(managerPrefixes);
+    boolean listens = initiators.contains(Initiator.RECORD_LISTENER);
+    if (used.isEmpty() && (listens || initiators.contains(Initiator.MANAGER))) {
+      used.addAll(own);
+    }
+    if (idsPerPartition && perPartition && listens && !initiators.contains(Initiator.MANAGER)) {
+      used.replaceAll(ProducerFactoryUsage::withPartition);
+    }
+    used.addAll(templatePrefixes);
+    if (used.isEmpty() || unknownTemplates || initiators.contains(Initiator.TEMPLATE)) {
+      used.addAll(own);
+    }
+    factory.replaceIdentities(used);
+  }
+
+  /** A partition has one consumer at a time, so a constant prefix is then correct. */
+  private static TransactionalIdentity withPartition(TransactionalIdentity prefix) {
+    Value suffix = new Value.PerInstance("group.topic.partition", false, List.of(prefix.site()));
+    return prefix.value().text().isPresent()
+        ? new TransactionalIdentity(
+            Value.concatenation(List.of(prefix.value(), suffix)), prefix.site(), true)
+        : prefix;
+  }
+}
