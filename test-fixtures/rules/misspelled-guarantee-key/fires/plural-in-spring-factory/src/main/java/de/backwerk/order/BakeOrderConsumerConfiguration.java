@@ -14,7 +14,7 @@ import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 class BakeOrderConsumerConfiguration {
 
   @Bean
-  ConsumerFactory<String, String> consumerFactory(@Value("${kafka.servers}") String servers) {
+  ConsumerFactory<Object, Object> consumerFactory(@Value("${kafka.servers}") String servers) {
     Map<String, Object> config = new HashMap<>();
     config.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ConsumerConfig.GROUP_ID_CONFIG, "bake-orders-ledger");

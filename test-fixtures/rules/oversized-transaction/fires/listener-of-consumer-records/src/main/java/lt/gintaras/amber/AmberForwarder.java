@@ -14,7 +14,7 @@ class AmberForwarder {
     this.kafka = kafka;
   }
 
-  @KafkaListener(topics = "amber-finds", groupId = "amber-board", containerFactory = "batches")
+  @KafkaListener(topics = "amber-finds", groupId = "amber-board", batch = "true")
   void onFinds(ConsumerRecords<String, String> finds) {
     finds.forEach(find -> kafka.send("amber-board", find.key(), find.value()));
   }

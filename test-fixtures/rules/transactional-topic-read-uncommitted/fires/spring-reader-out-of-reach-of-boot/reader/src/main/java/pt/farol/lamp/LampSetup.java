@@ -13,7 +13,7 @@ import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 public class LampSetup {
 
     @Bean
-    public ConsumerFactory<String, String> lampConsumers() {
+    public ConsumerFactory<Object, Object> lampConsumers() {
         Map<String, Object> config = new HashMap<>(); // expect: transactional-topic-read-uncommitted
         config.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, "lamp-kafka:9092");
         config.put(ConsumerConfig.GROUP_ID_CONFIG, "lamp-board");
