@@ -1,8 +1,10 @@
 package dev.eoslint.reports;
 
+import dev.eoslint.analyzer.lint.Coverage;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSummary;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
@@ -23,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Makes results of runs over files that it writes. */
 final class ResultBuilder {
@@ -32,6 +35,7 @@ final class ResultBuilder {
   private final List<SuppressedFinding> suppressed = new ArrayList<>();
   private final List<Notice> notices = new ArrayList<>();
   private final List<RuleDescription> rules = new ArrayList<>();
+  private Coverage coverage = Coverage.EMPTY;
   private LintSummary summary = new LintSummary(40, 2, 3, true);
 
   ResultBuilder(Path root) {
@@ -141,6 +145,18 @@ final class ResultBuilder {
     return this;
   }
 
+  ResultBuilder gap(String file) {
+    coverage =
+        coverage.withGaps(
+            List.of(
+                new CoverageGap(
+                    Site.startOf(file),
+                    CoverageGap.Kind.UNSUPPORTED_LANGUAGE,
+                    "Not checked.",
+                    "Review it.")));
+    return this;
+  }
+
   LintResult build() {
     return new LintResult(
         root,
@@ -149,7 +165,9 @@ final class ResultBuilder {
         notices.stream().sorted().toList(),
         rules.stream().sorted(Comparator.comparing(RuleDescription::name)).toList(),
         summary,
-        sources());
+        sources(),
+        coverage,
+        Optional.empty());
   }
 
   private SourceTree sources() {

@@ -123,11 +123,11 @@ final class YamlComposer {
     String name = event.getAlias().getValue();
     Optional<YamlNode> target = anchors.get(name);
     if (target == null) {
-      throw new UnreadableYamlException(start, "the alias '*%s' has no anchor".formatted(name));
+      throw new UnreadableYamlException(
+          start, "an alias has no anchor (quote a value that starts with '*')");
     }
     if (target.isEmpty()) {
-      throw new UnreadableYamlException(
-          start, "the alias '*%s' stands inside its own anchor".formatted(name));
+      throw new UnreadableYamlException(start, "an alias is inside its own anchor");
     }
     return new YamlNode.Alias(target.get(), start, offset(event.getEndMark()));
   }
@@ -225,6 +225,9 @@ final class YamlComposer {
 
   private static String problem(MarkedYamlEngineException e) {
     String problem = e.getProblem();
-    return problem == null ? String.valueOf(e.getContext()) : problem;
+    // What the library takes for a tag or an escape sequence can be part of an unquoted password.
+    return problem == null
+        ? String.valueOf(e.getContext())
+        : problem.replaceFirst("(?s)(?<=tag handle) .*|, but found: .*", "");
   }
 }

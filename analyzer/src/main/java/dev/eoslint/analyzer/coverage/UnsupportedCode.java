@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.coverage;
 
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigReaders;
+import dev.eoslint.analyzer.coverage.UnsupportedFramework.SettingMarker;
 import dev.eoslint.analyzer.coverage.UnsupportedFramework.TypeMarker;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.CoverageGap.Kind;
@@ -10,6 +11,7 @@ import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.source.TriggerWords;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -61,6 +63,19 @@ public final class UnsupportedCode {
         .map(use -> use.getKey().gap(use.getValue()))
         .sorted()
         .toList();
+  }
+
+  /**
+   * Returns {@code words} plus the keys that identify a framework in a file that never mentions
+   * Kafka, such as a connector definition.
+   */
+  public static TriggerWords addTriggersTo(TriggerWords words) {
+    return words.withConfigurationWords(
+        FRAMEWORKS.stream()
+            .flatMap(framework -> framework.settings().stream())
+            .filter(marker -> !marker.brokerNeutral() && !marker.mentionsKafka())
+            .map(SettingMarker::key)
+            .toList());
   }
 
   private void inspect(SourceFile file) {

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -72,6 +73,10 @@ record UnsupportedFramework(
           parts.length > 1 ? parts[1] : "",
           List.of(entry.replace('=', '.').split("\\.", -1)),
           item.startsWith(BROKER_NEUTRAL));
+    }
+
+    boolean mentionsKafka() {
+      return (key + value).toLowerCase(Locale.ROOT).contains("kafka");
     }
 
     boolean mayOccurIn(String text) {

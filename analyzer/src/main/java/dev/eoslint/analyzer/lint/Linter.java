@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.analysis.ApplicationReader;
 import dev.eoslint.analyzer.analysis.ReadApplication;
+import dev.eoslint.analyzer.coverage.UnsupportedCode;
 import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
@@ -106,7 +107,7 @@ public final class Linter {
 
       @Override
       public TriggerWords triggerWords() {
-        return ApplicationReader.triggerWords();
+        return UnsupportedCode.addTriggersTo(ApplicationReader.triggerWords());
       }
 
       @Override

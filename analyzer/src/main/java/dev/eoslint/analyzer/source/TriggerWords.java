@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.source;
 
 import dev.eoslint.analyzer.source.index.WordMatcher;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The words that make a file worth understanding. A file that holds none of them is never decoded
@@ -12,9 +13,12 @@ public final class TriggerWords {
   private final WordMatcher java;
   private final WordMatcher configuration;
 
-  private TriggerWords(WordMatcher java, WordMatcher configuration) {
+  private final List<String> configurationWords;
+
+  private TriggerWords(WordMatcher java, List<String> configurationWords) {
     this.java = java;
-    this.configuration = configuration;
+    this.configuration = WordMatcher.ignoringCase(configurationWords);
+    this.configurationWords = List.copyOf(configurationWords);
   }
 
   /**
@@ -26,8 +30,13 @@ public final class TriggerWords {
    * @throws IllegalArgumentException when a word is shorter than two characters or not ASCII
    */
   public static TriggerWords of(List<String> javaWords, List<String> configurationWords) {
+    return new TriggerWords(WordMatcher.caseSensitive(javaWords), configurationWords);
+  }
+
+  /** Returns these words with more for the files that are not Java. */
+  public TriggerWords withConfigurationWords(List<String> more) {
     return new TriggerWords(
-        WordMatcher.caseSensitive(javaWords), WordMatcher.ignoringCase(configurationWords));
+        java, Stream.concat(configurationWords.stream(), more.stream()).toList());
   }
 
   WordMatcher matcher(FileKind kind) {
