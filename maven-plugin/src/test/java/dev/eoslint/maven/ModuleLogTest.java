@@ -104,7 +104,9 @@ final class ModuleLogTest {
     close(result(root, List.of(), List.of()), Optional.of(root));
 
     assertThat(log.lines())
-        .containsExactly("[INFO] Analyzed 3 files (1 in depth) in 1.5 s. No findings.");
+        .containsExactly(
+            "[INFO] Analyzed 3 files (1 in depth) in 1.5 s. Recognized no Kafka clients. No"
+                + " findings.");
   }
 
   @Test

@@ -25,12 +25,13 @@ import java.util.stream.Stream;
  */
 record Excerpt(int firstLine, List<String> lines) {
 
-  private static final Pattern TOKEN = Pattern.compile("[^\\s=:,\"']++");
+  private static final Pattern TOKEN = Pattern.compile("(?:\\$\\{[\\w.-]++:|[^\\s=:,\"'])++");
   private static final Pattern LEADING_KEY =
       Pattern.compile("[\"']?([\\w.\\[\\]-]++)[\"']? *+[=:]");
   private static final Pattern KEY_BEFORE_SITE =
       Pattern.compile("[\\s-]*+" + LEADING_KEY + "[\\s\"']*+");
-  private static final Pattern PUNCTUATION = Pattern.compile("[-{}\\[\\]\\\\]");
+  private static final Pattern SYNTAX =
+      Pattern.compile("eoslint|ignore[a-z-]*+\\[[a-z-]*+]?|#|[-{}\\[\\]\\\\]");
 
   static Excerpt of(SourceText text, Finding finding) {
     Set<String> quoted =
@@ -66,26 +67,36 @@ record Excerpt(int firstLine, List<String> lines) {
       if (data.end() <= from) {
         continue;
       }
-      if (data.isComment()) {
+      if (!data.isComment()) {
+        maskLiteral(shown, data, text, site, quoted);
+      } else if (text.site(data.start(), data.end()).contains(site)) {
+        // The finding is about a suppression comment.
+        TOKEN
+            .matcher(source)
+            .region(data.start() + data.opener().length(), data.end())
+            .results()
+            .filter(token -> !quoted.contains(token.group()) && !isSyntax(token))
+            .forEach(token -> mask(shown, token.start(), token.end(), '*'));
+      } else {
         mask(shown, data.start(), data.end(), ' ');
-        continue;
-      }
-      int start = data.start() + data.opener().length();
-      int end =
-          Math.max(
-              start,
-              source.startsWith(data.opener(), data.end() - data.opener().length())
-                  ? data.end() - data.opener().length()
-                  : data.end());
-      String literal = source.substring(start, end);
-      boolean isQuoted = quoted.contains(literal) && site.contains(text.site(start, end));
-      if (!isQuoted
-          && !PublicSettings.isKey(literal)
-          && !PublicSettings.isValue(source, start, end)) {
-        mask(shown, start, end, '*');
       }
     }
-    return new Excerpt(first, new String(shown, from, to - from).lines().toList());
+    return new Excerpt(
+        first, new String(shown, from, to - from).lines().map(String::stripTrailing).toList());
+  }
+
+  private static void maskLiteral(
+      char[] shown, FreeText literal, SourceText text, Site site, Set<String> quoted) {
+    String source = text.content();
+    int start = literal.start() + literal.opener().length();
+    int closer = literal.end() - literal.opener().length();
+    int end =
+        closer >= start && source.startsWith(literal.opener(), closer) ? closer : literal.end();
+    String value = source.substring(start, end);
+    boolean isQuoted = quoted.contains(value) && site.contains(text.site(start, end));
+    if (!isQuoted && !PublicSettings.isKey(value) && !PublicSettings.isValue(source, start, end)) {
+      mask(shown, start, end, '*');
+    }
   }
 
   private static Excerpt ofData(SourceText text, Site site, Set<String> quoted) {
@@ -99,7 +110,7 @@ record Excerpt(int firstLine, List<String> lines) {
     while (token.find()) {
       boolean isPublic =
           token.start() == key
-              || PUNCTUATION.matcher(token.group()).matches()
+              || isSyntax(token)
               || (token.start() >= start
                   && token.start() < end
                   && (quoted.contains(token.group())
@@ -108,7 +119,13 @@ record Excerpt(int firstLine, List<String> lines) {
         mask(shown, token.start(), token.end(), '*');
       }
     }
-    return new Excerpt(site.startLine(), List.of(new String(shown)));
+    int comment = line.indexOf(" #", end);
+    return new Excerpt(
+        site.startLine(), List.of(new String(shown, 0, comment < 0 ? shown.length : comment)));
+  }
+
+  private static boolean isSyntax(MatchResult token) {
+    return SYNTAX.matcher(token.group()).matches();
   }
 
   /**

@@ -18,7 +18,8 @@ final class PublicSettings {
               + "|replicas|replication.?factor|retries|topics?|(?:interval|timeout).ms)(?:_config)?$");
 
   /** Excludes what could carry credentials along: URLs, assignments, several words. */
-  private static final Pattern PLAIN_VALUE = Pattern.compile("[\\w.${}-]{1,100}");
+  private static final Pattern PLAIN_VALUE =
+      Pattern.compile("(?:\\$\\{[\\w.-]++:|[\\w.${}-]){1,100}+");
 
   /**
    * What leads from a key to its value. A comma counts only after a literal or a Kafka constant.

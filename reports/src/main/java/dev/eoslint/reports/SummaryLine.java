@@ -30,7 +30,7 @@ final class SummaryLine {
    */
   static String of(LintResult result, Optional<Duration> elapsed, UnaryOperator<String> explain) {
     StringBuilder line = new StringBuilder(analyzed(result, elapsed));
-    line.append(understood(result.coverage())).append(' ').append(outcome(result));
+    line.append(understood(result)).append(' ').append(outcome(result));
     if (result.incomplete()) {
       line.append(" The analysis is incomplete.");
     }
@@ -56,14 +56,16 @@ final class SummaryLine {
             .collect(Collectors.joining(", ", " (", ")"));
   }
 
-  private static String understood(Coverage coverage) {
+  private static String understood(LintResult result) {
+    Coverage coverage = result.coverage();
     List<String> parts = new ArrayList<>();
     addCount(parts, coverage.producers(), "producer");
     addCount(parts, coverage.consumers(), "consumer");
     addCount(parts, coverage.streamsApplications(), "Streams application");
     addCount(parts, coverage.pipelines(), "pipeline");
     if (parts.isEmpty()) {
-      return "";
+      boolean looksClean = result.summary().usesKafka() && result.findings().isEmpty();
+      return looksClean ? " Recognized no Kafka clients." : "";
     }
     String partlyKnown =
         coverage.partlyKnownClients() == 0

@@ -72,6 +72,25 @@ final class ExcerptTest {
         .isEqualTo("login(\"******\"); send();");
   }
 
+  @Test
+  void showsAPlaceholderAndDropsTheComment() {
+    String entry = "transaction-id-prefix: ${PREFIX:tx}-";
+
+    assertThat(shown("a.yml", entry + " # hunter2", entry)).isEqualTo(entry);
+  }
+
+  @Test
+  void showsTheDirectiveOfAReportedComment() {
+    assertThat(shown("A.java", "// eoslint:ignore[a-rule] hunter2", "a-rule"))
+        .isEqualTo("// eoslint:ignore[a-rule] *******");
+  }
+
+  @Test
+  void masksAVeryLongToken() {
+    assertThat(shown("a.yml", "acks: " + "a${b:".repeat(20_000), "acks"))
+        .isEqualTo("acks: " + "*".repeat(100_000));
+  }
+
   private static String shown(String path, String content, String site) {
     Finding finding =
         ResultBuilder.finding(

@@ -21,9 +21,9 @@ final class SummaryLineTest {
   @TempDir private Path root;
 
   @Test
-  void saysThatATreeIsClean() {
+  void saysThatNoClientWasRecognized() {
     assertThat(summary(new ResultBuilder(root).build()))
-        .isEqualTo("Analyzed 42 files (3 in depth). No findings.");
+        .isEqualTo("Analyzed 42 files (3 in depth). Recognized no Kafka clients. No findings.");
   }
 
   @Test
