@@ -32,7 +32,7 @@ final class HostileJavaTextTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {16, 30, 200})
+  @ValueSource(ints = {21, 30, 200})
   void lambdaBlocksInArguments(int depth) throws IOException {
     project.write(
         "Hostile.java",

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The statements of a body, which is parsed when somebody looks at them. For one thread. */
+/** The statements of a body, which is parsed when somebody looks at them. Thread-safe. */
 public final class DeferredStatements extends AbstractList<Statement> {
 
   private final String text;
   private final Supplier<Optional<List<Statement>>> parser;
-  private @Nullable List<Statement> parsed;
-  private boolean unreadable;
+  private volatile @Nullable List<Statement> parsed;
+  private volatile boolean unreadable;
 
   /**
    * Creates the list.
@@ -50,6 +50,11 @@ public final class DeferredStatements extends AbstractList<Statement> {
   }
 
   private List<Statement> statements() {
+    List<Statement> known = parsed;
+    return known != null ? known : parse();
+  }
+
+  private synchronized List<Statement> parse() {
     if (parsed == null) {
       Optional<List<Statement>> result = parser.get();
       unreadable = result.isEmpty();

@@ -45,6 +45,19 @@ public record Method(
     return modifiers.contains("static");
   }
 
+  /** Returns whether the launcher can start it, as a static or an instance method (JLS 12.1.4). */
+  public boolean isMain() {
+    return name.equals("main")
+        && returnType.name().equals("void")
+        && !modifiers.contains("private")
+        && (parameters.isEmpty()
+            || (parameters.size() == 1 && isStringArray(parameters.get(0).type())));
+  }
+
+  private static boolean isStringArray(TypeName type) {
+    return type.simpleName().equals("String") && type.arrayDepth() == 1;
+  }
+
   /** Returns whether the compiler or an annotation processor writes it. */
   public boolean isGenerated() {
     return modifiers.contains(GENERATED);

@@ -78,13 +78,11 @@ final class Construction {
   }
 
   private static Optional<Statement.ConstructorCall> firstCall(MethodSymbol constructor) {
-    return constructor
-        .declaration()
-        .body()
-        .filter(body -> !body.statements().isEmpty())
-        .map(body -> body.statements().get(0))
+    return constructor.declaration().body().stream()
+        .flatMap(body -> body.statements().stream())
         .filter(Statement.ConstructorCall.class::isInstance)
-        .map(Statement.ConstructorCall.class::cast);
+        .map(Statement.ConstructorCall.class::cast)
+        .findFirst();
   }
 
   /** Returns the constructor of {@code type} with so many parameters. */

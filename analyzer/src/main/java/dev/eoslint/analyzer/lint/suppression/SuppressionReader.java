@@ -26,15 +26,14 @@ public final class SuppressionReader {
    * @param alsoIn paths of files that hold findings although no word in them told that they matter
    */
   public List<Suppression> read(Collection<String> alsoIn) {
-    try (JavaFileParser parser = new JavaFileParser()) {
-      // JSON has no comments, and its files can be large.
-      return sources.files().stream()
-          .filter(file -> file.kind() != FileKind.JSON)
-          .filter(file -> file.matters() || alsoIn.contains(file.path()))
-          .flatMap(file -> read(file, parser).stream())
-          .sorted(Comparator.comparing(Suppression::site))
-          .toList();
-    }
+    JavaFileParser parser = new JavaFileParser();
+    // JSON has no comments, and its files can be large.
+    return sources.files().stream()
+        .filter(file -> file.kind() != FileKind.JSON)
+        .filter(file -> file.matters() || alsoIn.contains(file.path()))
+        .flatMap(file -> read(file, parser).stream())
+        .sorted(Comparator.comparing(Suppression::site))
+        .toList();
   }
 
   private List<Suppression> read(SourceFile file, JavaFileParser parser) {

@@ -55,7 +55,7 @@ final class Conversion {
     return declarations;
   }
 
-  /** Returns the body of a method, constructor or initialiser. */
+  /** Returns a block, whose statements may have been left out of the excerpt. */
   Statement.Block body(BlockStmt block) {
     return block
         .getRange()

@@ -38,7 +38,8 @@ final class DeclarationReader {
     this.conversion = conversion;
   }
 
-  TypeDeclaration type(com.github.javaparser.ast.body.TypeDeclaration<?> type) {
+  TypeDeclaration type(com.github.javaparser.ast.body.TypeDeclaration<?> parsed) {
+    var type = LocalEnums.unwrap(parsed);
     Members members = new Members();
     List<TypeName> extended = List.of();
     List<TypeName> implemented = List.of();

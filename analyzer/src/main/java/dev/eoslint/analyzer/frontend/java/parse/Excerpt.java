@@ -6,52 +6,78 @@ import dev.eoslint.analyzer.frontend.java.scan.Span;
 import dev.eoslint.analyzer.frontend.java.scan.Tokens;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceText;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 
 /**
- * What the parser gets to see of a file, and the way from places in it back to the file.
+ * The text that JavaParser gets for a part of a file, with the mapping back to file positions.
  *
- * <p>The parser spends as much on a blank or a character of a comment as on one of code.
+ * <p>Comments and indentation are dropped, since they cost the parser as much as code, and Unicode
+ * escapes are translated.
  */
 final class Excerpt {
 
   private final SourceText file;
   private final SourceText text;
-  private final IntUnaryOperator offsetInFile;
+  private final IntUnaryOperator startInFile;
+  private final IntUnaryOperator endInFile;
+  private final List<Integer> arrowBlocks;
+  private final int tokenCount;
 
-  private Excerpt(SourceText file, SourceText text, IntUnaryOperator offsetInFile) {
-    this.file = file;
-    this.text = text;
-    this.offsetInFile = offsetInFile;
+  private Excerpt(Tokens tokens) {
+    file = tokens.source();
+    text = file;
+    startInFile = offset -> offset;
+    endInFile = offset -> Math.min(offset + 1, file.content().length());
+    arrowBlocks = List.of();
+    tokenCount = tokens.count();
+  }
+
+  private Excerpt(Builder built) {
+    file = built.tokens.source();
+    text = new SourceText(file.path(), built.text.toString());
+    startInFile = offset -> built.tokens.start(built.tokenAt[offset]);
+    endInFile = offset -> built.tokens.end(built.tokenAt[offset]);
+    arrowBlocks = List.copyOf(built.arrowBlocks);
+    tokenCount = built.tokenCount;
   }
 
   /** Returns a file as it is written. */
-  static Excerpt verbatim(SourceText file) {
-    return new Excerpt(file, file, offset -> offset);
+  static Excerpt verbatim(Tokens tokens) {
+    return new Excerpt(tokens);
   }
 
   /**
-   * Returns tokens with one blank wherever anything stands between them.
+   * Returns the tokens from {@code first} to before {@code end}.
    *
-   * @param first the number of the first token
-   * @param emptied blocks of which only the braces are kept, in order
+   * @param emptied blocks of which only the braces are kept, like those after an arrow
    */
-  static Excerpt of(Tokens tokens, int first, List<Span> emptied) {
+  static Excerpt of(Tokens tokens, int first, int end, Set<Span> emptied) {
+    Set<Integer> emptiedStarts = new HashSet<>();
+    emptied.forEach(block -> emptiedStarts.add(block.start()));
     Builder builder = new Builder(tokens);
     int token = first;
-    for (Span block : emptied) {
-      while (tokens.start(token) <= block.start()) {
-        builder.add(token++);
-      }
-      while (tokens.end(token) < block.end()) {
+    while (token < end) {
+      builder.add(token);
+      boolean opensBlock = token > first && tokens.kind(token) == '{';
+      if (opensBlock && emptiedStarts.contains(tokens.start(token))) {
+        token = tokens.partner(token, '}');
+      } else if (opensBlock && tokens.endsArrow(token - 1)) {
+        builder.arrowBlocks.add(token);
+        token = tokens.partner(token, '}');
+      } else {
         token++;
       }
     }
-    while (token < tokens.count()) {
-      builder.add(token++);
-    }
-    return builder.build();
+    return new Excerpt(builder);
+  }
+
+  static Excerpt ofBlock(Tokens tokens, int opening) {
+    return of(tokens, opening, tokens.partner(opening, '}') + 1, Set.of());
   }
 
   SourceText file() {
@@ -62,11 +88,19 @@ final class Excerpt {
     return text.content();
   }
 
-  /** The parser counts the last character in; a span ends after it. */
+  int tokenCount() {
+    return tokenCount;
+  }
+
+  /** Returns the opening tokens of the lambda and case blocks that were left empty. */
+  List<Integer> arrowBlocks() {
+    return arrowBlocks;
+  }
+
+  /** A range includes its last character; a span ends after it. */
   Span span(Range range) {
-    int start = offset(range.begin);
-    int end = Math.min(offset(range.end) + 1, file.content().length());
-    return new Span(start, Math.max(start, end));
+    int start = startInFile.applyAsInt(offset(range.begin));
+    return new Span(start, Math.max(start, endInFile.applyAsInt(offset(range.end))));
   }
 
   Site site(Range range) {
@@ -75,42 +109,35 @@ final class Excerpt {
   }
 
   private int offset(Position position) {
-    return offsetInFile.applyAsInt(text.offset(position.line, position.column));
+    return text.offset(position.line, position.column);
   }
 
   private static final class Builder {
-
     private final Tokens tokens;
-    private final char[] text;
-    private final int[] offsets;
-    private int length;
+    private final LocalEnums enums;
+    private final StringBuilder text = new StringBuilder();
+    private final List<Integer> arrowBlocks = new ArrayList<>();
+
+    /** The token of each character of the text, and of its end. */
+    private int[] tokenAt = new int[256];
+
+    private int tokenCount;
 
     Builder(Tokens tokens) {
       this.tokens = tokens;
-      this.text =
-          new char[tokens.count() == 0 ? 0 : tokens.end(tokens.count() - 1) - tokens.start(0)];
-      this.offsets = new int[text.length + 1];
+      this.enums = new LocalEnums(tokens);
     }
 
     void add(int token) {
-      int start = tokens.start(token);
-      int end = tokens.end(token);
-      if (length > 0 && offsets[length] < start) {
-        text[length++] = ' ';
+      int start = text.length();
+      if (tokenCount++ > 0 && tokens.end(token - 1) < tokens.start(token)) {
+        text.append(' ');
       }
-      tokens.source().content().getChars(start, end, text, length);
-      for (int offset = start; offset < end; offset++) {
-        offsets[length++] = offset;
+      text.append(enums.wrap(token));
+      if (tokenAt.length <= text.length()) {
+        tokenAt = Arrays.copyOf(tokenAt, 2 * text.length());
       }
-      offsets[length] = end;
-    }
-
-    Excerpt build() {
-      SourceText file = tokens.source();
-      return new Excerpt(
-          file,
-          new SourceText(file.path(), new String(text, 0, length)),
-          offset -> offsets[offset]);
+      Arrays.fill(tokenAt, start, text.length() + 1, token);
     }
   }
 }

@@ -2,20 +2,13 @@ package dev.eoslint.analyzer.frontend.java.parse;
 
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceText;
-import dev.eoslint.analyzer.source.Workers;
-import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
- * Parses Java files and never hangs or fails on one. Can be used from several threads.
- *
- * <p>Each file that is parsed at the same time has a {@link ParserLane} of its own.
+ * Parses Java files on the calling thread, which needs a deep stack for long expressions. The
+ * parser and the trees it returns are thread-safe.
  */
-public final class JavaFileParser implements AutoCloseable {
-
-  /** A file is worth a thread: the first ones are parsed while nothing is compiled yet. */
-  private static final int FILES_FOR_EACH_THREAD = 1;
+public final class JavaFileParser {
 
   /** Holds what most files hold. */
   static final String SAMPLE =
@@ -60,44 +53,23 @@ public final class JavaFileParser implements AutoCloseable {
   /** Up to this many characters, a body costs less than to come back for it. */
   private static final int SHORT_BODY = 60;
 
-  private final ParserLanes lanes = new ParserLanes();
-
   /** Parses {@code text}; what is not understood becomes a notice. */
   public ParsedJava parse(SourceText text) {
-    return new FileParsing(text, lanes, notice -> {}).parse(body -> false);
+    return new FileParsing(text, notice -> {}).parse(body -> false);
   }
 
   /**
    * Parses the declarations in {@code text}, and the body of a method when somebody looks at its
-   * statements. That has to happen on one thread, and before this parser is closed.
+   * statements.
    *
-   * @param later takes the notice of a body that is not understood
+   * @param later takes the notice of a body that is not understood, on the thread that reads it
    */
   public ParsedJava parseDeclarations(SourceText text, Consumer<Notice> later) {
-    return new FileParsing(text, lanes, later)
-        .parse(body -> body.end() - body.start() > SHORT_BODY);
-  }
-
-  /**
-   * Parses many files at the same time.
-   *
-   * @param reader returns the text of a file, on any thread
-   * @return the results in the order of the files
-   */
-  public <F> List<ParsedJava> parseAll(List<F> files, Function<F, SourceText> reader) {
-    return Workers.map(files, FILES_FOR_EACH_THREAD, file -> parse(reader.apply(file)));
+    return new FileParsing(text, later).parse(body -> body.end() - body.start() > SHORT_BODY);
   }
 
   /** Parses some lines, so that all that parses is loaded when the first file comes. */
   public static void prepare() {
-    try (JavaFileParser parser = new JavaFileParser()) {
-      parser.parse(new SourceText("Sample.java", SAMPLE));
-    }
-  }
-
-  /** Ends the threads that parse. */
-  @Override
-  public void close() {
-    lanes.close();
+    new JavaFileParser().parse(new SourceText("Sample.java", SAMPLE));
   }
 }

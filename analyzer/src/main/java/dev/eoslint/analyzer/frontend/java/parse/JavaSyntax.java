@@ -4,47 +4,159 @@ import com.github.javaparser.JavaParser;
 import com.github.javaparser.ParseResult;
 import com.github.javaparser.ParserConfiguration;
 import com.github.javaparser.ParserConfiguration.LanguageLevel;
-import com.github.javaparser.Problem;
-import com.github.javaparser.TokenRange;
 import com.github.javaparser.ast.CompilationUnit;
 import com.github.javaparser.ast.ImportDeclaration;
-import com.github.javaparser.ast.stmt.BlockStmt;
+import com.github.javaparser.ast.body.ClassOrInterfaceDeclaration;
+import dev.eoslint.analyzer.frontend.java.scan.ModuleImports;
 import dev.eoslint.analyzer.frontend.java.scan.Preamble;
 import dev.eoslint.analyzer.frontend.java.scan.Span;
+import dev.eoslint.analyzer.frontend.java.scan.Tokens;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Turns the text of a Java file into its tree with the parser library. */
+/**
+ * Runs JavaParser on one file or one deferred body.
+ *
+ * <p>JavaParser's lookahead is exponential in the nesting of lambdas, so each block after an arrow
+ * is cut out and parsed on its own.
+ */
 final class JavaSyntax {
 
-  private JavaSyntax() {}
+  /** JavaParser needs several hundred bytes of heap per token. */
+  static final int MAX_TOKENS = 150_000;
 
-  /**
-   * Returns what a file says; a syntax error becomes a notice.
-   *
-   * @param preamble what stands before the excerpt
-   * @param leftOut the statements of the bodies that are empty in the excerpt, by their places
-   */
-  static ParsedJava file(Excerpt excerpt, Preamble preamble, Map<Span, List<Statement>> leftOut) {
-    ParseResult<CompilationUnit> result = new JavaParser(configuration()).parse(excerpt.text());
-    return new ParsedJava(
-        read(result.getResult().orElseGet(CompilationUnit::new), excerpt, preamble, leftOut),
-        result.getProblems().stream().limit(1).map(problem -> notice(problem, excerpt)).toList());
+  private final Tokens tokens;
+  private final Preamble preamble;
+  private final List<Notice> problems = new ArrayList<>();
+  private int parsedTokens;
+
+  JavaSyntax(Tokens tokens, Preamble preamble) {
+    this.tokens = tokens;
+    this.preamble = preamble;
   }
 
-  /** Returns what a block says, in a file with these imports; nothing if it has a syntax error. */
-  static Optional<List<Statement>> body(Excerpt excerpt, List<JavaFile.Import> imports) {
-    ParseResult<BlockStmt> result = new JavaParser(configuration()).parseBlock(excerpt.text());
-    return result
-        .getResult()
-        .filter(block -> result.isSuccessful())
-        .map(block -> new Conversion(excerpt, imports, Map.of()).body(block).statements());
+  /**
+   * Parses a file whose brackets are balanced.
+   *
+   * @param deferred the statements of the bodies to skip
+   */
+  ParsedJava file(Map<Span, List<Statement>> deferred) {
+    return file(Excerpt.of(tokens, preamble.end(), tokens.count(), deferred.keySet()), deferred);
+  }
+
+  /** Parses a file in one piece, exactly as it is written. */
+  ParsedJava verbatim() {
+    return file(Excerpt.verbatim(tokens), Map.of());
+  }
+
+  /** Parses a block; empty, with one notice to {@code errors}, if any part of it is unreadable. */
+  Optional<List<Statement>> body(Consumer<Notice> errors) {
+    List<Statement> statements = block(0);
+    firstProblem().ifPresent(errors);
+    return problems.isEmpty() ? Optional.of(statements) : Optional.empty();
+  }
+
+  private ParsedJava file(Excerpt excerpt, Map<Span, List<Statement>> deferred) {
+    JavaFile file =
+        this.<CompilationUnit, JavaFile>parse(
+                excerpt, JavaParser::parse, unit -> convert(unit, excerpt, deferred))
+            .orElseGet(() -> new JavaFile(excerpt.file().path(), "", List.of(), List.of()));
+    return new ParsedJava(file, firstProblem().stream().toList());
+  }
+
+  private List<Statement> block(int opening) {
+    Excerpt excerpt = Excerpt.ofBlock(tokens, opening);
+    return parse(
+            excerpt,
+            JavaParser::parseBlock,
+            block -> conversion(excerpt, preamble.imports(), Map.of()).body(block).statements())
+        .orElse(List.of());
+  }
+
+  private <N, T> Optional<T> parse(
+      Excerpt excerpt,
+      BiFunction<JavaParser, String, ParseResult<N>> rule,
+      Function<N, T> convert) {
+    parsedTokens += excerpt.tokenCount();
+    if (parsedTokens > MAX_TOKENS) {
+      return refuse("it has more than " + MAX_TOKENS + " tokens");
+    }
+    try {
+      ParseResult<N> result = rule.apply(new JavaParser(configuration()), excerpt.text());
+      if (!result.getProblems().isEmpty()) {
+        problems.add(SyntaxErrors.notice(result.getProblem(0), excerpt));
+      }
+      return result.getResult().map(convert);
+    } catch (StackOverflowError tooDeep) {
+      return refuse("it is nested too deeply");
+    } catch (RuntimeException | AssertionError failure) {
+      // JavaParser's error recovery can leave incomplete nodes, which its own assertions reject.
+      return refuse(failure.getClass().getSimpleName());
+    }
+  }
+
+  private <T> Optional<T> refuse(String reason) {
+    problems.add(
+        new Notice(
+            Notice.Level.INCOMPLETE,
+            Site.startOf(tokens.source().path()),
+            "The file could not be parsed: " + reason + "."));
+    return Optional.empty();
+  }
+
+  private Optional<Notice> firstProblem() {
+    return problems.stream().sorted().findFirst();
+  }
+
+  private Conversion conversion(
+      Excerpt excerpt, List<JavaFile.Import> imports, Map<Span, List<Statement>> deferred) {
+    Map<Span, List<Statement>> leftOut = new HashMap<>(deferred);
+    for (int opening : excerpt.arrowBlocks()) {
+      leftOut.put(
+          new Span(tokens.start(opening), tokens.end(tokens.partner(opening, '}'))),
+          block(opening));
+    }
+    return new Conversion(excerpt, imports, leftOut);
+  }
+
+  private JavaFile convert(
+      CompilationUnit unit, Excerpt excerpt, Map<Span, List<Statement>> deferred) {
+    String path = excerpt.file().path();
+    List<JavaFile.Import> imports = new ArrayList<>(preamble.imports());
+    for (ImportDeclaration each : unit.getImports()) {
+      if (each.isModule()) {
+        imports.addAll(ModuleImports.of(each.getNameAsString()));
+      } else {
+        imports.add(
+            new JavaFile.Import(each.getNameAsString(), each.isStatic(), each.isAsterisk()));
+      }
+    }
+    for (var type : unit.getTypes()) {
+      if (type instanceof ClassOrInterfaceDeclaration implicit && implicit.isCompact()) {
+        // JEP 512: the class of a compact source file is named after it and imports java.base.
+        implicit.setName(path.substring(path.lastIndexOf('/') + 1).replace(".java", ""));
+        imports.addAll(ModuleImports.of("java.base"));
+      }
+    }
+    return new JavaFile(
+        path,
+        unit.getPackageDeclaration()
+            .map(declared -> declared.getNameAsString())
+            .orElse(preamble.packageName()),
+        imports,
+        unit.getTypes().stream()
+            .map(conversion(excerpt, imports, deferred).declarations()::type)
+            .toList());
   }
 
   private static ParserConfiguration configuration() {
@@ -55,44 +167,5 @@ final class JavaSyntax {
     // The processors judge language levels and attach comments, which costs more than parsing.
     configuration.getProcessors().clear();
     return configuration;
-  }
-
-  private static JavaFile read(
-      CompilationUnit unit,
-      Excerpt excerpt,
-      Preamble preamble,
-      Map<Span, List<Statement>> leftOut) {
-    List<JavaFile.Import> imports = new ArrayList<>(preamble.imports());
-    for (ImportDeclaration each : unit.getImports()) {
-      imports.add(new JavaFile.Import(each.getNameAsString(), each.isStatic(), each.isAsterisk()));
-    }
-    DeclarationReader declarations = new Conversion(excerpt, imports, leftOut).declarations();
-    return new JavaFile(
-        excerpt.file().path(),
-        unit.getPackageDeclaration()
-            .map(declared -> declared.getNameAsString())
-            .orElse(preamble.packageName()),
-        imports,
-        unit.getTypes().stream().map(declarations::type).toList());
-  }
-
-  private static Notice notice(Problem problem, Excerpt excerpt) {
-    Site site =
-        problem
-            .getLocation()
-            .flatMap(TokenRange::toRange)
-            .map(excerpt::site)
-            .orElseGet(() -> Site.startOf(excerpt.file().path()));
-    String message = problem.getMessage().lines().findFirst().orElse("syntax error").strip();
-    return new Notice(
-        Notice.Level.INCOMPLETE,
-        site,
-        "The Java source has a syntax error, so that parts of it were not analysed: "
-            + withFinalPeriod(message));
-  }
-
-  /** Returns {@code message} as a sentence. */
-  private static String withFinalPeriod(String message) {
-    return message.endsWith(".") ? message : message + ".";
   }
 }

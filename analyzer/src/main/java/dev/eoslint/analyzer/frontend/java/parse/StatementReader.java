@@ -50,7 +50,7 @@ final class StatementReader {
   Statement read(com.github.javaparser.ast.stmt.Statement statement) {
     Site site = conversion.site(statement);
     if (statement instanceof BlockStmt block) {
-      return block(block);
+      return conversion.body(block);
     } else if (statement instanceof ExpressionStmt expression) {
       return expression(site, expression.getExpression());
     } else if (statement instanceof IfStmt decision) {

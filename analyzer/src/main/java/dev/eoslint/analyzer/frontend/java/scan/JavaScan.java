@@ -19,6 +19,8 @@ import java.util.Optional;
  * @param bracketDepth depth of brackets
  * @param arrayInitializerDepth depth of array initializers
  * @param blockDepth depth of all other braces
+ * @param inlineBlockDepth depth of blocks in expressions, counted anew in each block after an arrow
+ * @param typeArgumentDepth depth of angle brackets that could enclose type arguments
  * @param imbalance the first place where a partner is missing; empty when the text is balanced
  */
 public record JavaScan(
@@ -30,6 +32,8 @@ public record JavaScan(
     int bracketDepth,
     int arrayInitializerDepth,
     int blockDepth,
+    int inlineBlockDepth,
+    int typeArgumentDepth,
     Optional<Imbalance> imbalance) {
 
   /** Copies the list. */

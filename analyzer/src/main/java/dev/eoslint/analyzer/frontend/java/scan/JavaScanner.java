@@ -49,7 +49,7 @@ public final class JavaScanner {
       if (tokens.kind(token) == Tokens.WORD) {
         word(token);
       } else {
-        symbol(tokens.kind(token));
+        symbol(token);
       }
     }
     tokens.unclosed().ifPresent(this::keepIfFirst);
@@ -63,16 +63,23 @@ public final class JavaScanner {
         nesting.greatestDepth(Kind.BRACKET),
         nesting.greatestDepth(Kind.ARRAY_INITIALIZER),
         nesting.greatestDepth(Kind.BLOCK),
+        nesting.greatestInlineDepth(),
+        nesting.greatestTypeArgumentDepth(),
         Optional.ofNullable(imbalance));
   }
 
   /** A keyword, name or number. */
   private void word(int token) {
-    name = tokens.is(token, "new") ? Name.CREATED_TYPE : name.afterWord();
+    // The block of a switch expression costs the parser as much as an anonymous class.
+    boolean switchExpression =
+        token > 0 && tokens.is(token, "switch") && ";{}".indexOf(tokens.kind(token - 1)) < 0;
+    name = tokens.is(token, "new") || switchExpression ? Name.CREATED_TYPE : name.afterWord();
     before = Before.OTHER;
   }
 
-  private void symbol(char character) {
+  private void symbol(int token) {
+    char character = tokens.kind(token);
+    nesting.trackTypeArguments(character);
     Before next = Before.OTHER;
     switch (character) {
       case '(' -> {
@@ -90,7 +97,7 @@ public final class JavaScanner {
         next = Before.ARRAY;
       }
       case '}' -> closeBrace();
-      case '>' -> next = source.content().startsWith("->", position - 1) ? Before.ARROW : next;
+      case '>' -> next = tokens.endsArrow(token) ? Before.ARROW : next;
       case '@' -> beforeAnnotation = before;
       case '=' -> next = Before.ARRAY;
       case ',' -> next = Before.ELEMENT;

@@ -3,8 +3,6 @@ package dev.eoslint.analyzer.frontend.java.scan;
 /**
  * Cuts Java text into {@link Tokens}. Each step takes the place where something starts and returns
  * the place behind it.
- *
- * <p>Unicode escapes outside of literals are not translated, as in the parser.
  */
 final class Lexer {
 
@@ -13,14 +11,9 @@ final class Lexer {
   private final Tokens tokens;
   private final char[] text;
 
-  /** Where {@link #text} starts in its file. */
-  private final int offset;
-
-  Lexer(Tokens tokens, Span part) {
+  Lexer(Tokens tokens, String code) {
     this.tokens = tokens;
-    this.offset = part.start();
-    this.text = new char[part.end() - offset];
-    tokens.source().content().getChars(offset, part.end(), text, 0);
+    this.text = code.toCharArray();
   }
 
   void read() {
@@ -38,7 +31,7 @@ final class Lexer {
       return start + 1;
     } else if (first == '/' && (has(start + 1, '/') || has(start + 1, '*'))) {
       int end = has(start + 1, '/') ? lineComment(start) : blockComment(start);
-      tokens.addComment(offset + start, offset + end);
+      tokens.addComment(start, end);
       return end;
     } else if (first == '"' || first == '\'') {
       return token(
@@ -48,7 +41,7 @@ final class Lexer {
   }
 
   private int token(char kind, int start, int end) {
-    tokens.add(kind, offset + start, offset + end);
+    tokens.add(kind, start, end);
     return end;
   }
 
@@ -74,7 +67,7 @@ final class Lexer {
         return last + 1;
       }
     }
-    tokens.addUnclosed(offset + start, "the comment is never closed");
+    tokens.addUnclosed(start, "the comment is never closed");
     return text.length;
   }
 
@@ -98,7 +91,7 @@ final class Lexer {
       }
       position += text[position] == '\\' ? 2 : 1;
     }
-    tokens.addUnclosed(offset + start, "the text block is never closed");
+    tokens.addUnclosed(start, "the text block is never closed");
     return text.length;
   }
 
@@ -114,7 +107,7 @@ final class Lexer {
       }
     }
     String what = quote == '"' ? "the string literal" : "the character literal";
-    tokens.addUnclosed(offset + start, what + " is not closed on its line");
+    tokens.addUnclosed(start, what + " is not closed on its line");
     return position;
   }
 
@@ -136,7 +129,7 @@ final class Lexer {
             || (character >= '0' && character <= '9')
             || character == '_'
             || character == '$'
-        : Character.isJavaIdentifierPart(character);
+        : Character.isJavaIdentifierPart(character) || Character.isSurrogate(character);
   }
 
   private static boolean isBlank(char character) {

@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.frontend.java.scan;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,30 @@ final class Nesting {
 
   private final List<Opening> open = new ArrayList<>();
   private final Map<Kind, Depth> depths = new EnumMap<>(Kind.class);
-  private int openBraces;
+  private final Depth typeArguments = new Depth();
+  private final Depth inline = new Depth();
+
+  /** For each open brace, the inline depth outside it. */
+  private final Deque<Integer> openBraces = new ArrayDeque<>();
+
+  /** Follows angle brackets up to the first symbol that no type contains. */
+  void trackTypeArguments(char symbol) {
+    if (symbol == '<') {
+      typeArguments.enter();
+    } else if (symbol == '>' && typeArguments.current > 0) {
+      typeArguments.current--;
+    } else if (".,?[]@".indexOf(symbol) < 0) {
+      typeArguments.current = 0;
+    }
+  }
+
+  int greatestTypeArgumentDepth() {
+    return typeArguments.greatest;
+  }
+
+  int greatestInlineDepth() {
+    return inline.greatest;
+  }
 
   /** Opens a parenthesis that is not that of an annotation. */
   void openParenthesis(int offset, boolean creation) {
@@ -43,7 +68,7 @@ final class Nesting {
 
   /** Opens a brace. */
   void openBrace(int offset, Before before) {
-    openBraces++;
+    openBraces.push(inline.current);
     boolean element = before == Before.ELEMENT && isLast(Kind.ARRAY_INITIALIZER);
     if (before == Before.ARRAY || element) {
       Context context = context() == Context.ANNOTATION ? Context.ANNOTATION : Context.EXPRESSION;
@@ -52,6 +77,11 @@ final class Nesting {
     }
     boolean inExpression =
         context() != Context.STATEMENT || before == Before.ARROW || before == Before.CREATION;
+    if (before == Before.ARROW) {
+      inline.current = 0;
+    } else if (inExpression) {
+      inline.enter();
+    }
     Kind kind = inExpression ? Kind.EXPRESSION_BLOCK : Kind.BLOCK;
     push(new Opening(kind, offset, Context.STATEMENT, false));
   }
@@ -76,10 +106,10 @@ final class Nesting {
    * @return false when anything else was open or no brace is
    */
   boolean closeBrace() {
-    if (openBraces == 0) {
+    if (openBraces.isEmpty()) {
       return false;
     }
-    openBraces--;
+    inline.current = openBraces.pop();
     Opening closed = pop();
     boolean matches = closed.kind().form() == '{';
     while (closed.kind().form() != '{') {
@@ -117,9 +147,7 @@ final class Nesting {
 
   private void push(Opening opening) {
     open.add(opening);
-    Depth depth = depth(opening.kind());
-    depth.current++;
-    depth.greatest = Math.max(depth.greatest, depth.current);
+    depth(opening.kind()).enter();
   }
 
   private Opening pop() {
@@ -192,5 +220,10 @@ final class Nesting {
   private static final class Depth {
     private int current;
     private int greatest;
+
+    void enter() {
+      current++;
+      greatest = Math.max(greatest, current);
+    }
   }
 }

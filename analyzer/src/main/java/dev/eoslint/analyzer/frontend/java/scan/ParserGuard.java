@@ -13,11 +13,16 @@ import java.util.Optional;
 public final class ParserGuard {
 
   /**
-   * How deep blocks can stand in expressions inside of each other. In 19,000 files of six open
-   * source projects the greatest depth is 4. With a syntax error depth 6 takes some tenths of a
-   * second, depth 8 some seconds, and depth 12 does not end in a minute.
+   * How deep anonymous classes and switch expressions can be nested. With a syntax error depth 6
+   * takes some tenths of a second, depth 8 some seconds, and depth 12 does not end in a minute.
    */
-  public static final int GREATEST_EXPRESSION_BLOCK_DEPTH = 6;
+  public static final int GREATEST_INLINE_BLOCK_DEPTH = 6;
+
+  /**
+   * How deep all blocks in expressions can be nested. Lambda bodies are parsed one by one, so their
+   * depth costs the parser nothing.
+   */
+  public static final int GREATEST_EXPRESSION_BLOCK_DEPTH = 20;
 
   /**
    * The same for text that is not balanced: the parser rejects it in the end, at the highest cost.
@@ -46,6 +51,13 @@ public final class ParserGuard {
    */
   public static Optional<String> refuses(JavaScan scan) {
     return blocks(scan)
+        .or(
+            () ->
+                check(
+                    "anonymous classes and switch expressions",
+                    scan.inlineBlockDepth(),
+                    GREATEST_INLINE_BLOCK_DEPTH))
+        .or(() -> check("type arguments", scan.typeArgumentDepth(), GREATEST_DEPTH))
         .or(
             () ->
                 check(

@@ -8,7 +8,7 @@ import java.util.List;
  * The declaration of the package and the imports that a file begins with, as far as they are plain.
  *
  * @param packageName empty when the file does not begin with one
- * @param imports the imports in order
+ * @param imports the imports in order, then the expanded module imports, which all others shadow
  * @param end the number of the first token behind them
  */
 public record Preamble(String packageName, List<JavaFile.Import> imports, int end) {
@@ -31,19 +31,27 @@ public record Preamble(String packageName, List<JavaFile.Import> imports, int en
 
   private static Preamble withImports(String packageName, Tokens tokens, int start) {
     List<JavaFile.Import> imports = new ArrayList<>();
+    List<JavaFile.Import> fromModules = new ArrayList<>();
     int next = start;
     while (tokens.is(next, "import")) {
       boolean isStatic = tokens.is(next + 1, "static");
-      int first = next + (isStatic ? 2 : 1);
+      boolean isModule = tokens.is(next + 1, "module") && tokens.kind(next + 2) == Tokens.WORD;
+      int first = next + (isStatic || isModule ? 2 : 1);
       int last = lastOfName(tokens, first);
       boolean onDemand = tokens.kind(last + 1) == '.' && tokens.kind(last + 2) == '*';
       int end = last + (onDemand ? 3 : 1);
       if (last < first || tokens.kind(end) != ';') {
         break;
       }
-      imports.add(new JavaFile.Import(name(tokens, first, last), isStatic, onDemand));
+      String name = name(tokens, first, last);
+      if (isModule) {
+        fromModules.addAll(ModuleImports.of(name));
+      } else {
+        imports.add(new JavaFile.Import(name, isStatic, onDemand));
+      }
       next = end + 1;
     }
+    imports.addAll(fromModules);
     return new Preamble(packageName, imports, next);
   }
 

@@ -25,6 +25,7 @@ public final class Tokens {
   private static final int FIRST_CAPACITY = 256;
 
   private final SourceText source;
+  private final UnicodeEscapes.Translation code;
   private final List<Span> comments = new ArrayList<>();
   private Optional<Imbalance> unclosed = Optional.empty();
   private char[] kinds = new char[FIRST_CAPACITY];
@@ -32,7 +33,8 @@ public final class Tokens {
   private int[] ends = new int[FIRST_CAPACITY];
   private int count;
 
-  private Tokens(SourceText source) {
+  private Tokens(SourceText source, Span part) {
+    this.code = UnicodeEscapes.translate(source.content(), part);
     this.source = source;
   }
 
@@ -43,8 +45,8 @@ public final class Tokens {
 
   /** Returns the tokens of a part of a text that begins outside of comments and literals. */
   public static Tokens of(SourceText source, Span part) {
-    Tokens tokens = new Tokens(source);
-    new Lexer(tokens, part).read();
+    Tokens tokens = new Tokens(source, part);
+    new Lexer(tokens, tokens.code.text()).read();
     return tokens;
   }
 
@@ -60,12 +62,21 @@ public final class Tokens {
 
   /** Returns the 0-based offset of the first character of a token. */
   public int start(int token) {
-    return starts[token];
+    return inFile(starts[token]);
   }
 
   /** Returns the offset behind the last character of a token. */
   public int end(int token) {
-    return ends[token];
+    return inFile(ends[token]);
+  }
+
+  private int inFile(int offset) {
+    return code.offsetInFile().applyAsInt(offset);
+  }
+
+  /** Returns whether a token is the second character of {@code ->}. */
+  public boolean endsArrow(int token) {
+    return kind(token) == '>' && code.text().startsWith("->", starts[token] - 1);
   }
 
   /** Returns whether one of {@code words} stands outside of comments and literals. */
@@ -78,22 +89,25 @@ public final class Tokens {
     return false;
   }
 
-  char kind(int token) {
+  /** Returns the character of a symbol, and a letter for any other token. */
+  public char kind(int token) {
     return token >= 0 && token < count ? kinds[token] : NONE;
   }
 
-  String text(int token) {
-    return source.content().substring(starts[token], ends[token]);
+  /** Returns a token with its Unicode escapes translated. */
+  public String text(int token) {
+    return code.text().substring(starts[token], ends[token]);
   }
 
-  boolean is(int token, String word) {
+  /** Returns whether a token is the given keyword or identifier. */
+  public boolean is(int token, String word) {
     return kind(token) == WORD
         && ends[token] - starts[token] == word.length()
-        && source.content().startsWith(word, starts[token]);
+        && code.text().startsWith(word, starts[token]);
   }
 
   /** Returns the token that closes the one at {@code opening}, or else the last one. */
-  int partner(int opening, char closing) {
+  public int partner(int opening, char closing) {
     char kind = kinds[opening];
     int depth = 0;
     for (int token = opening; token < count; token++) {
@@ -127,12 +141,13 @@ public final class Tokens {
   }
 
   void addComment(int start, int end) {
-    comments.add(new Span(start, end));
+    comments.add(new Span(inFile(start), inFile(end)));
   }
 
   void addUnclosed(int start, String explanation) {
     if (unclosed.isEmpty()) {
-      unclosed = Optional.of(new Imbalance(source.site(start, start + 1), explanation));
+      unclosed =
+          Optional.of(new Imbalance(source.site(inFile(start), inFile(start + 1)), explanation));
     }
   }
 }

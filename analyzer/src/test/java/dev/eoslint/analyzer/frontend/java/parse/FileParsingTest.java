@@ -3,13 +3,12 @@ package dev.eoslint.analyzer.frontend.java.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.frontend.java.scan.Preamble;
+import dev.eoslint.analyzer.frontend.java.scan.Tokens;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,7 +40,7 @@ final class FileParsingTest {
           };
         }
         record Load(int tons) { Load { check(tons); } }
-        enum Side { LEFT { int sign() { return -1; } }; int sign() { return 1; } }
+        @Getter private enum Side { LEFT { int sign() { return -1; } }; int sign() { return 1; } }
       }
       """;
 
@@ -54,22 +53,15 @@ final class FileParsingTest {
       }
       """;
 
-  private final ParserLanes lanes = new ParserLanes();
   private final List<Notice> later = new ArrayList<>();
 
-  @AfterEach
-  void closeLanes() {
-    lanes.close();
-  }
-
   private ParsedJava parse(String code, boolean bodiesWait) {
-    return new FileParsing(new SourceText("Crane.java", code), lanes, later::add)
+    return new FileParsing(new SourceText("Crane.java", code), later::add)
         .parse(body -> bodiesWait);
   }
 
   private static ParsedJava verbatim(String code) {
-    return JavaSyntax.file(
-        Excerpt.verbatim(new SourceText("Crane.java", code)), Preamble.NONE, Map.of());
+    return new JavaSyntax(Tokens.of(new SourceText("Crane.java", code)), Preamble.NONE).verbatim();
   }
 
   @ParameterizedTest
@@ -94,7 +86,8 @@ final class FileParsingTest {
 
     assertThat(methods).extracting(Method::isUnreadable).containsExactly(false, true, true);
 
-    assertThat(later).hasSize(1).isEqualTo(verbatim(BROKEN).notices());
+    assertThat(later).extracting(notice -> notice.site().startLine()).containsExactly(3, 4);
+    assertThat(later).containsAll(verbatim(BROKEN).notices());
   }
 
   @Test

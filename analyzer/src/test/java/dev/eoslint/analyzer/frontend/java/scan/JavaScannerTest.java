@@ -80,7 +80,7 @@ final class JavaScannerTest {
     void followLiterals() {
       assertThat(scan(QUOTES + "\n " + QUOTES + "// yes").comments()).hasSize(1);
       assertThat(scan("\"\\\\\"// yes").comments()).hasSize(1);
-      assertThat(scan("'\\u0027'// yes").comments()).hasSize(1);
+      assertThat(scan("'\\u005c\\u0027'// yes").comments()).hasSize(1);
     }
   }
 
@@ -90,7 +90,7 @@ final class JavaScannerTest {
     @Test
     void areZeroWithoutNesting() {
       assertThat(scan("package com.acme;"))
-          .isEqualTo(new JavaScan(List.of(), 0, 0, 0, 0, 0, 0, 0, Optional.empty()));
+          .isEqualTo(new JavaScan(List.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0, Optional.empty()));
     }
 
     @Test
@@ -132,7 +132,7 @@ final class JavaScannerTest {
           "r = new R<A, B>(f(1)) { R s = new R() { }; }; | 2",
           "R[] r = { x -> { } }; | 1",
           "a[f(x -> { })] = 1; | 1",
-          "int a = switch (b) { case 1 -> { yield 1; } default -> 2; }; | 1",
+          "int a = switch (b) { case 1 -> { yield 1; } default -> 2; }; | 2",
           "g(switch (b) { default -> { yield 2; } }); | 2",
           "f(x -> { }, y -> { }); | 1",
           "void f() { if (a) { while (b()) { } } } | 0",

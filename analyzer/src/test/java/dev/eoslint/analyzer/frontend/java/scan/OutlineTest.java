@@ -34,7 +34,7 @@ final class OutlineTest {
 
   @Test
   void leavesImportsThatAreNotPlainToTheParser() {
-    assertThat(outline("import a.B; import module c; import d.E;").preamble().imports())
+    assertThat(outline("import a.B; import c d; import d.E;").preamble().imports())
         .extracting(JavaFile.Import::name)
         .containsExactly("a.B");
     assertThat(outline("package ; import a.B;").preamble()).isEqualTo(Preamble.NONE);

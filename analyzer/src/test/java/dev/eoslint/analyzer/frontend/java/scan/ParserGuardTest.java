@@ -31,11 +31,11 @@ final class ParserGuardTest {
 
   @Test
   void acceptsBlocksInExpressionsUpToTheLimit() {
-    assertThat(refuses(nested("f(x -> { ", 6, " });"))).isEmpty();
-    assertThat(refuses(nested("f(x -> { ", 7, " });")))
+    assertThat(refuses(nested("f(x -> { ", 20, " });"))).isEmpty();
+    assertThat(refuses(nested("f(x -> { ", 21, " });")))
         .contains(
-            "The file was not analysed: blocks inside of expressions are nested 7 deep, and at most"
-                + " 6 can be parsed.");
+            "The file was not analysed: blocks inside of expressions are nested 21 deep, and at"
+                + " most 20 can be parsed.");
   }
 
   @Test
@@ -58,8 +58,8 @@ final class ParserGuardTest {
     assertThat(refuses(nested("@R((", 6, "))"))).isPresent();
     assertThat(refuses(nested("a@A(", 10, ")"))).isPresent();
     assertThat(refuses(nested(" new R(){static{", 10, ""))).isPresent();
-    assertThat(refuses(nested("()->{ yield ", 10, "}"))).isPresent();
-    assertThat(refuses(nested("new R[]{(R)x->{", 10, "}}"))).isPresent();
+    assertThat(refuses(nested("switch(a){default: yield ", 10, "}"))).isPresent();
+    assertThat(refuses(nested("f(new R(){{", 10, "}});"))).isPresent();
   }
 
   @ParameterizedTest
@@ -69,6 +69,7 @@ final class ParserGuardTest {
         "( | ) | parentheses",
         "@A( | ) | annotations",
         "a[ | ] | brackets",
+        "A< | > | type arguments",
         "={ | } | array initializers",
         "class A { | } | blocks"
       })
