@@ -21,6 +21,7 @@ import dev.eoslint.analyzer.project.BuildFiles;
 import dev.eoslint.analyzer.project.ModuleFiles;
 import dev.eoslint.analyzer.project.ModuleVersions;
 import dev.eoslint.analyzer.project.Modules;
+import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -62,13 +63,23 @@ public final class ApplicationReader {
       Optional<KafkaVersion> kafkaVersion,
       List<DeclaredClient> clients) {
 
-    BuildFiles buildFiles = BuildFiles.read(sources);
-    ConfigurationFiles files = new ConfigurationFiles(sources);
+    return read(libraries, new Project(sources, BuildFiles.read(sources)), kafkaVersion, clients);
+  }
+
+  /** Reads the application in a project whose build files have been read. */
+  public static ReadApplication read(
+      KnownLibraries libraries,
+      Project project,
+      Optional<KafkaVersion> kafkaVersion,
+      List<DeclaredClient> clients) {
+    SourceTree sources = project.sources();
+    BuildFiles buildFiles = project.buildFiles();
+    ConfigurationFiles files = new ConfigurationFiles(sources, buildFiles::filterOf);
     JavaFrontend frontend = new JavaFrontend(sources);
     Modules modules = ImportedModules.addTo(Modules.of(buildFiles, files), sources, frontend);
     Deployments deployments = DeploymentReader.read(files, modules);
     KafkaVersions versions =
-        ModuleVersions.read(buildFiles, files, modules)
+        ModuleVersions.read(buildFiles, modules)
             .versions(kafkaVersion, libraries.keys().newestRelease());
 
     Workspace workspace =
@@ -102,7 +113,7 @@ public final class ApplicationReader {
     notices.addAll(frontend.notices());
     aboutKafka.values().forEach(content -> notices.addAll(content.notices()));
     units.forEach(unit -> notices.addAll(unit.faults()));
-    Set<CoverageGap> gaps = new TreeSet<>();
+    Set<CoverageGap> gaps = new TreeSet<>(buildFiles.gaps());
     units.forEach(unit -> gaps.addAll(unit.gaps()));
     return new ReadApplication(
         application,

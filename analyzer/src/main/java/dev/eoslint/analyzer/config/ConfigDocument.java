@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.config;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * One document of a configuration file.
@@ -35,6 +36,22 @@ public record ConfigDocument(String path, int index, List<ConfigEntry> entries) 
    */
   public List<ConfigEntry> under(String prefix) {
     return entries.stream().filter(entry -> isBelow(entry.key(), prefix)).toList();
+  }
+
+  ConfigDocument mapValues(UnaryOperator<String> mapping) {
+    return new ConfigDocument(
+        path,
+        index,
+        entries.stream()
+            .map(
+                each ->
+                    new ConfigEntry(
+                        each.key(),
+                        mapping.apply(each.value()),
+                        each.keySite(),
+                        each.valueSite(),
+                        each.style()))
+            .toList());
   }
 
   private static boolean isBelow(String key, String prefix) {

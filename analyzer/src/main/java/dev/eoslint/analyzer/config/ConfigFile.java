@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.config;
 
 import dev.eoslint.analyzer.source.Notice;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * What was read of a configuration file.
@@ -16,6 +17,11 @@ public record ConfigFile(List<ConfigDocument> documents, List<Notice> notices) {
   public ConfigFile {
     documents = List.copyOf(documents);
     notices = List.copyOf(notices);
+  }
+
+  ConfigFile mapValues(UnaryOperator<String> mapping) {
+    return new ConfigFile(
+        documents.stream().map(each -> each.mapValues(mapping)).toList(), notices);
   }
 
   /** Returns whether nothing of the file is missing in {@link #documents()}. */

@@ -8,21 +8,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Reads the configuration files of a tree on demand, each once and from any thread. */
 public final class ConfigurationFiles {
 
   private final SourceTree sources;
+  private final Function<SourceFile, Optional<UnaryOperator<String>>> filters;
   private final Map<SourceFile, Optional<ConfigFile>> read = new ConcurrentHashMap<>();
 
   /** Creates a reader of the files in {@code sources}. */
   public ConfigurationFiles(SourceTree sources) {
+    this(sources, file -> Optional.empty());
+  }
+
+  /** Creates a reader that applies the build's resource filtering to the values of each file. */
+  public ConfigurationFiles(
+      SourceTree sources, Function<SourceFile, Optional<UnaryOperator<String>>> filters) {
     this.sources = sources;
+    this.filters = filters;
   }
 
   /** Returns what a file holds; nothing if no reader knows its language. */
   public Optional<ConfigFile> read(SourceFile file) {
-    return read.computeIfAbsent(file, unread -> ConfigReaders.read(unread, text(unread)));
+    return read.computeIfAbsent(
+        file,
+        unread ->
+            ConfigReaders.read(unread, text(unread))
+                .map(content -> filters.apply(unread).map(content::mapValues).orElse(content)));
   }
 
   /** Returns the text of a file. */

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.lint.suppression.SuppressionReader;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
@@ -55,15 +56,17 @@ final class LintRun {
   }
 
   LintResult result() {
-    SourceTree sources =
-        SourceTree.read(
+    Project project =
+        Project.read(
             new SourceRequest(
                 request.root(),
                 request.inputs(),
                 settings.excludes(),
                 reading.triggerWords(),
-                settings.includeTests()));
-    ReadApplication read = reading.read(sources, settings);
+                settings.includeTests()),
+            request.modules());
+    SourceTree sources = project.sources();
+    ReadApplication read = reading.read(project, settings);
     List<Finding> judged = judge(read.application());
     notices.addAll(sources.notices());
     notices.addAll(read.notices());

@@ -4,12 +4,12 @@ import dev.eoslint.analyzer.analysis.ApplicationReader;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.coverage.UnsupportedCode;
 import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
+import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.RuleSet;
 import dev.eoslint.analyzer.source.Deferred;
-import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.TriggerWords;
 import java.util.HashSet;
 import java.util.List;
@@ -97,8 +97,8 @@ public final class Linter {
     /** Loads what does not depend on a tree. */
     void prepare();
 
-    /** Returns the application in {@code sources}. */
-    ReadApplication read(SourceTree sources, LintSettings settings);
+    /** Returns the application in {@code project}. */
+    ReadApplication read(Project project, LintSettings settings);
 
     /** The real step. */
     final class OfApplications implements ReadingStep {
@@ -117,9 +117,9 @@ public final class Linter {
       }
 
       @Override
-      public ReadApplication read(SourceTree sources, LintSettings settings) {
+      public ReadApplication read(Project project, LintSettings settings) {
         return ApplicationReader.read(
-            libraries.get(), sources, settings.kafkaVersion(), settings.clients());
+            libraries.get(), project, settings.kafkaVersion(), settings.clients());
       }
     }
   }

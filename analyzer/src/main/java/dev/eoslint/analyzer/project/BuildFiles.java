@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.project.model.BuildSources;
 import dev.eoslint.analyzer.project.model.ResourceFilter;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Folders;
+import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceLayout;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -34,9 +35,11 @@ public final class BuildFiles {
   private final Set<String> moduleFolders = new TreeSet<>();
   private final List<CoverageGap> gaps;
 
-  private BuildFiles(SourceTree tree) {
+  private BuildFiles(SourceTree tree, List<ResolvedModule> resolved) {
     BuildSources sources = new BuildSources(tree);
-    MavenProjects.read(sources).forEach(this::add);
+    new ResolvedProjects(tree.root())
+        .complete(MavenProjects.read(sources), resolved)
+        .forEach(this::add);
     for (SourceFile file : sources.files(FileKind.JAVA)) {
       int end = file.path().indexOf(STANDARD_SOURCES);
       if (end > 0) {
@@ -52,7 +55,11 @@ public final class BuildFiles {
 
   /** Reads the build files of {@code sources}, without those of tests. */
   public static BuildFiles read(SourceTree sources) {
-    return new BuildFiles(sources);
+    return read(sources, List.of());
+  }
+
+  static BuildFiles read(SourceTree sources, List<ResolvedModule> resolved) {
+    return new BuildFiles(sources, resolved);
   }
 
   private void add(BuildProject project) {

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.project;
 
-import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.KafkaVersions;
@@ -26,8 +25,7 @@ public final class ModuleVersions {
   }
 
   /** Reads the versions from build files. */
-  public static ModuleVersions read(
-      BuildFiles buildFiles, ConfigurationFiles files, Modules modules) {
+  public static ModuleVersions read(BuildFiles buildFiles, Modules modules) {
     return new ModuleVersions(modules, buildFiles, KafkaVersionDetection.detect(buildFiles));
   }
 

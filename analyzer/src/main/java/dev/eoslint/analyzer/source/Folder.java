@@ -9,14 +9,12 @@ import java.nio.file.Path;
  *
  * @param path its path inside the root
  * @param location its absolute path
- * @param test whether all that lies in it belongs to tests
- * @param ignores the rules that hold for its entries, as far as they are known
+ * @param ignores the rules of the folders above it
  */
-record Folder(TreePath path, Path location, boolean test, GitIgnores ignores) {
+record Folder(TreePath path, Path location, Scope scope, GitIgnores ignores) {
 
-  /** Returns the same folder with other rules. */
-  Folder with(GitIgnores known) {
-    return new Folder(path, location, test, known);
+  Folder with(Scope other) {
+    return new Folder(path, location, other, ignores);
   }
 
   /** Returns the name of the folder, empty for the root of the file system. */

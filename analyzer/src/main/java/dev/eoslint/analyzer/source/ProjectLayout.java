@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source;
 
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -9,7 +10,7 @@ import java.util.regex.Pattern;
 final class ProjectLayout {
 
   /** The name of the folder that holds the source sets of a module. */
-  static final String SOURCE_FOLDER = "src";
+  private static final String SOURCE_FOLDER = "src";
 
   /** Never sources of an application, wherever they stand. */
   private static final Set<String> NEVER_READ =
@@ -30,11 +31,14 @@ final class ProjectLayout {
           ".venv",
           ".vscode",
           "archetype-resources",
+          "node_modules");
+
+  private static final Set<String> GENERATED =
+      Set.of(
           "generated",
           "generated-sources",
           "generated-src",
           "generated-test-sources",
-          "node_modules",
           "src-gen",
           "src-generated");
 
@@ -58,17 +62,31 @@ final class ProjectLayout {
 
   private static final Set<String> TEST_WORDS = Set.of("it", "inttest", "test", "tests");
 
-  /** Endings of files that lie in source trees in great numbers and are never folders. */
-  private static final Set<String> NEVER_A_FOLDER =
-      Set.of(
-          "avsc", "bat", "class", "cmd", "conf", "cpp", "css", "csv", "gif", "go", "gz", "h",
-          "html", "ico", "jar", "jpg", "js", "jsp", "jsx", "kt", "less", "lock", "log", "map", "md",
-          "pem", "pdf", "php", "png", "proto", "py", "rb", "rs", "rst", "scala", "scss", "sql",
-          "svg", "tf", "ts", "tsx", "ttf", "txt", "vue", "woff", "woff2", "zip");
-
   private static final Pattern WORD_BOUNDARY = Pattern.compile("[-_.]|(?<=[a-z0-9])(?=[A-Z])");
 
   private ProjectLayout() {}
+
+  /** Returns what the name of a subfolder suggests, given all entries of its parent. */
+  static Scope scopeOf(Folder parent, String name, List<String> siblings) {
+    if (GENERATED.contains(name) || (isBuildOutput(name) && isModule(siblings))) {
+      return Scope.SKIPPED;
+    }
+    if (isTestFolder(
+        parent.name(), name, name.startsWith("test") && siblings.contains(SOURCE_FOLDER))) {
+      return Scope.TESTS;
+    }
+    boolean standard =
+        (name.equals("java") || name.equals("resources")) && parent.location().endsWith("src/main");
+    return standard ? Scope.MAIN : Scope.OTHER;
+  }
+
+  /**
+   * Returns whether a folder that is named like build output may be something else when the build
+   * writes elsewhere. IDEs write to {@code bin} and {@code out} whatever the build says.
+   */
+  static boolean mayBeHandWritten(Folder folder) {
+    return folder.name().equals("build") && !Files.exists(folder.location().resolve("classes"));
+  }
 
   /** Returns whether a folder of this name is never read. */
   static boolean isNeverRead(String folder) {
@@ -114,12 +132,6 @@ final class ProjectLayout {
         || file.endsWith("TestCase.java")
         || file.endsWith("ITCase.java")
         || (file.endsWith("IT.java") && !isUpperCase(file.substring(0, file.length() - 5)));
-  }
-
-  /** Returns whether a name is that of a file without asking the file system. */
-  static boolean isNeverAFolder(String name) {
-    int dot = name.lastIndexOf('.');
-    return dot > 0 && NEVER_A_FOLDER.contains(name.substring(dot + 1));
   }
 
   /** {@code EDIT.java} is no test. */

@@ -16,6 +16,7 @@ public final class SourceLayout {
 
   private final Map<String, Role> roles = new HashMap<>();
   private final Set<String> required = new HashSet<>();
+  private final Set<String> withOutput = new HashSet<>();
 
   /** Creates a layout. A folder with several roles gets the first in the order of {@link Role}. */
   public SourceLayout(List<Root> roots) {
@@ -27,7 +28,9 @@ public final class SourceLayout {
         .removeAll(roles.keySet().stream().filter(this::isGenerated).collect(Collectors.toSet()));
     roles.forEach(
         (folder, role) -> {
-          if (role != Role.OUTPUT && role != Role.TESTS) {
+          if (role == Role.OUTPUT) {
+            withOutput.add(Folders.parent(folder));
+          } else if (role != Role.TESTS) {
             required.addAll(Folders.upwardsFrom(folder));
           }
         });
@@ -42,15 +45,12 @@ public final class SourceLayout {
         && roles.get(folder) != Role.OUTPUT;
   }
 
-  /** Returns the innermost declared folder that is or contains {@code path}. */
-  Optional<Root> rootOf(String path) {
-    for (String folder : Folders.upwardsFrom(path)) {
-      Role role = roles.get(folder);
-      if (role != null) {
-        return Optional.of(new Root(folder, role));
-      }
-    }
-    return Optional.empty();
+  Optional<Role> roleOf(String folder) {
+    return Optional.ofNullable(roles.get(folder));
+  }
+
+  boolean declaresOutputIn(String folder) {
+    return withOutput.contains(folder);
   }
 
   /** Returns whether {@code folder} is or contains a module, main sources or resources. */

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  * <p>Left out are folders of version control, editors and build tools, generated code, what {@code
  * .gitignore} files inside the root name, what the request excludes, tests unless the request
  * includes them, binary files and files that are larger than {@link #MAXIMAL_SIZE}. Symbolic links
- * are not followed.
+ * are followed only to files inside the root.
  *
  * <p>The result depends on the files alone, not on the order in which the file system or several
  * threads deliver them. A tree can be used from several threads.
@@ -32,10 +32,6 @@ public final class SourceTree {
 
   /** How large a file can be to be analysed, in bytes. */
   public static final int MAXIMAL_SIZE = 8 << 20;
-
-  private static final Comparator<ScannedFile> ORDER =
-      Comparator.comparing((ScannedFile scanned) -> scanned.file().path())
-          .thenComparing(scanned -> scanned.file().test());
 
   private final Path root;
   private final List<SourceFile> files;
@@ -46,7 +42,7 @@ public final class SourceTree {
   private final Map<String, List<SourceFile>> javaFilesByWord = new ConcurrentHashMap<>();
   private final WordIndex wordIndex;
 
-  private SourceTree(Path root, List<ScannedFile> scanned, Notices notices) {
+  SourceTree(Path root, List<ScannedFile> scanned, Notices notices) {
     this.root = root;
     this.notices = notices;
     this.texts = new ConcurrentHashMap<>();
@@ -82,24 +78,7 @@ public final class SourceTree {
    * be read becomes a notice.
    */
   public static SourceTree read(SourceRequest request) {
-    Notices notices = new Notices();
-    TriggerScan scan = new TriggerScan(request.triggerWords(), notices);
-    List<ScannedFile> files = new ArrayList<>(scan.read(new FolderWalk(request, notices).walk()));
-    files.sort(ORDER);
-    return new SourceTree(request.root(), withoutRepetitions(files), notices);
-  }
-
-  /** Of a file that several inputs lead to, keeps the one that is no test if there is one. */
-  private static List<ScannedFile> withoutRepetitions(List<ScannedFile> sorted) {
-    List<ScannedFile> unique = new ArrayList<>(sorted.size());
-    String last = "";
-    for (ScannedFile scanned : sorted) {
-      if (!scanned.file().path().equals(last)) {
-        unique.add(scanned);
-        last = scanned.file().path();
-      }
-    }
-    return unique;
+    return new SourceReader(request).read(SourceLayout.NONE);
   }
 
   /** Returns a view of some of this tree's files. It shares texts, index and notices with it. */

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
 import dev.eoslint.analyzer.frontend.java.JavaFrontend;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.rule.PageText;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
@@ -104,7 +105,8 @@ public final class SampleProject {
     public void prepare() {}
 
     @Override
-    public ReadApplication read(SourceTree sources, LintSettings settings) {
+    public ReadApplication read(Project project, LintSettings settings) {
+      SourceTree sources = project.sources();
       texts.clear();
       JavaFrontend frontend = new JavaFrontend(sources);
       sources.mattering(FileKind.JAVA).forEach(frontend::parse);

@@ -41,6 +41,11 @@ final class GradleVersionDetectionTest {
   @ValueSource(
       strings = {
         "dependencies { implementation 'org.apache.kafka:kafka-clients:3.6.2' }",
+        "dependencies { testImplementation 'org.apache.kafka:kafka-clients:3.9.0'\n"
+            + "api 'org.apache.kafka:kafka-clients:3.6.2' }",
+        "ext.versions = [kafka: '3.6.2']\n"
+            + "dependencies { api \"org.apache.kafka:kafka-clients:$versions.kafka\" }",
+        "dependencies { api('org.apache.kafka:kafka-clients') { version { strictly '3.6.2' } } }",
         "dependencies { implementation(\"org.apache.kafka:kafka-clients:3.6.2\") }",
         "def kafkaVersion = '3.6.2'\n"
             + "dependencies { implementation \"org.apache.kafka:kafka-clients:$kafkaVersion\" }",
@@ -194,6 +199,7 @@ final class GradleVersionDetectionTest {
             + " \"kafka\" } }",
         "kafka-clients = { group = \"org.apache.kafka\", name = \"kafka-clients\", version ="
             + " \"3.7.2\" }",
+        "kafka-clients = { module = 'org.apache.kafka:kafka-clients', version.ref = 'kafka' }",
         "kafka_clients = \"org.apache.kafka:kafka-clients:3.7.2\" # the client",
         "kafka-clients = { module = \"org.apache.kafka:kafka-clients\", version = { strictly ="
             + " \"[3,4[\", prefer = \"3.7.2\" } }"

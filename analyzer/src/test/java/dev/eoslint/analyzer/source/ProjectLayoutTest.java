@@ -85,13 +85,4 @@ final class ProjectLayoutTest {
     assertThat(ProjectLayout.isModule(List.of("app.iml", "out"))).isTrue();
     assertThat(ProjectLayout.isModule(List.of("in", "out"))).isFalse();
   }
-
-  @Test
-  void knowsFilesThatAreNeverFolders() {
-    assertThat(ProjectLayout.isNeverAFolder("logo.png")).isTrue();
-    assertThat(ProjectLayout.isNeverAFolder("sql")).isFalse();
-    assertThat(ProjectLayout.isNeverAFolder(".map")).isFalse();
-    assertThat(ProjectLayout.isNeverAFolder("com.acme.relay")).isFalse();
-    assertThat(ProjectLayout.isNeverAFolder("v1.2")).isFalse();
-  }
 }

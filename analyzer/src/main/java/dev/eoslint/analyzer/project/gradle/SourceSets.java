@@ -25,9 +25,11 @@ final class SourceSets {
 
   SourceSets(String folder) {
     this.folder = folder;
-    roots.add(new Root(folder, Role.MODULE));
+
     add(Role.SOURCES, "src/main/java");
     add(Role.RESOURCES, "src/main/resources");
+    add(Role.TESTS, "src/test/java");
+    add(Role.TESTS, "src/test/resources");
     add(Role.OUTPUT, "build");
   }
 

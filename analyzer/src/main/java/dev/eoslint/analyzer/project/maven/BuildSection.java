@@ -31,15 +31,16 @@ final class BuildSection {
   private final EffectivePom pom;
   private final List<BuildBase> builds;
 
-  /** This parent filters {@code application*} files, and only between at signs. */
-  private final boolean bootParent;
+  /**
+   * Spring Boot's parent filters {@code application*} files, and only between at signs. Any parent
+   * outside the tree may inherit from it.
+   */
+  private final boolean filtersLikeBoot;
 
   BuildSection(EffectivePom pom) {
     this.pom = pom;
     this.builds = pom.lineage().stream().flatMap(BuildSection::buildsOf).toList();
-    this.bootParent =
-        pom.externalParentVersion("org.springframework.boot:spring-boot-starter-parent")
-            .isPresent();
+    this.filtersLikeBoot = pom.externalParent().isPresent();
   }
 
   private static Stream<BuildBase> buildsOf(Pom pom) {
@@ -71,11 +72,7 @@ final class BuildSection {
             roots(Role.RESOURCES, resources().stream().map(Resource::getDirectory)),
             roots(Role.TESTS, directory(Build::getTestSourceDirectory, "src/test/java")),
             roots(Role.TESTS, addedSources("add-test-source")),
-            roots(
-                Role.TESTS,
-                declared(BuildBase::getTestResources).stream()
-                    .map(Resource::getDirectory)
-                    .filter(path -> path.contains("test"))))
+            roots(Role.TESTS, testResources()))
         .flatMap(Function.identity())
         .toList();
   }
@@ -122,6 +119,15 @@ final class BuildSection {
         .toList();
   }
 
+  /** Tests often borrow folders such as {@code config}, which remain part of the application. */
+  private Stream<String> testResources() {
+    return Stream.concat(
+        Stream.of("src/test/resources"),
+        declared(BuildBase::getTestResources).stream()
+            .map(Resource::getDirectory)
+            .filter(path -> path.contains("test")));
+  }
+
   private List<Resource> resources() {
     List<Resource> declared = declared(BuildBase::getResources);
     if (!declared.isEmpty()) {
@@ -129,7 +135,7 @@ final class BuildSection {
     }
     Resource standard = new Resource();
     standard.setDirectory(RESOURCES);
-    standard.setFiltering(bootParent);
+    standard.setFiltering(filtersLikeBoot);
     standard.addInclude("**/application*.*");
     return List.of(standard);
   }
@@ -158,9 +164,9 @@ final class BuildSection {
         resourceOption("useDefaultDelimiters")
             .findFirst()
             .map(Boolean::parseBoolean)
-            .orElse(!bootParent);
+            .orElse(!filtersLikeBoot);
     List<String> custom = resourceOption("delimiters/delimiter").toList();
-    if (custom.isEmpty() && bootParent) {
+    if (custom.isEmpty() && filtersLikeBoot) {
       custom = List.of(pom.property("resource.delimiter").orElse("@"));
     }
     List<Delimiter> delimiters = new ArrayList<>();

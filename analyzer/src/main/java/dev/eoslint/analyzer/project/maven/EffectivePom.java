@@ -98,11 +98,13 @@ record EffectivePom(List<Pom> lineage) {
     return Optional.empty();
   }
 
+  Optional<Parent> externalParent() {
+    return lineage.get(lineage.size() - 1).parent();
+  }
+
   /** Returns the version of the first parent outside the tree, if it has these coordinates. */
   Optional<String> externalParentVersion(String coordinates) {
-    return lineage
-        .get(lineage.size() - 1)
-        .parent()
+    return externalParent()
         .filter(parent -> coordinates.equals(parent.getGroupId() + ":" + parent.getArtifactId()))
         .map(Parent::getVersion)
         .map(this::expand);

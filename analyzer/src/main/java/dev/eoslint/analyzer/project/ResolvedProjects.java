@@ -1,0 +1,75 @@
+package dev.eoslint.analyzer.project;
+
+import dev.eoslint.analyzer.project.model.BuildProject;
+import dev.eoslint.analyzer.project.version.Libraries;
+import dev.eoslint.analyzer.source.ResolvedModule;
+import dev.eoslint.analyzer.source.SourceLayout.Role;
+import dev.eoslint.analyzer.source.SourceLayout.Root;
+import dev.eoslint.analyzer.source.ignore.TreePath;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** Completes the projects from build files with what the running build tool has resolved. */
+final class ResolvedProjects {
+  private final Path root;
+
+  ResolvedProjects(Path root) {
+    this.root = root;
+  }
+
+  Collection<BuildProject> complete(List<BuildProject> declared, List<ResolvedModule> resolved) {
+    Map<String, BuildProject> projects = new TreeMap<>();
+    declared.forEach(project -> projects.put(project.folder(), project));
+    for (ResolvedModule module : resolved) {
+      relative(module.folder())
+          .ifPresent(
+              folder ->
+                  projects.put(
+                      folder,
+                      merge(projects.getOrDefault(folder, BuildProject.unknown(folder)), module)));
+    }
+    return projects.values();
+  }
+
+  private BuildProject merge(BuildProject project, ResolvedModule module) {
+    // Maven knows the roots that plugins add only once they have run, so the declared ones stay.
+    List<Root> roots = new ArrayList<>(project.roots());
+    roots.addAll(roots(module.sourceRoots(), Role.SOURCES));
+    roots.addAll(roots(module.testRoots(), Role.TESTS));
+    roots.addAll(roots(List.of(module.output()), Role.OUTPUT));
+    Libraries libraries =
+        Libraries.of(
+            module.dependencies().keySet(),
+            artifact ->
+                Optional.ofNullable(module.dependencies().get(artifact))
+                    .or(() -> Optional.ofNullable(module.managedVersions().get(artifact))),
+            UnaryOperator.identity());
+    return new BuildProject(
+        project.folder(),
+        project.names(),
+        project.aggregator(),
+        project.projectDependencies(),
+        libraries,
+        List.copyOf(roots),
+        project.filters());
+  }
+
+  private List<Root> roots(List<Path> locations, Role role) {
+    return locations.stream()
+        .flatMap(location -> relative(location).stream())
+        .map(folder -> new Root(folder, role))
+        .toList();
+  }
+
+  private Optional<String> relative(Path location) {
+    return Optional.of(location.normalize())
+        .filter(path -> path.startsWith(root))
+        .map(path -> TreePath.of(root, path).toString());
+  }
+}

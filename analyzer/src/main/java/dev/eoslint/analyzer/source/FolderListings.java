@@ -1,0 +1,227 @@
+package dev.eoslint.analyzer.source;
+
+import dev.eoslint.analyzer.source.ignore.Excludes;
+import dev.eoslint.analyzer.source.ignore.GitIgnore;
+import dev.eoslint.analyzer.source.ignore.GitIgnores;
+import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.index.FileBuffer;
+import dev.eoslint.analyzer.source.index.FileBytes;
+import dev.eoslint.analyzer.source.path.FileNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Lists each folder once, without what is ignored or excluded. Entries have the scope that their
+ * names suggest.
+ *
+ * <p>Symbolic links to files inside the root are followed. A linked folder is found under its own
+ * path, and nothing outside the root is read.
+ */
+final class FolderListings {
+
+  /** How many folders are worth a thread that lists them. */
+  private static final int FOLDERS_PER_THREAD = 4;
+
+  private final SourceRequest request;
+  private final Excludes excludes;
+  private final Notices notices;
+  private final Map<String, Listing> listed = new ConcurrentHashMap<>();
+
+  FolderListings(SourceRequest request, Notices notices) {
+    this.request = request;
+    this.excludes = new Excludes(request.excludes());
+    this.notices = notices;
+  }
+
+  Listing inputs() {
+    Listing inputs = new Listing();
+    request.inputs().forEach(input -> start(input, inputs));
+    return inputs;
+  }
+
+  /** Lists folders in parallel. */
+  void prefetch(List<Folder> folders) {
+    Workers.map(
+        folders.stream().filter(folder -> !listed.containsKey(folder.path().toString())).toList(),
+        FOLDERS_PER_THREAD,
+        this::of);
+  }
+
+  Listing of(Folder folder) {
+    return listed.computeIfAbsent(folder.path().toString(), path -> list(folder));
+  }
+
+  private void start(Path input, Listing found) {
+    TreePath path = TreePath.of(request.root(), input);
+    try {
+      BasicFileAttributes attributes = Files.readAttributes(input, BasicFileAttributes.class);
+      if (!liesInRoot(input)) {
+        notices.incomplete(path.toString(), Notices.INPUT_OUTSIDE_ROOT);
+      } else if (excludes.excludesFolderAbove(path)) {
+        return;
+      } else if (attributes.isDirectory()) {
+        addFolder(new Folder(path, input, Scope.OTHER, gitIgnoresAbove(path)), found);
+      } else if (attributes.isRegularFile()) {
+        addFile(path, input, liesInTests(path), attributes.size(), Optional.empty(), found);
+      }
+    } catch (IOException unreadable) {
+      notices.incomplete(path.toString(), Notices.INPUT_UNREADABLE);
+    }
+  }
+
+  private boolean liesInRoot(Path location) throws IOException {
+    return location.toRealPath().startsWith(request.root().toRealPath());
+  }
+
+  private GitIgnores gitIgnoresAbove(TreePath path) {
+    GitIgnores ignores = GitIgnores.NONE;
+    for (int length = 0; length < path.length(); length++) {
+      TreePath folder = path.start(length);
+      ignores =
+          withGitIgnoreOf(folder, FileNames.resolve(request.root(), folder.toString()), ignores);
+    }
+    return ignores;
+  }
+
+  private GitIgnores withGitIgnoreOf(TreePath folder, Path location, GitIgnores above) {
+    Path file = location.resolve(GitIgnore.FILE_NAME);
+    if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      return above;
+    }
+    try {
+      FileBytes bytes = new FileBuffer().read(file, Files.size(file), SourceTree.MAXIMAL_SIZE);
+      return above.with(GitIgnore.parse(folder.length(), DecodedText.of(bytes).content()));
+    } catch (IOException unreadable) {
+      notices.note(folder.child(GitIgnore.FILE_NAME).toString(), Notices.IGNORE_FILE_UNREADABLE);
+      return above;
+    }
+  }
+
+  private static boolean liesInTests(TreePath path) {
+    for (int index = 1; index < path.length() - 1; index++) {
+      if (ProjectLayout.isTestFolder(path.name(index - 1), path.name(index), false)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Listing list(Folder folder) {
+    Listing listing = new Listing();
+    List<Path> locations;
+    try {
+      locations = FileNames.list(folder.location());
+    } catch (IOException unreadable) {
+      notices.incomplete(folder.path().toString(), Notices.FOLDER_UNREADABLE);
+      return listing;
+    }
+    List<String> entries = locations.stream().map(FileNames::name).toList();
+    GitIgnores ignores =
+        entries.contains(GitIgnore.FILE_NAME)
+            ? withGitIgnoreOf(folder.path(), folder.location(), folder.ignores())
+            : folder.ignores();
+    Set<String> libraries = LibrarySources.in(folder);
+    for (Path location : locations) {
+      String name = FileNames.name(location);
+      if (!ProjectLayout.isNeverRead(name) && !libraries.contains(name)) {
+        addEntry(folder, location, entries, ignores, listing);
+      }
+    }
+    return listing;
+  }
+
+  private void addEntry(
+      Folder folder, Path location, List<String> siblings, GitIgnores ignores, Listing listing) {
+    String name = FileNames.name(location);
+    TreePath path = folder.path().child(name);
+    try {
+      BasicFileAttributes attributes =
+          Files.readAttributes(location, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+      boolean irrelevant = attributes.isRegularFile() && FileKind.of(name).isEmpty();
+      if (irrelevant || ignores.ignores(path, attributes.isDirectory())) {
+        return;
+      }
+      if (attributes.isDirectory()) {
+        addFolder(
+            new Folder(path, location, ProjectLayout.scopeOf(folder, name, siblings), ignores),
+            listing);
+      } else if (attributes.isRegularFile()) {
+        addFile(path, location, false, attributes.size(), Optional.empty(), listing);
+      } else if (attributes.isSymbolicLink()) {
+        addLink(path, location, listing);
+      }
+    } catch (IOException unreadable) {
+      tellUnreadable(path, name, Notices.FILE_UNREADABLE);
+    }
+  }
+
+  private void tellUnreadable(TreePath path, String name, String message) {
+    boolean likelyFolder = name.indexOf('.') < 0;
+    if (likelyFolder || FileKind.of(name).isPresent()) {
+      notices.incomplete(path.toString(), message);
+    } else {
+      notices.note(path.toString(), message);
+    }
+  }
+
+  private void addFolder(Folder folder, Listing listing) {
+    if (!excludes.excludesFolder(folder.path())) {
+      listing.folders.add(folder);
+    }
+  }
+
+  private void addFile(
+      TreePath path,
+      Path location,
+      boolean inTests,
+      long size,
+      Optional<String> target,
+      Listing listing) {
+    String name = path.name(path.length() - 1);
+    Optional<FileKind> kind = FileKind.of(name);
+    boolean test = inTests || ProjectLayout.isTestFile(name);
+    if (kind.isPresent() && !excludes.excludesFile(path)) {
+      listing.files.add(
+          new FoundFile(
+              path, location, kind.get(), test ? Scope.TESTS : Scope.OTHER, size, target));
+    }
+  }
+
+  private void addLink(TreePath path, Path location, Listing listing) throws IOException {
+    boolean relevant = FileKind.of(path.toString()).isPresent() || Files.isDirectory(location);
+    boolean excluded = excludes.excludesFile(path) || excludes.excludesFolder(path);
+    if (!relevant || excluded) {
+      return;
+    }
+    if (!leadsIntoRoot(location)) {
+      notices.note(path.toString(), Notices.LINK_OUTSIDE_ROOT);
+    } else if (Files.isRegularFile(location)) {
+      TreePath target = TreePath.of(request.root().toRealPath(), location.toRealPath());
+      addFile(path, location, false, Files.size(location), Optional.of(target.toString()), listing);
+    }
+  }
+
+  private boolean leadsIntoRoot(Path link) {
+    try {
+      return liesInRoot(link);
+    } catch (IOException leadsToNothing) {
+      return false;
+    }
+  }
+
+  /** What a folder holds. */
+  record Listing(List<Folder> folders, List<FoundFile> files) {
+    Listing() {
+      this(new ArrayList<>(), new ArrayList<>());
+    }
+  }
+}
