@@ -1,6 +1,7 @@
 def log = new File(basedir, 'build.log').text
 
 assert log =~ /(?m)^\[WARNING] .+PriceRelay\.java:\[27,31] hardcoded-transactional-id: /
+assert log =~ /PriceFeed\.java.+weak-defaults-on-old-client/
 assert log.count('BUILD SUCCESS') == 3
 assert new File(basedir, 'target/eoslint/eoslint.sarif').file
 

@@ -9,6 +9,15 @@
 
   <description>An application whose build does not bind the goal.</description>
 
+  <dependencies>
+    <!-- Only Maven knows which kafka-clients this brings. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-api</artifactId>
+      <version>2.8.2</version>
+    </dependency>
+  </dependencies>
+
   <build>
     <pluginManagement>
       <plugins>

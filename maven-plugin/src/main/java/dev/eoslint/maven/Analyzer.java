@@ -55,9 +55,10 @@ final class Analyzer {
     Linter linter = new Linter(BuiltInRules.ruleSet());
     Path root = root();
     LintSettings settings = options.over(settingsFile(options.config(), root, linter));
-    LintResult result = linter.lint(new LintRequest(root, List.of(root), settings));
+    LintResult result =
+        linter.lint(new LintRequest(root, List.of(root), settings, reactor.resolved()));
     if (!sees(result)) {
-      result = linter.lint(new LintRequest(root, reactor.folders(), settings));
+      result = linter.lint(new LintRequest(root, reactor.folders(), settings, reactor.resolved()));
     }
     return new BuildAnalysis(
         result, reactor, settings, Duration.ofNanos(System.nanoTime() - start));
@@ -65,7 +66,7 @@ final class Analyzer {
 
   private Path root() throws MojoExecutionException {
     try {
-      return ProjectRoot.of(reactor.folders());
+      return ProjectRoot.of(reactor.folders(), reactor.parentFolders());
     } catch (IllegalArgumentException differentDrives) {
       throw new MojoExecutionException(
           "The modules of the build have no common folder. " + differentDrives.getMessage(),

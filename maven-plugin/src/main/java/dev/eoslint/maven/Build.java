@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.project.MavenProject;
+import org.apache.maven.project.ProjectDependenciesResolver;
 
 /** What the goal asks Maven about the build that it runs in. */
 final class Build {
@@ -19,10 +20,12 @@ final class Build {
 
   private final MavenSession session;
   private final MojoExecution execution;
+  private final ProjectDependenciesResolver resolver;
 
-  Build(MavenSession session, MojoExecution execution) {
+  Build(MavenSession session, MojoExecution execution, ProjectDependenciesResolver resolver) {
     this.session = session;
     this.execution = execution;
+    this.resolver = resolver;
   }
 
   /** Returns the version of this plugin. */
@@ -65,7 +68,21 @@ final class Build {
         modules.add(module(project, Role.KEEPS_SILENT));
       }
     }
-    return new Reactor(modules);
+    return new Reactor(
+        modules, new ModuleResolver(session, resolver).resolveAll(), parentFolders());
+  }
+
+  /** A parent from a repository has no file, or one that ends in {@code .pom}. */
+  private List<Path> parentFolders() throws IOException {
+    List<Path> folders = new ArrayList<>();
+    MavenProject parent = session.getTopLevelProject().getParent();
+    while (parent != null
+        && parent.getFile() != null
+        && !parent.getFile().getName().endsWith(".pom")) {
+      folders.add(parent.getBasedir().toPath().toRealPath());
+      parent = parent.getParent();
+    }
+    return folders;
   }
 
   /** Links are resolved, as in the paths of the analysis. */

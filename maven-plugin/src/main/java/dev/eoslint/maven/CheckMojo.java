@@ -21,6 +21,7 @@ import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
+import org.apache.maven.project.ProjectDependenciesResolver;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +30,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The application is everything below the root of the project: the nearest folder, from the
  * common folder of the modules upwards, that holds <code>.eoslint.yml</code>, <code>eoslint.yml
- * </code>, <code>.git</code> or <code>.mvn</code>. It is analysed once, by the first module that
- * runs the goal, from the sources as they lie on disk; nothing needs to be compiled and no
- * dependency is resolved. So a producer in one module and its consumer in another are seen
- * together, also when Maven builds modules in parallel or only some of them.
+ * </code>, <code>.git</code> or <code>.mvn</code>, or else the folder of the outermost local parent
+ * POM. It is analysed once, by the first module that runs the goal, from the sources as they lie on
+ * disk; nothing needs to be compiled and no jar is downloaded. So a producer in one module and its
+ * consumer in another are seen together, also when Maven builds modules in parallel or only some of
+ * them.
  *
  * <p>Each module then reports the findings in its own files, and fails on them. Findings in a
  * module that does not know this plugin are reported by the first module that runs the goal. A
@@ -155,10 +157,14 @@ public final class CheckMojo extends AbstractMojo {
 
   /** Creates the goal for one execution in one project. */
   @Inject
-  public CheckMojo(MavenSession session, MavenProject project, MojoExecution execution) {
+  public CheckMojo(
+      MavenSession session,
+      MavenProject project,
+      MojoExecution execution,
+      ProjectDependenciesResolver resolver) {
     this.project = project;
     this.execution = execution;
-    this.build = new Build(session, execution);
+    this.build = new Build(session, execution, resolver);
   }
 
   @Override

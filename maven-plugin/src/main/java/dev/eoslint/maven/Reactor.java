@@ -1,5 +1,6 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.analyzer.source.ResolvedModule;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -14,14 +15,32 @@ final class Reactor {
           .thenComparing(BuildModule::role);
 
   private final List<BuildModule> modules;
+  private final List<ResolvedModule> resolved;
+  private final List<Path> parentFolders;
+
+  Reactor(List<BuildModule> modules) {
+    this(modules, List.of(), List.of());
+  }
 
   /**
    * Creates a reactor.
    *
    * @param modules all modules in build order, also those that are not built this time
+   * @param resolved their source roots and dependencies
+   * @param parentFolders the folders of the local parent POMs of the project that Maven started in
    */
-  Reactor(List<BuildModule> modules) {
+  Reactor(List<BuildModule> modules, List<ResolvedModule> resolved, List<Path> parentFolders) {
     this.modules = List.copyOf(modules);
+    this.resolved = List.copyOf(resolved);
+    this.parentFolders = List.copyOf(parentFolders);
+  }
+
+  List<ResolvedModule> resolved() {
+    return resolved;
+  }
+
+  List<Path> parentFolders() {
+    return parentFolders;
   }
 
   /** Returns the folders of all modules. */

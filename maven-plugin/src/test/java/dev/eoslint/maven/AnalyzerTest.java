@@ -95,6 +95,27 @@ final class AnalyzerTest {
         .containsExactly("hardcoded-transactional-id");
   }
 
+  @Test
+  void findsTheParentWithoutAMarkedRoot() throws Exception {
+    Files.delete(root.resolve(".mvn"));
+    Path module = root.resolve("pricing");
+    Reactor reactor =
+        new Reactor(
+            List.of(new BuildModule("pricing", module, Role.REPORTS)), List.of(), List.of(root));
+
+    BuildAnalysis analysis =
+        new Analyzer(reactor, module)
+            .analyze(
+                new AnalysisOptions(
+                    Optional.empty(),
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty()));
+
+    assertThat(analysis.reported().sources().root()).isEqualTo(root);
+  }
+
   private BuildAnalysis analyze(String module, Optional<String> config)
       throws MojoExecutionException {
     Path location = root.resolve(module);

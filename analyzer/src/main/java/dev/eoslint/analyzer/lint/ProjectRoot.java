@@ -32,6 +32,15 @@ public final class ProjectRoot {
   }
 
   /**
+   * Like {@link #of(List)}, but an unmarked root is widened to contain the folders of parent
+   * projects.
+   */
+  public static Path of(List<Path> inputs, List<Path> parents) {
+    Path root = of(inputs);
+    return isMarked(root) ? root : parents.stream().reduce(root, ProjectRoot::commonFolder);
+  }
+
+  /**
    * Returns the work tree of the Git repository that {@code folder} lies in.
    *
    * @param folder absolute and normalised

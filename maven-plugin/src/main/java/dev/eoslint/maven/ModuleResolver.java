@@ -1,0 +1,133 @@
+package dev.eoslint.maven;
+
+import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.source.ResolvedModule;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.model.Dependency;
+import org.apache.maven.project.DefaultDependencyResolutionRequest;
+import org.apache.maven.project.DependencyResolutionException;
+import org.apache.maven.project.DependencyResolutionResult;
+import org.apache.maven.project.MavenProject;
+import org.apache.maven.project.ProjectDependenciesResolver;
+import org.eclipse.aether.artifact.Artifact;
+import org.eclipse.aether.graph.DependencyNode;
+
+/**
+ * Asks Maven for the source roots and dependency versions of modules. The goal does not declare
+ * {@code requiresDependencyResolution}, which would fail it in a reactor that is not built yet.
+ */
+final class ModuleResolver {
+  private static final String CLIENTS = "org.apache.kafka:kafka-clients";
+  private static final String TEST_SCOPE = "test";
+
+  private final MavenSession session;
+  private final ProjectDependenciesResolver resolver;
+  private final Set<String> reactorArtifacts;
+
+  ModuleResolver(MavenSession session, ProjectDependenciesResolver resolver) {
+    this.session = session;
+    this.resolver = resolver;
+    this.reactorArtifacts =
+        session.getAllProjects().stream()
+            .map(project -> project.getGroupId() + ":" + project.getArtifactId())
+            .collect(Collectors.toSet());
+  }
+
+  /** Describes all modules of the reactor, including those that are not built this time. */
+  List<ResolvedModule> resolveAll() throws IOException {
+    Set<MavenProject> built = new HashSet<>(session.getProjects());
+    List<ResolvedModule> modules = new ArrayList<>();
+    for (MavenProject project : session.getAllProjects()) {
+      modules.add(resolve(project, built.contains(project)));
+    }
+    return modules;
+  }
+
+  private ResolvedModule resolve(MavenProject project, boolean built) throws IOException {
+    Map<String, String> dependencies = versions(project.getDependencies());
+    Map<String, String> managed =
+        project.getDependencyManagement() == null
+            ? Map.of()
+            : versions(project.getDependencyManagement().getDependencies());
+    if (built && !dependencies.isEmpty() && !showsKafkaVersion(dependencies, managed)) {
+      Optional.ofNullable(collect(project).getDependencyGraph())
+          .ifPresent(graph -> addTransitive(graph, dependencies));
+    }
+    dependencies.keySet().removeAll(reactorArtifacts);
+    // The analysis works on real paths, while Maven keeps symbolic links.
+    Path base = project.getBasedir().toPath().toAbsolutePath();
+    Path folder = base.toRealPath();
+    Function<String, Path> real =
+        path ->
+            base.resolve(path).startsWith(base)
+                ? folder.resolve(base.relativize(base.resolve(path)))
+                : base.resolve(path);
+    return new ResolvedModule(
+        folder,
+        project.getCompileSourceRoots().stream().map(real).toList(),
+        project.getTestCompileSourceRoots().stream().map(real).toList(),
+        real.apply(project.getBuild().getDirectory()),
+        dependencies,
+        managed);
+  }
+
+  private static boolean showsKafkaVersion(
+      Map<String, String> dependencies, Map<String, String> managed) {
+    return dependencies.keySet().stream().anyMatch(artifact -> artifact.contains(".kafka:"))
+        && KafkaVersion.parse(dependencies.getOrDefault(CLIENTS, managed.getOrDefault(CLIENTS, "")))
+            .isPresent();
+  }
+
+  /** Builds the dependency graph from POMs; the filter keeps Maven from fetching any jar. */
+  private DependencyResolutionResult collect(MavenProject project) {
+    try {
+      return resolver.resolve(
+          new DefaultDependencyResolutionRequest(project, session.getRepositorySession())
+              .setResolutionFilter((node, parents) -> false));
+    } catch (DependencyResolutionException incomplete) {
+      return incomplete.getResult();
+    }
+  }
+
+  /**
+   * Goes breadth first: an incomplete graph may still hold conflicts, and the nearest version wins.
+   */
+  private static void addTransitive(DependencyNode graph, Map<String, String> dependencies) {
+    Set<String> seen = new HashSet<>();
+    Deque<DependencyNode> pending = new ArrayDeque<>(graph.getChildren());
+    while (!pending.isEmpty()) {
+      DependencyNode node = pending.remove();
+      Artifact artifact = node.getArtifact();
+      String coordinates = artifact.getGroupId() + ":" + artifact.getArtifactId();
+      if (!TEST_SCOPE.equals(node.getDependency().getScope()) && seen.add(coordinates)) {
+        dependencies.put(coordinates, artifact.getBaseVersion());
+        pending.addAll(node.getChildren());
+      }
+    }
+  }
+
+  private static Map<String, String> versions(List<Dependency> dependencies) {
+    Map<String, String> versions = new HashMap<>();
+    for (Dependency each : dependencies) {
+      if (each.getVersion() != null
+          && !TEST_SCOPE.equals(each.getScope())
+          && !"test".equals(each.getClassifier())) {
+        versions.putIfAbsent(each.getGroupId() + ":" + each.getArtifactId(), each.getVersion());
+      }
+    }
+    return versions;
+  }
+}
