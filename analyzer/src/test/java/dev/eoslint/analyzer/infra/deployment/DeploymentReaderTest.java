@@ -7,8 +7,11 @@ import static dev.eoslint.analyzer.infra.deployment.SampleManifests.read;
 import static dev.eoslint.analyzer.infra.deployment.SampleManifests.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.model.Deployment;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.TreeOnDisk;
+import dev.eoslint.analyzer.source.Notice;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,6 +24,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class DeploymentReaderTest {
 
   @TempDir private Path folder;
+
+  @ParameterizedTest
+  @CsvSource({
+    "sketches/docker-compose.yml, services:",
+    "k8s/app.yaml, kind: Deployment",
+    "chart/values.yaml, app:"
+  })
+  void malformedFileIsAGapInsteadOfANotice(String file, String firstLine) {
+    TreeOnDisk tree =
+        tree("orders")
+            .with("chart/Chart.yaml", "name: orders")
+            .with(file, firstLine + "\ntitle: \"the \"old\" barn\"\n");
+    Notice own = new Notice(Notice.Level.INCOMPLETE, Site.startOf(file), "Malformed.");
+    Notice other = new Notice(Notice.Level.INCOMPLETE, Site.startOf("A.java"), "Malformed.");
+
+    Deployments deployments =
+        DeploymentReader.read(new ConfigurationFiles(tree.sources()), tree.modules());
+
+    assertThat(deployments.gaps()).extracting(gap -> gap.site().file()).containsExactly(file);
+    assertThat(deployments.withoutGaps(List.of(own, other))).containsExactly(other);
+  }
 
   @ParameterizedTest
   @ValueSource(

@@ -1,0 +1,118 @@
+package dev.eoslint.analyzer.coverage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.analysis.ApplicationReader;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.source.SourceRequest;
+import dev.eoslint.analyzer.source.SourceTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class UnsupportedCodeTest {
+
+  private static final String KOTLIN =
+      "package com.acme\nimport org.springframework.kafka.core.KafkaTemplate";
+
+  @TempDir private Path root;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          A.kt | import org.apache.kafka.clients.producer.* | Kotlin
+          A.scala | import fs2.kafka.{KafkaConsumer, Acks} | Scala
+          A.groovy | import org.apache.kafka.streams.KafkaStreams | Groovy
+          A.java | import org.apache.flink.connector.kafka.sink.KafkaSink; | Apache Flink
+          A.java | import reactor.kafka.sender.*; class A { KafkaSender s; } | Reactor Kafka
+          A.java | import io.vertx.kafka.client.consumer.KafkaConsumer; | Vert.x
+          sink.json | {"config": {"connector.class": "io.acme.JdbcSink"}} | Kafka Connect
+          sink.properties | connector.class=FileStreamSink | Kafka Connect
+          sink.yaml | kind: KafkaConnector | Kafka Connect
+          application.properties | mp.messaging.incoming.a.connector=smallrye-kafka | Quarkus
+          application.yml | spring: {cloud.stream: {kafka.binder.brokers: a}} | Spring Cloud Stream
+          """)
+  void namesTheLanguageOrFramework(String file, String content, String name) throws IOException {
+    write(file, content);
+
+    assertThat(gaps(path -> true))
+        .singleElement()
+        .extracting(CoverageGap::reason)
+        .asString()
+        .startsWith(name);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          A.kt | /* ; import org.apache.kafka.clients.Admin */
+          A.kt | val text = "; import org.apache.kafka.clients.Admin"
+          A.kt | package com.acme.web; import com.acme.kafka.Order
+          src/test/kotlin/A.kt | import org.apache.kafka.clients.Admin
+          A.java | import com.acme.KafkaSink; // like org.apache.flink
+          A.java | import org.apache.camel.builder.RouteBuilder;
+          a.properties | !connector.class=org.apache.kafka.Sink
+          application.properties | logging.level.org.apache.camel.component.kafka=INFO
+          """)
+  void ignoresLookalikes(String file, String content) throws IOException {
+    write(file, content);
+
+    assertThat(gaps(path -> true)).isEmpty();
+  }
+
+  @Test
+  void brokerNeutralFrameworkNeedsItsKafkaArtifact() throws IOException {
+    String binder = "<artifactId>spring-cloud-stream-binder-kafka</artifactId>";
+    write("a/pom.xml", binder);
+    write("b/pom.xml", "<!-- " + binder + " -->");
+    write("a/application.properties", "spring.cloud.stream.bindings.in.destination=orders");
+    write("b/application.properties", "spring.cloud.stream.bindings.in.destination=orders");
+
+    assertThat(gaps(path -> true))
+        .extracting(gap -> gap.site().file())
+        .containsExactly("a/application.properties");
+  }
+
+  @Test
+  void moduleGetsOneGapAtItsFirstReportedFile() throws IOException {
+    write("a/build.gradle", "");
+    write("a/A.kt", KOTLIN);
+    write("a/B.kt", KOTLIN);
+    write("b/C.kt", KOTLIN);
+
+    assertThat(gaps(path -> true))
+        .extracting(gap -> gap.site().toString())
+        .containsExactly("a/A.kt:2:1", "b/C.kt:2:1");
+    assertThat(gaps(path -> true).get(0).reason()).contains("2 files");
+    assertThat(gaps("a/B.kt"::equals))
+        .extracting(gap -> gap.site().file())
+        .containsExactly("a/B.kt");
+  }
+
+  private void write(String file, String content) throws IOException {
+    Files.createDirectories(root.resolve(file).resolveSibling(""));
+    Files.writeString(root.resolve(file), content);
+  }
+
+  private List<CoverageGap> gaps(Predicate<String> reported) {
+    return UnsupportedCode.gaps(
+        SourceTree.read(
+            new SourceRequest(
+                root,
+                List.of(root),
+                List.of(),
+                UnsupportedCode.addTriggersTo(ApplicationReader.triggerWords()),
+                false)),
+        reported);
+  }
+}

@@ -1,0 +1,91 @@
+package dev.eoslint.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.cli.Call.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class CheckCoverageTest {
+
+  private SampleFolder shop;
+
+  @BeforeEach
+  void createProject(@TempDir Path parent) throws IOException {
+    shop = SampleFolder.create(parent);
+  }
+
+  @Test
+  void kotlinProjectIsToldThatItWasNotChecked() throws IOException {
+    useKotlin();
+
+    Outcome outcome = check();
+
+    assertThat(outcome.exitCode()).isZero();
+    assertThat(outcome.err())
+        .contains("1 coverage gap (unsupported language: 1)", "--show-gaps")
+        .doesNotContain("Nothing here uses Kafka", "No findings.", "Relay.kt");
+  }
+
+  @Test
+  void listsGapsInEveryFormat() throws IOException {
+    useKotlin();
+
+    assertThat(check("--show-gaps").err()).startsWith("Relay.kt:1:1: gap: Kotlin is not");
+    assertThat(check("--format=json").out())
+        .contains("\"kind\": \"unsupported-language\"", "\"usesKafka\": true");
+    assertThat(check("--format=sarif").out())
+        .contains("coverage-gap/unsupported-language", "\"executionSuccessful\": true");
+  }
+
+  @Test
+  void gapsFailTheRunOnRequest() throws IOException {
+    assertThat(check("--fail-on-gaps").exitCode()).isZero();
+    useKotlin();
+    assertThat(check("--fail-on-gaps").exitCode()).isOne();
+    shop.write(".eoslint.yml", "failOnGaps: true");
+    assertThat(check().exitCode()).isOne();
+  }
+
+  @Test
+  void malformedApplicationFileIsAGapAndMakesTheRunIncomplete() throws IOException {
+    shop.write("src/main/resources/application.yml", "services:\nkafka: \"the \"old\" barn\"\n");
+
+    Outcome outcome = check();
+
+    assertThat(outcome.err()).contains("1 coverage gap (unreadable file: 1)");
+    assertThat(outcome.exitCode()).isEqualTo(3);
+  }
+
+  @Test
+  void countsClientsAndThoseWithUnknownSettings() throws IOException {
+    shop.write(
+        "Relay.java",
+        """
+        import java.util.Map;
+        import org.apache.kafka.clients.producer.KafkaProducer;
+        class Relay {
+          public static void main(String[] args) {
+            new KafkaProducer<>(Map.of("bootstrap.servers", System.getenv("BROKERS"))).close();
+            new KafkaProducer<>(com.acme.Vault.load()).close();
+          }
+        }
+        """);
+
+    assertThat(check().err())
+        .contains("Checked 2 producers; the settings of 1 client are not fully known.");
+  }
+
+  private void useKotlin() throws IOException {
+    Files.delete(shop.file("Relay.java"));
+    shop.write("Relay.kt", "import org.apache.kafka.clients.producer.KafkaProducer");
+  }
+
+  private Outcome check(String... arguments) {
+    return Call.in(shop.path()).with(SampleRule.silent()).run(arguments);
+  }
+}
