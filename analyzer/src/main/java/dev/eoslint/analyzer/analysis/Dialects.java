@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.analysis;
 
+import dev.eoslint.analyzer.dialect.delivery.DeliveryDialect;
 import dev.eoslint.analyzer.dialect.effect.EffectDialect;
 import dev.eoslint.analyzer.dialect.inject.InjectDialect;
 import dev.eoslint.analyzer.dialect.kafka.KafkaDialect;
@@ -22,7 +23,8 @@ final class Dialects {
           new SpringDialect(),
           new InjectDialect(),
           new TopicDialect(),
-          new EffectDialect());
+          new EffectDialect(),
+          new DeliveryDialect());
 
   private Dialects() {}
 

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.facts;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.DeliveryHazard;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,6 +38,8 @@ public final class FactCollector {
   private final SendingFacts sending = new SendingFacts();
   private final ContainerFacts containers = new ContainerFacts();
   private final Set<CoverageGap> gaps = new TreeSet<>();
+  private final List<Trace> traces = new ArrayList<>(List.of(new Trace()));
+  private final Set<DeliveryHazard> hazards = new LinkedHashSet<>();
   private int execution;
   private Optional<String> program = Optional.empty();
 
@@ -47,6 +50,7 @@ public final class FactCollector {
     signals.clear();
     creations.clear();
     loops.startExecution();
+    traces.add(new Trace());
     execution++;
     program = mainClass;
   }
@@ -78,6 +82,23 @@ public final class FactCollector {
 
   public List<ResendFact> resends() {
     return List.copyOf(resends);
+  }
+
+  /** Returns the trace of the current execution. */
+  public Trace trace() {
+    return traces.get(traces.size() - 1);
+  }
+
+  public List<Trace> traces() {
+    return List.copyOf(traces);
+  }
+
+  public void addHazard(DeliveryHazard hazard) {
+    hazards.add(hazard);
+  }
+
+  public List<DeliveryHazard> hazards() {
+    return List.copyOf(hazards);
   }
 
   /** Returns what is seen of poll loops. */

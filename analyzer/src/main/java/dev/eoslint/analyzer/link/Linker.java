@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.model.ConsumerCommit;
 import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.ConsumerProtocol;
 import dev.eoslint.analyzer.model.CreatedTopic;
+import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.DroppingHandler;
 import dev.eoslint.analyzer.model.GroupCall;
@@ -84,7 +85,8 @@ public final class Linker {
         brokers.topics(),
         brokers.transactionVersions(),
         parts.merge(KafkaApplication::createdTopics, CreatedTopic::site),
-        brokerSettings);
+        brokerSettings,
+        parts.merge(KafkaApplication::hazards, DeliveryHazard::site));
   }
 
   private static TransactionProtocol protocol(Parts<TransactionProtocol> parts) {

@@ -95,7 +95,8 @@ public final class ModelAssembly {
         /* topics= */ List.of(),
         /* transactionVersions= */ List.of(),
         new CreatedTopics(modules).of(facts.topics()),
-        /* brokerSettings= */ List.of());
+        /* brokerSettings= */ List.of(),
+        facts.hazards());
   }
 
   private Resend resend(ResendFact seen) {

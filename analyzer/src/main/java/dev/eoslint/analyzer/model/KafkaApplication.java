@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.model;
 
 import dev.eoslint.analyzer.kafka.ConfigKeys;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * All that is known of the Kafka application in the analysed tree. The modules of a reactor form
@@ -28,6 +29,8 @@ import java.util.List;
  * @param createdTopics the topics that code creates or configures, in the order of the sites
  * @param brokerSettings what files of the tree set for brokers, as far as rules on clients ask, in
  *     path order
+ * @param hazards where a failure loses or duplicates a record under a framework, in the order of
+ *     the sites
  */
 public record KafkaApplication(
     ConfigKeys keys,
@@ -48,7 +51,8 @@ public record KafkaApplication(
     List<DeclaredTopic> topics,
     List<TransactionVersion> transactionVersions,
     List<CreatedTopic> createdTopics,
-    List<Setting> brokerSettings) {
+    List<Setting> brokerSettings,
+    List<DeliveryHazard> hazards) {
 
   /** Copies the lists. */
   public KafkaApplication {
@@ -64,6 +68,56 @@ public record KafkaApplication(
     transactionVersions = List.copyOf(transactionVersions);
     createdTopics = List.copyOf(createdTopics);
     brokerSettings = List.copyOf(brokerSettings);
+    hazards = List.copyOf(hazards);
+  }
+
+  /** Creates an application without hazards. */
+  public KafkaApplication(
+      ConfigKeys keys,
+      KafkaVersions versions,
+      List<Producer> producers,
+      List<Consumer> consumers,
+      List<TransactionScope> transactions,
+      List<Pipeline> pipelines,
+      TransactionProtocol protocol,
+      ConsumerProtocol consuming,
+      PlainConsuming plainConsuming,
+      List<Resend> resends,
+      Sending sending,
+      List<Action.Send> plainSends,
+      StreamsUse streams,
+      List<Deployment> deployments,
+      List<BrokerCluster> clusters,
+      List<DeclaredTopic> topics,
+      List<TransactionVersion> transactionVersions,
+      List<CreatedTopic> createdTopics,
+      List<Setting> brokerSettings) {
+    this(
+        keys,
+        versions,
+        producers,
+        consumers,
+        transactions,
+        pipelines,
+        protocol,
+        consuming,
+        plainConsuming,
+        resends,
+        sending,
+        plainSends,
+        streams,
+        deployments,
+        clusters,
+        topics,
+        transactionVersions,
+        createdTopics,
+        brokerSettings,
+        List.of());
+  }
+
+  /** Returns the hazards of one kind. */
+  public <T extends DeliveryHazard> Stream<T> hazards(Class<T> kind) {
+    return hazards.stream().filter(kind::isInstance).map(kind::cast);
   }
 
   /**

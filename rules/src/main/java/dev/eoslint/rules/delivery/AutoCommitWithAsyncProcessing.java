@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.ListenerProblems;
 import dev.eoslint.rules.setting.AutoCommit;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "auto-commit-with-async-processing",
-    title = "Auto-commit of records that other threads process",
+    title = "Offsets are committed while other threads process the records",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -37,17 +38,19 @@ public final class AutoCommitWithAsyncProcessing implements Rule {
         auto.ifPresent(on -> problems.add(problem(handOver, loop, on)));
       }
     }
+    ListenerProblems.handedOff(application).forEach(problems::add);
     return Consumers.oncePerSite(problems, Problem::site);
   }
 
   private static Problem problem(HandOver handOver, ConsumerLoop loop, AutoCommit auto) {
     Problem problem =
-        Problem.at(
-                handOver.call(),
-                ("Another thread processes the records, but %s. The next 'poll' can commit their"
-                        + " offsets before they are processed, and a stop then loses them; commit"
-                        + " the offsets of records whose tasks have ended instead.")
-                    .formatted(auto.phrase()))
+        Problem.at(handOver.call(), "Another thread processes the records while auto-commit is on.")
+            .withWhy(
+                "A later poll commits their offsets, so a crash loses the records that are still"
+                    + " queued.")
+            .withFix(
+                "Set enable.auto.commit to false, and wait for the tasks of a batch before calling"
+                    + " commitSync().")
             .withRelated(handOver.processing(), "processes a record")
             .withRelated(loop.poll(), "polls on and commits");
     return auto.setting()

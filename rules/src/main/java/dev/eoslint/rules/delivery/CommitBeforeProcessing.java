@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.ListenerProblems;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,7 +20,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "commit-before-processing",
-    title = "Offsets that are committed before their records are processed",
+    title = "Offsets are committed before processing",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -37,20 +38,18 @@ public final class CommitBeforeProcessing implements Rule {
         }
       }
     }
+    ListenerProblems.acknowledgedEarly(application).forEach(problems::add);
     return Consumers.oncePerSite(problems, Problem::site);
   }
 
   private static Problem problem(EarlyCommit commit, ConsumerLoop loop) {
     String message =
         commit.betweenRecords()
-            ? "This commit stands between the records of one batch, but it commits the offsets of"
-                + " the whole batch. The records that are not processed yet are lost when the"
-                + " program stops here; commit behind the last record, or give the offsets of the"
-                + " processed ones."
-            : "The offsets of the polled records are committed before the records are processed."
-                + " Records whose processing fails or is interrupted are not read again and are"
-                + " lost; commit after the processing.";
+            ? "Commit inside the record loop commits the offsets of the whole batch."
+            : "Offsets are committed before their records are processed.";
     return Problem.at(commit.commit(), message)
+        .withWhy("A failure or crash loses the records that are not processed yet.")
+        .withFix("Commit after the last record of the batch is processed.")
         .withRelated(loop.poll(), "polls the records")
         .withRelated(commit.processing(), "processes a record after the commit")
         .withPath(commit.path());

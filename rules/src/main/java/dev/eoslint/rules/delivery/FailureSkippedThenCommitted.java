@@ -9,11 +9,13 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.ListenerProblems;
 import dev.eoslint.rules.setting.AutoCommit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A rule that reports handlers that only report the failure of a record whose offset is committed
@@ -25,7 +27,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "failure-skipped-then-committed",
-    title = "Record that failed and is committed nevertheless",
+    title = "Failed record is skipped",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -48,28 +50,20 @@ public final class FailureSkippedThenCommitted implements Rule {
         auto.ifPresent(on -> problems.putIfAbsent(failure.handler(), automatic(failure, loop, on)));
       }
     }
-    return List.copyOf(problems.values());
+    return Stream.concat(problems.values().stream(), ListenerProblems.skipped(application))
+        .toList();
   }
 
   private static Problem manual(SkippedFailure failure, Site commit) {
-    return Problem.at(
-            failure.handler(),
-            "This handler only reports that the processing of a record failed, and the loop goes on"
-                + " and commits the offsets behind the record. The record is lost; try it again,"
-                + " send it to a dead-letter topic, or stop before the commit.")
+    return skipped(failure, "the loop commits past it")
         .withRelated(failure.processing(), "the call that can fail")
-        .withRelated(commit, "commits behind the record")
+        .withRelated(commit, "commits past the record")
         .withPath(failure.path());
   }
 
   private static Problem automatic(SkippedFailure failure, ConsumerLoop loop, AutoCommit auto) {
     Problem problem =
-        Problem.at(
-                failure.handler(),
-                "This handler only reports that the processing of a record failed, and the loop"
-                    + " polls on while auto-commit is on. The offsets behind the record are"
-                    + " committed and the record is lost; try it again, send it to a dead-letter"
-                    + " topic, or stop the loop.")
+        skipped(failure, "auto-commit moves past it")
             .withRelated(failure.processing(), "the call that can fail")
             .withRelated(loop.poll(), "polls on and commits");
     return auto.setting()
@@ -79,5 +73,15 @@ public final class FailureSkippedThenCommitted implements Rule {
                 problem.withRelated(
                     loop.consumer().creation(), "the consumer, with auto-commit by default"))
         .withPath(failure.path());
+  }
+
+  private static Problem skipped(SkippedFailure failure, String commit) {
+    return Problem.at(
+            failure.handler(), "The failure of a record is only logged, and %s.".formatted(commit))
+        .withWhy(
+            "The record is never read again, so an outage loses every record that fails during it.")
+        .withFix(
+            "Seek back to the record and retry it, or send it to a dead-letter topic and wait for"
+                + " that send.");
   }
 }

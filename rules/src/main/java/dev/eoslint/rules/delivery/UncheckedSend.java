@@ -7,7 +7,9 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.SendProblems;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A rule that reports sends whose failure nobody learns of.
@@ -26,19 +28,21 @@ public final class UncheckedSend implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return application.sending().unchecked().stream()
-        .filter(send -> PlainProducers.isPlain(send.producer()))
-        .filter(send -> !PlainProducers.asksForNoAnswer(send.producer()))
-        .filter(send -> !PlainProducers.hasInterceptors(send.producer()))
-        .map(UncheckedSend::problem)
-        .toList();
+    Stream<Problem> ofClients =
+        application.sending().unchecked().stream()
+            .filter(send -> PlainProducers.isPlain(send.producer()))
+            .filter(send -> !PlainProducers.asksForNoAnswer(send.producer()))
+            .filter(send -> !PlainProducers.hasInterceptors(send.producer()))
+            .map(UncheckedSend::problem);
+    return Stream.concat(ofClients, SendProblems.unconfirmed(application)).toList();
   }
 
   private static Problem problem(UnobservedSend send) {
     boolean telemetry = PlainProducers.sendsTelemetry(send.producer(), send.topic());
     String ignored =
         send.callback().isPresent()
-            ? "The callback of this 'send' does not look at its exception, and the future is dropped"
+            ? "The callback of this 'send' does not look at its exception, and the future is"
+                + " dropped"
             : "The future that 'send' returns is dropped, and no callback is given";
     Problem problem =
         Problem.at(

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.SendProblems;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,6 +45,7 @@ public final class DatabaseCommitInTransaction implements Rule {
           .map(commit -> problem(commit, transaction))
           .forEach(problems::add);
     }
+    SendProblems.settledBeforeCommit(application).forEach(problems::add);
     return problems;
   }
 

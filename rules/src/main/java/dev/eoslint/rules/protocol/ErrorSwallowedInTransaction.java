@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.ListenerProblems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,7 @@ public final class ErrorSwallowedInTransaction implements Rule {
             .ifPresent(problems::add);
       }
     }
+    ListenerProblems.committedAfterFailure(application).forEach(problems::add);
     return problems;
   }
 

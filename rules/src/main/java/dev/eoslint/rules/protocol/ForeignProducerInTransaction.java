@@ -1,6 +1,7 @@
 package dev.eoslint.rules.protocol;
 
 import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionEnd;
@@ -11,6 +12,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.TelemetryNames;
+import dev.eoslint.rules.hazard.SendProblems;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,6 +40,11 @@ public final class ForeignProducerInTransaction implements Rule {
           .map(send -> problem(send, scope))
           .forEach(problems::add);
     }
+    SendProblems.stray(
+            application,
+            DeliveryHazard.StraySend.Reason.PLAIN_PRODUCER,
+            DeliveryHazard.StraySend.Reason.NESTED_TRANSACTION)
+        .forEach(problems::add);
     return problems;
   }
 

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.protocol;
 
+import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.ProducerCall;
@@ -9,8 +10,10 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.SendProblems;
 import dev.eoslint.rules.setting.Keys;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A rule that reports sends of a transactional producer when no transaction is open.
@@ -29,10 +32,15 @@ public final class SendOutsideTransaction implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return application.protocol().calls(ProducerCall.Kind.SEND).stream()
-        .filter(call -> call.isAlways(ProducerState.Ready.class) || isBeforeInitialisation(call))
-        .filter(call -> !application.protocol().mayWaitForBegin(call))
-        .map(SendOutsideTransaction::problem)
+    Stream<Problem> ofClients =
+        application.protocol().calls(ProducerCall.Kind.SEND).stream()
+            .filter(
+                call -> call.isAlways(ProducerState.Ready.class) || isBeforeInitialisation(call))
+            .filter(call -> !application.protocol().mayWaitForBegin(call))
+            .map(SendOutsideTransaction::problem);
+    return Stream.concat(
+            ofClients,
+            SendProblems.stray(application, DeliveryHazard.StraySend.Reason.OTHER_THREAD))
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.protocol;
 
+import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.TransactionEnd;
 import dev.eoslint.analyzer.model.TransactionEnd.Outcome;
@@ -9,8 +10,10 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.SendProblems;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A rule that reports transactions that some way through the code neither commits nor aborts.
@@ -38,11 +41,15 @@ public final class TransactionNotCompleted implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return application.transactions().stream()
-        .filter(scope -> scope.kind() == TransactionScope.Kind.PRODUCER_CALLS)
-        .filter(scope -> !isLeftToCallers(scope))
-        .filter(scope -> !neverBegins(scope, application))
-        .flatMap(scope -> worst(scope, application).stream())
+    Stream<Problem> ofClients =
+        application.transactions().stream()
+            .filter(scope -> scope.kind() == TransactionScope.Kind.PRODUCER_CALLS)
+            .filter(scope -> !isLeftToCallers(scope))
+            .filter(scope -> !neverBegins(scope, application))
+            .flatMap(scope -> worst(scope, application).stream());
+    return Stream.concat(
+            ofClients,
+            SendProblems.stray(application, DeliveryHazard.StraySend.Reason.AFTER_COMPLETION))
         .toList();
   }
 

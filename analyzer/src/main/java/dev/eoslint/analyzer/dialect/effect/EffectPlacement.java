@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.Actions;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.model.DatabaseCommit;
@@ -37,6 +38,7 @@ final class EffectPlacement implements EffectSink {
 
   @Override
   public void happens(Effect effect, Invocation invocation) {
+    Operation.of(effect).ifPresent(operation -> facts.trace().add(operation, invocation));
     if (effect.repetition() != Effect.Repetition.READS_ONLY) {
       loops.processes(invocation);
     }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.facts.Actions;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.model.Action;
 import java.util.Optional;
 
@@ -24,9 +25,13 @@ final class AcknowledgmentSemantics implements LibrarySemantics {
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
+    if (invocation.calls(SpringTypes.ACKNOWLEDGMENT, "nack")) {
+      facts.trace().add(Operation.Basic.REPOSITION, invocation);
+    }
     if (!invocation.calls(SpringTypes.ACKNOWLEDGMENT, "acknowledge")) {
       return Optional.empty();
     }
+    facts.trace().add(Operation.Basic.ACKNOWLEDGE, invocation);
     facts
         .ownTransaction(invocation.frame())
         .ifPresent(

@@ -57,7 +57,7 @@ final class ContainerSemantics implements LibrarySemantics {
   private static final Set<String> MANAGER_SETTERS =
       Set.of("setTransactionManager", "setKafkaAwareTransactionManager");
 
-  private static final String OWNER = "container factory";
+  private static final String OWNER = SpringTypes.OWNER_ATTRIBUTE;
 
   private final FactCollector facts;
 

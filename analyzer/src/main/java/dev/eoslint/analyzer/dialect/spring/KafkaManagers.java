@@ -1,108 +1,137 @@
 package dev.eoslint.analyzer.dialect.spring;
 
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spring.bean.AnnotationValue;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
-import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
-import dev.eoslint.analyzer.environment.Configurations;
-import dev.eoslint.analyzer.model.ApplicationModule;
-import dev.eoslint.analyzer.project.Modules;
-import dev.eoslint.analyzer.source.FileKind;
-import dev.eoslint.analyzer.source.SourceFile;
-import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.engine.query.CalledNames;
+import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.symbols.JavaProject;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Decides which transaction manager a transaction of Spring belongs to. */
+/**
+ * Decides which transaction manager a {@code @Transactional} method gets.
+ *
+ * <p>Source: {@code TransactionAspectSupport.determineTransactionManager}. Spring Boot creates its
+ * JPA manager before Kafka's, and its JDBC manager only if no other one exists.
+ */
 final class KafkaManagers {
-
-  private static final String BOOT_MANAGER = "kafkaTransactionManager";
-
-  /** Hibernate has a validator too, which comes without JPA. */
-  private static final Pattern JPA =
-      Pattern.compile(
-          "ja(?:karta|vax)\\.persistence|org\\.springframework\\.data\\.jpa"
-              + "|spring-boot-starter-data-jpa|hibernate(?![.-]validator)");
+  private static final Set<String> JPA_TYPES = Set.of("JpaRepository", "EntityManager");
+  private static final Pattern JPA_IMPORT = Pattern.compile("ja(?:karta|vax)\\.persistence");
+  private static final Pattern JPA_ARTIFACT =
+      Pattern.compile("data-jpa|hibernate(?![.-]validator)");
 
   private final SpringBeans beans;
-  private final Configurations configurations;
-  private final Modules modules;
-  private final JavaProject project;
-  private final Map<ApplicationModule, Boolean> usesJpa = new HashMap<>();
+  private final ModuleContext module;
+  private final Deferred<Boolean> usesJpa = new Deferred<>(this::findJpa);
+  private final Deferred<Manager> byDefault = new Deferred<>(this::findDefault);
 
-  KafkaManagers(
-      SpringBeans beans, Configurations configurations, Modules modules, JavaProject project) {
+  /** The kind of manager that a method gets. */
+  enum Manager {
+    KAFKA,
+    DATABASE,
+    /** Several managers qualify, so that the call fails. */
+    AMBIGUOUS,
+    UNKNOWN
+  }
+
+  KafkaManagers(SpringBeans beans, ModuleContext module) {
     this.beans = beans;
-    this.configurations = configurations;
-    this.modules = modules;
-    this.project = project;
+    this.module = module;
+  }
+
+  /** Returns the manager of an annotation that gives this name, or none. */
+  Manager select(Optional<AnnotationValue> name) {
+    return name.isEmpty()
+        ? byDefault.get()
+        : name.get().text().map(this::named).orElse(Manager.UNKNOWN);
+  }
+
+  /** Returns whether the database would have a manager if Kafka had none. */
+  boolean displacesJdbcManager() {
+    return !usesJpa.get()
+        && declared().stream().allMatch(bean -> kindOf(bean) == Manager.KAFKA)
+        && beans.mentions(
+            "JdbcTemplate", "NamedParameterJdbcTemplate", "JdbcClient", "DSLContext", "ibatis");
+  }
+
+  private Manager named(String name) {
+    return beans.named(name).stream()
+        .findFirst()
+        .map(KafkaManagers::kindOf)
+        .orElseGet(
+            () ->
+                switch (name) {
+                  case "kafkaTransactionManager" ->
+                      bootHasManager() ? Manager.KAFKA : Manager.UNKNOWN;
+                  case "transactionManager" -> Manager.DATABASE;
+                  default -> Manager.UNKNOWN;
+                });
+  }
+
+  private Manager findDefault() {
+    List<SpringBeans.Bean> declared = declared();
+    Optional<SpringBeans.Bean> primary =
+        declared.stream().filter(SpringBeans.Bean::isPrimary).findFirst();
+    if (primary.isPresent()) {
+      return kindOf(primary.get());
+    }
+    Set<Manager> kinds =
+        declared.stream().map(KafkaManagers::kindOf).collect(Collectors.toCollection(HashSet::new));
+    if (bootHasManager()) {
+      kinds.add(Manager.KAFKA);
+    }
+    if (kinds.isEmpty() || usesJpa.get()) {
+      kinds.add(Manager.DATABASE);
+    }
+    if (kinds.size() == 1) {
+      return kinds.iterator().next();
+    }
+    return declared.isEmpty() && !beans.mentions("TransactionManagementConfigurer")
+        ? Manager.AMBIGUOUS
+        : Manager.UNKNOWN;
+  }
+
+  private List<SpringBeans.Bean> declared() {
+    return beans.endingWith("TransactionManager");
+  }
+
+  private boolean bootHasManager() {
+    return BootSettings.hasManager(module.configurations().springEnvironment());
   }
 
   /**
-   * Returns whether {@code @Transactional} in {@code file} opens a Kafka transaction.
-   *
-   * @param name the manager that it names
+   * A bean is often declared as a {@code PlatformTransactionManager}, so what it creates counts
+   * too.
    */
-  boolean means(Optional<String> name, String file) {
-    if (name.isPresent()) {
-      return isKafka(name.get(), file);
+  private static Manager kindOf(SpringBeans.Bean bean) {
+    List<String> types =
+        Stream.concat(
+                Stream.of(bean.type().simpleName()),
+                CalledNames.in(bean.method().declaration()).stream()
+                    .filter(name -> name.startsWith(CalledNames.ofCreation(""))))
+            .filter(name -> name.endsWith("TransactionManager"))
+            .toList();
+    if (types.stream().anyMatch(type -> type.contains("Chained"))) {
+      return Manager.UNKNOWN;
     }
-    List<SpringBeans.Bean> managers = beans.endingWith("TransactionManager");
-    Optional<SpringBeans.Bean> primary =
-        managers.stream().filter(SpringBeans.Bean::isPrimary).findFirst();
-    if (primary.isPresent()) {
-      return isKafka(primary.get());
-    }
-    boolean onlyKafka = managers.stream().allMatch(KafkaManagers::isKafka);
-    return onlyKafka && exists(file) && !usesJpa(file);
+    return types.stream().anyMatch(type -> type.contains("Kafka"))
+        ? Manager.KAFKA
+        : Manager.DATABASE;
   }
 
-  /** Returns whether the application has a Kafka transaction manager. */
-  boolean exists(String file) {
-    return beans.endingWith("TransactionManager").stream().anyMatch(KafkaManagers::isKafka)
-        || BootSettings.hasManager(configurations.springEnvironment(file));
-  }
-
-  private boolean isKafka(String name, String file) {
-    Optional<SpringBeans.Bean> bean = beans.named(name).stream().findFirst();
-    return bean.map(KafkaManagers::isKafka)
-        .orElseGet(
-            () ->
-                name.equals(BOOT_MANAGER)
-                    && BootSettings.hasManager(configurations.springEnvironment(file)));
-  }
-
-  static boolean isKafka(SpringBeans.Bean bean) {
-    return SpringTypes.declaredAs(SpringTypes.MANAGER).contains(bean.type().name());
-  }
-
-  /** With JPA there is a second manager, and an unqualified annotation does not mean Kafka's. */
-  private boolean usesJpa(String file) {
-    return usesJpa.computeIfAbsent(modules.owning(file), this::findJpa);
-  }
-
-  private boolean findJpa(ApplicationModule module) {
-    SourceTree sources = project.sources();
-    boolean inCode =
-        project.filesContaining("persistence").stream()
-            .filter(file -> modules.owning(file.path()).equals(module))
-            .anyMatch(file -> mentionsJpa(sources.text(file).content()));
-    return inCode
-        || List.of(FileKind.XML, FileKind.GRADLE).stream()
-            .flatMap(kind -> sources.files(kind).stream())
-            .filter(file -> isBuildFileOf(file, module))
-            .anyMatch(file -> mentionsJpa(sources.text(file).content()));
-  }
-
-  private boolean isBuildFileOf(SourceFile file, ApplicationModule module) {
-    return (file.name().equals("pom.xml") || file.name().startsWith("build.gradle"))
-        && modules.owning(file.path()).equals(module);
-  }
-
-  private static boolean mentionsJpa(String text) {
-    return JPA.matcher(text).find();
+  private boolean findJpa() {
+    JavaProject project = module.project();
+    return JPA_TYPES.stream().anyMatch(beans::mentions)
+        || project.filesContaining("persistence").stream()
+            .anyMatch(file -> JPA_IMPORT.matcher(project.sources().text(file).content()).find())
+        || module.modules().dependenciesOf(module.unit().main()).artifacts().stream()
+            .anyMatch(JPA_ARTIFACT.asPredicate());
   }
 }

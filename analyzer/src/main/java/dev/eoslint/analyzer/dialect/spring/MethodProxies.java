@@ -1,30 +1,53 @@
 package dev.eoslint.analyzer.dialect.spring;
 
-import dev.eoslint.analyzer.dialect.spring.bean.Annotations;
-import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.dialect.spring.bean.AnnotationValue;
+import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
+import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
+import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.Fork;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.ir.Annotation;
-import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.facts.TransactionBoundary;
+import dev.eoslint.analyzer.facts.Transactions;
+import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
-import dev.eoslint.analyzer.symbols.TypeSymbol;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What Spring's proxies do around methods. */
+/**
+ * What Spring's proxies do around methods: transactions and {@code @Async}.
+ *
+ * <p>Source: {@code TransactionAspectSupport} and {@code AsyncExecutionInterceptor}. A proxy sees
+ * no private or static method and no call on {@code this}.
+ */
 final class MethodProxies implements FrameworkModel {
-  private static final String ASYNC = "org.springframework.scheduling.annotation.Async";
-
-  private static final Set<String> WITHOUT_TRANSACTION =
-      Set.of("NOT_SUPPORTED", "NEVER", "SUPPORTS");
+  private static final String EVENT_LISTENER =
+      "org.springframework.transaction.event.TransactionalEventListener";
 
   private final KafkaManagers managers;
   private final FactCollector facts;
+  private final Map<MethodSymbol, Advice> advice = new HashMap<>();
+
+  /** The annotations of a method, which every call of it asks for. */
+  private record Advice(
+      boolean async,
+      Optional<MergedAnnotation> transactional,
+      Optional<MergedAnnotation> eventListener) {
+    static Advice of(MethodSymbol method) {
+      return new Advice(
+          ProxyAnnotations.async(method).isPresent(),
+          ProxyAnnotations.transactional(method),
+          MergedAnnotations.on(method, EVENT_LISTENER).stream().findFirst());
+    }
+  }
 
   MethodProxies(KafkaManagers managers, FactCollector facts) {
     this.managers = managers;
@@ -33,73 +56,93 @@ final class MethodProxies implements FrameworkModel {
 
   @Override
   public Optional<Frame.EnclosingScope> around(MethodSymbol method, Frame frame) {
-    if (frame.isIn(ScopeFact.class) || method.declaration().isConstructor()) {
-      return Optional.empty();
+    Advice advised = advice.computeIfAbsent(method, Advice::of);
+    if (advised.async() && frame.detachments() > 0 && !CallStack.isSelfInvocation(frame)) {
+      Site call = frame.path().get(frame.path().size() - 1).site();
+      facts
+          .trace()
+          .startedBy(frame.detachments(), Optional.of(new Fork(call, Fork.Kind.TASK, Set.of())));
     }
-    return transactional(method)
-        .filter(annotation -> opensTransaction(annotation))
-        .filter(annotation -> managers.means(managerName(annotation), method.owner().file().path()))
-        .map(
-            annotation -> {
-              ScopeFact scope =
-                  new ScopeFact(
-                      annotation.site(),
-                      TransactionScope.Kind.TRANSACTIONAL_METHOD,
-                      frame.path(),
-                      Optional.empty());
-              facts.addScope(scope);
-              return scope;
-            });
+    Optional<MergedAnnotation> transactional =
+        advised.transactional().filter(annotation -> isIntercepted(method, frame));
+    Optional<Frame.EnclosingScope> phase =
+        advised
+            .eventListener()
+            .filter(listener -> !advised.async())
+            .map(listener -> eventPhase(listener, frame));
+    Frame inPhase = phase.map(frame::inScope).orElse(frame);
+    return transactional.flatMap(annotation -> transaction(annotation, inPhase)).or(() -> phase);
   }
 
-  /** A call on the same object does not pass the proxy that gives it to another thread. */
   @Override
   public boolean runsElsewhere(MethodSymbol method, AbstractValue self, Frame frame) {
-    Set<String> modifiers = method.declaration().modifiers();
-    if (modifiers.contains("private")
-        || modifiers.contains("static")
-        || self.equals(frame.self())) {
-      return false;
+    return !self.equals(frame.self()) && advice.computeIfAbsent(method, Advice::of).async();
+  }
+
+  /** With {@code AdviceMode.ASPECTJ}, the advice is woven into the method itself. */
+  private static boolean isIntercepted(MethodSymbol method, Frame frame) {
+    return !CallStack.isSelfInvocation(frame)
+        || !method.owner().project().filesContaining("ASPECTJ").isEmpty();
+  }
+
+  private static Frame.EnclosingScope eventPhase(MergedAnnotation listener, Frame frame) {
+    return boundary(
+        ProxyAnnotations.constant(listener, "phase").equals("BEFORE_COMMIT")
+            ? TransactionBoundary.Kind.UNKNOWN
+            : TransactionBoundary.Kind.COMPLETED,
+        listener,
+        frame);
+  }
+
+  private Optional<Frame.EnclosingScope> transaction(MergedAnnotation annotation, Frame frame) {
+    String propagation = ProxyAnnotations.propagation(annotation);
+    if (propagation.equals("SUPPORTS") || propagation.equals("NEVER")) {
+      return Optional.empty();
+    } else if (propagation.equals("NOT_SUPPORTED")) {
+      return Optional.of(boundary(TransactionBoundary.Kind.SUSPENDED, annotation, frame));
     }
-    TypeSymbol owner = method.owner();
-    boolean annotated =
-        Annotations.find(method.declaration().annotations(), ASYNC, owner).isPresent()
-            || Annotations.find(owner.declaration().annotations(), ASYNC, owner).isPresent();
-    return annotated
-        && !method.declaration().isConstructor()
-        && !method.owner().project().filesContaining("EnableAsync").isEmpty();
+    boolean joins =
+        !propagation.equals("REQUIRES_NEW")
+            && Transactions.around(frame)
+                .boundary()
+                .filter(outer -> outer.kind() != TransactionBoundary.Kind.SUSPENDED)
+                .isPresent();
+    Optional<AnnotationValue> name = ProxyAnnotations.managerName(annotation);
+    return switch (managers.select(name)) {
+      case KAFKA ->
+          kafkaTransaction(annotation, frame, name.isEmpty() && managers.displacesJdbcManager());
+      case DATABASE ->
+          joins
+              ? Optional.empty()
+              : Optional.of(boundary(TransactionBoundary.Kind.DATABASE, annotation, frame));
+      case UNKNOWN -> Optional.of(boundary(TransactionBoundary.Kind.UNKNOWN, annotation, frame));
+      case AMBIGUOUS -> {
+        facts.addHazard(new DeliveryHazard.UnnamedManager(annotation.site(), Optional.empty()));
+        yield Optional.of(boundary(TransactionBoundary.Kind.UNKNOWN, annotation, frame));
+      }
+    };
   }
 
-  private static Optional<Annotation> transactional(MethodSymbol method) {
-    return transactional(method.declaration().annotations(), method.owner())
-        .or(
-            () ->
-                method.declaration().modifiers().contains("private")
-                    ? Optional.empty()
-                    : transactional(method.owner().declaration().annotations(), method.owner()));
+  private Optional<Frame.EnclosingScope> kafkaTransaction(
+      MergedAnnotation annotation, Frame frame, boolean byDefault) {
+    if (byDefault) {
+      facts.trace().markKafkaByDefault(frame.method().orElseThrow(), annotation.site());
+    }
+    if (frame.isIn(ScopeFact.class)) {
+      return Optional.empty();
+    }
+    ScopeFact scope =
+        new ScopeFact(
+            annotation.site(),
+            TransactionScope.Kind.TRANSACTIONAL_METHOD,
+            frame.path(),
+            Optional.empty());
+    facts.addScope(scope);
+    return Optional.of(scope);
   }
 
-  private static Optional<Annotation> transactional(List<Annotation> annotations, TypeSymbol in) {
-    return Annotations.find(annotations, SpringTypes::isTransactional, in);
-  }
-
-  private static boolean opensTransaction(Annotation annotation) {
-    return annotation
-        .member("propagation")
-        .map(
-            member ->
-                member instanceof Expression.Select select
-                    ? select.name()
-                    : member instanceof Expression.Name name ? name.identifier() : "")
-        .filter(WITHOUT_TRANSACTION::contains)
-        .isEmpty();
-  }
-
-  private static Optional<String> managerName(Annotation annotation) {
-    return annotation
-        .member("transactionManager")
-        .or(() -> annotation.member("value"))
-        .filter(Expression.Literal.class::isInstance)
-        .map(literal -> ((Expression.Literal) literal).text());
+  private static Frame.EnclosingScope boundary(
+      TransactionBoundary.Kind kind, MergedAnnotation annotation, Frame frame) {
+    return new TransactionBoundary(kind, annotation.site(), frame.path());
   }
 }

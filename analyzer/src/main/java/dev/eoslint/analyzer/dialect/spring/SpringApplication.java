@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.BoundSettings;
 import dev.eoslint.analyzer.dialect.spring.bean.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
+import dev.eoslint.analyzer.dialect.spring.delivery.Deliveries;
 import dev.eoslint.analyzer.dialect.spring.factory.AutoConfiguration;
 import dev.eoslint.analyzer.dialect.spring.factory.ConfiguredClients;
 import dev.eoslint.analyzer.dialect.spring.factory.PrefixSemantics;
@@ -24,6 +25,7 @@ final class SpringApplication implements DialectSession {
   private final SpringBeans beans;
   private final ProducerFactories producers;
   private final AutoConfiguration boot;
+  private final Deliveries deliveries;
   private final SpringListeners listeners;
 
   SpringApplication(ModuleContext module) {
@@ -31,14 +33,16 @@ final class SpringApplication implements DialectSession {
     this.beans = new SpringBeans(module.project());
     this.producers = new ProducerFactories(module.facts());
     this.boot = new AutoConfiguration(beans, module.configurations(), producers, module.facts());
-    this.listeners = new SpringListeners(module, beans, boot, producers);
+    this.deliveries = new Deliveries(module, beans, boot.beanFactory());
+    this.listeners = new SpringListeners(module, beans, boot, producers, deliveries);
   }
 
   @Override
   public List<LibrarySemantics> semantics() {
     return List.of(
         new PrefixSemantics(producers, module.facts()),
-        new SpringKafkaSemantics(module.configurations(), producers, module.facts()),
+        new SpringKafkaSemantics(module, producers),
+        deliveries.semantics(),
         new EventSemantics(beans),
         PropertiesLoading.opener("org.springframework.core.io.ClassPathResource"));
   }
@@ -48,9 +52,7 @@ final class SpringApplication implements DialectSession {
     return List.of(
         new SpringFrameworkModel(
             boot.beanFactory(), listeners, new BoundSettings(beans, module.configurations())),
-        new MethodProxies(
-            new KafkaManagers(beans, module.configurations(), module.modules(), module.project()),
-            module.facts()));
+        new MethodProxies(new KafkaManagers(beans, module), module.facts()));
   }
 
   @Override
@@ -72,6 +74,7 @@ final class SpringApplication implements DialectSession {
 
   @Override
   public void finish() {
+    deliveries.finish();
     new ConfiguredClients(module, beans).add(boot.producer());
     producers.settle(false);
   }

@@ -29,7 +29,13 @@ public final class SpringDialect implements Dialect {
             "DefaultKafkaConsumerFactory",
             "ConcurrentKafkaListenerContainerFactory",
             "KafkaStreamsConfiguration"),
-        /* hints= */ List.of("Bean", "Transactional", "getContainerProperties"));
+        /* hints= */ List.of(
+            "Bean",
+            "Transactional",
+            "TransactionTemplate",
+            "TransactionalEventListener",
+            "Scheduled",
+            "getContainerProperties"));
   }
 
   @Override

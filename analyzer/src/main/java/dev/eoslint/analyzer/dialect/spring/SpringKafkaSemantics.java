@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.config.spring.SpringProperties;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanFactory;
 import dev.eoslint.analyzer.dialect.spring.bean.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringNames;
@@ -25,14 +26,14 @@ final class SpringKafkaSemantics implements LibrarySemantics {
   private final ContainerSemantics containers;
   private final List<LibrarySemantics> parts;
 
-  SpringKafkaSemantics(
-      Configurations configurations, ProducerFactories producers, FactCollector facts) {
-    this.configurations = configurations;
+  SpringKafkaSemantics(ModuleContext module, ProducerFactories producers) {
+    FactCollector facts = module.facts();
+    this.configurations = module.configurations();
     this.containers = new ContainerSemantics(facts);
     this.parts =
         List.of(
             new FactorySemantics(configurations, producers, facts),
-            new TemplateSemantics(facts),
+            new TemplateSemantics(module),
             containers,
             new AcknowledgmentSemantics(facts),
             new BootPropertiesSemantics(configurations));

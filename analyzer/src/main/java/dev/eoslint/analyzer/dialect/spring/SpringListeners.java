@@ -7,6 +7,8 @@ import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.dialect.spring.delivery.Deliveries;
+import dev.eoslint.analyzer.dialect.spring.delivery.ListenerContainer;
 import dev.eoslint.analyzer.dialect.spring.factory.AutoConfiguration;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactories;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactoryUsage;
@@ -37,6 +39,7 @@ final class SpringListeners {
   private final SpringBeans beans;
   private final ProducerFactories producers;
   private final FactCollector facts;
+  private final Deliveries deliveries;
   private final ListenerContainers containers;
   private final ListenerConsumers consumers;
   private final Set<Variable> parameters = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -45,7 +48,9 @@ final class SpringListeners {
       ModuleContext module,
       SpringBeans beans,
       AutoConfiguration boot,
-      ProducerFactories producers) {
+      ProducerFactories producers,
+      Deliveries deliveries) {
+    this.deliveries = deliveries;
     this.beans = beans;
     this.producers = producers;
     this.facts = module.facts();
@@ -77,10 +82,22 @@ final class SpringListeners {
       facts.addConsumer(consumer);
       Frame.EnclosingScope scope = scope(listener, container, consumer, at);
       List<Action.Send> replies = replies(listener, container, at);
-      facts.startExecution(Optional.empty());
+      deliveries.startExecution(describe(listener, container, consumer, at), at);
       interpreter.runRoot(listener.method(), List.of(scope));
       replies.forEach(reply -> facts.addToEnclosing(reply, at.frame().inScope(scope)));
     }
+  }
+
+  private static ListenerContainer describe(
+      Listener listener, Container container, ClientFact consumer, Execution at) {
+    return new ListenerContainer(
+        listener.method(),
+        listener.annotation(),
+        consumer.topics(),
+        container.factory(),
+        at.attribute(container.factory(), ContainerSemantics.BOOT).isPresent(),
+        container.transactional(),
+        container.transactional() || container.unmanaged().isPresent());
   }
 
   private Frame.EnclosingScope scope(

@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.dialect.spring;
 
+import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.dialect.effect.persistence.DatabaseTransactions;
 import dev.eoslint.analyzer.dialect.kafka.KafkaClientSemantics;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -12,17 +14,21 @@ import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.ScopeFact;
+import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** {@code KafkaTemplate}, {@code KafkaTransactionManager} and {@code TransactionTemplate}. */
 final class TemplateSemantics implements LibrarySemantics {
@@ -31,8 +37,21 @@ final class TemplateSemantics implements LibrarySemantics {
 
   private final FactCollector facts;
 
-  TemplateSemantics(FactCollector facts) {
-    this.facts = facts;
+  private final Deferred<Operation.Template> rules;
+
+  TemplateSemantics(ModuleContext module) {
+    this.facts = module.facts();
+    this.rules = new Deferred<>(() -> rulesOf(module));
+  }
+
+  private static Operation.Template rulesOf(ModuleContext module) {
+    SpringEnvironment environment = module.configurations().springEnvironment();
+    boolean lenient =
+        !module.project().filesContaining("setAllowNonTransactional").isEmpty()
+            || environment.views().stream()
+                .anyMatch(
+                    view -> view.find("spring.kafka.template.allow-non-transactional").isPresent());
+    return new Operation.Template(environment.complete(), !lenient);
   }
 
   @Override
@@ -121,7 +140,11 @@ final class TemplateSemantics implements LibrarySemantics {
         sendInOwnTransaction(invocation.frame());
       }
     }
-    return invocation.derivedResult();
+    Step step =
+        facts
+            .trace()
+            .add(new Operation.Send(send.topic(), factory, Optional.of(rules.get())), invocation);
+    return invocation.derivedResult().withSources(Set.of(step.id()));
   }
 
   /** Only what is sent for certain in a transaction makes it one that processes records. */

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,7 @@ public final class DatabaseTransactions implements LibrarySemantics {
                 callback.get(),
                 List.of(AbstractValue.opaque()),
                 invocation.state(),
-                invocation.frame(),
+                TransactionBoundary.inDatabase(invocation.frame(), invocation.site()),
                 Timing.IN_PLACE);
     if (database) {
       reporter.commits(EffectReporter.callOf(invocation), invocation);

@@ -67,6 +67,8 @@ public final class SpringNames {
                   "KafkaTransactionManager")),
           Map.entry("org.springframework.transaction", List.of("PlatformTransactionManager")),
           Map.entry("org.springframework.transaction.annotation", List.of("Transactional")),
+          Map.entry("org.springframework.transaction.event", List.of("TransactionalEventListener")),
+          Map.entry("org.springframework.scheduling.annotation", List.of("Async")),
           Map.entry("org.springframework.transaction.support", List.of("TransactionTemplate")));
 
   private SpringNames() {}

@@ -47,6 +47,9 @@ public final class SpringTypes {
   /** Attribute of templates and transaction managers: their producer factory. */
   public static final String FACTORY_ATTRIBUTE = "producer factory";
 
+  /** Attribute of container properties: their container factory. */
+  public static final String OWNER_ATTRIBUTE = "container factory";
+
   private static final String REPLYING_TEMPLATE = KAFKA + "requestreply.ReplyingKafkaTemplate";
   private static final String ROUTING_TEMPLATE = KAFKA + "core.RoutingKafkaTemplate";
 
@@ -61,12 +64,6 @@ public final class SpringTypes {
               + ".ConcurrentKafkaListenerContainerFactoryConfigurer",
           "org.springframework.boot.kafka.autoconfigure"
               + ".ConcurrentKafkaListenerContainerFactoryConfigurer");
-
-  private static final Set<String> TRANSACTIONAL =
-      Set.of(
-          "org.springframework.transaction.annotation.Transactional",
-          "jakarta.transaction.Transactional",
-          "javax.transaction.Transactional");
 
   /** Interfaces under which a bean of a class is asked for. */
   private static final Map<String, Set<String>> IMPLEMENTATIONS =
@@ -94,10 +91,6 @@ public final class SpringTypes {
 
   public static boolean isBootConfigurer(String name) {
     return BOOT_CONFIGURERS.contains(name);
-  }
-
-  public static boolean isTransactional(String annotation) {
-    return TRANSACTIONAL.contains(annotation);
   }
 
   /** Returns the types that a bean may be declared with to be found when {@code asked} is asked. */

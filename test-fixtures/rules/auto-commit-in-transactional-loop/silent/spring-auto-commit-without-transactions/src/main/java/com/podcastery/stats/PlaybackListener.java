@@ -21,7 +21,7 @@ public class PlaybackListener {
 
     @KafkaListener(topics = {"playback-web", "playback-mobile"})
     public void playback(ConsumerRecord<String, String> playback) {
-        kafkaTemplate
+        kafkaTemplate // expect: unchecked-send
                 .send("playback-minutes", playback.key(), minutes(playback.value()))
                 .whenComplete((sent, failure) -> {
                     if (failure != null) {

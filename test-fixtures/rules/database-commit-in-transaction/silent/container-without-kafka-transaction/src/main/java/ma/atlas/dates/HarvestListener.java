@@ -20,6 +20,6 @@ class HarvestListener {
   @KafkaListener(topics = "harvests", groupId = "harvests")
   void onHarvest(ConsumerRecord<String, String> harvest) throws SQLException {
     store.add(harvest.key(), harvest.value());
-    kafka.send("stored-harvests", harvest.key(), harvest.value());
+    kafka.send("stored-harvests", harvest.key(), harvest.value()); // expect: unchecked-send
   }
 }

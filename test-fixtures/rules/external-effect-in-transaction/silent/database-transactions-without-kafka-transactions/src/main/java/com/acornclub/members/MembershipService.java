@@ -18,7 +18,7 @@ public class MembershipService {
     @Transactional
     public Long join(String name) {
         Member member = members.save(new Member(name));
-        kafkaTemplate.send("members-joined", member.getId().toString(), name);
+        kafkaTemplate.send("members-joined", member.getId().toString(), name); // expect: dual-write
         return member.getId();
     }
 }

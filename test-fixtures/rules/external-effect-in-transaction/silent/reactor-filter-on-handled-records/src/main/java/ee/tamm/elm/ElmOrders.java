@@ -27,7 +27,7 @@ public class ElmOrders {
                         Mono.just(order)
                                 .filter(each -> !handled.existsById(each.key()))
                                 .doOnNext(each -> book(each.key()))
-                                .doOnNext(each -> operations.send("elms-booked", each.key()))
+                                .doOnNext(each -> operations.send("elms-booked", each.key())) // expect: foreign-producer-in-transaction
                                 .block());
     }
 

@@ -20,7 +20,7 @@ class BoilerListener {
 
     @KafkaListener(topics = "boiler-faults", groupId = "technician-dispatch")
     void onFault(ConsumerRecord<String, String> fault) {
-        technicians.post() // expect: external-effect-without-idempotency-key
+        technicians.post() // expect: external-effect-without-idempotency-key, auto-commit-with-async-processing
                 .uri("/visits")
                 .bodyValue(new Visit(fault.key(), fault.value()))
                 .retrieve()

@@ -27,7 +27,7 @@ public class InviteListener {
         meters.counter("invites").increment();
         SimpleMailMessage mail = new SimpleMailMessage();
         mail.setTo(event);
-        CompletableFuture.runAsync(() -> mails.send(mail));
+        CompletableFuture.runAsync(() -> mails.send(mail)); // expect: auto-commit-with-async-processing
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void afterCommit() {

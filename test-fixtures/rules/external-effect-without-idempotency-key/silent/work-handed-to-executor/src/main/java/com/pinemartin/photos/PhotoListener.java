@@ -21,8 +21,8 @@ class PhotoListener {
 
   @KafkaListener(topics = "photos-uploaded", groupId = "thumbnails")
   void onUpload(ConsumerRecord<String, String> photo) {
-    workers.execute(() -> render(photo.value()));
-    new Thread(() -> thumbnails.postForLocation("http://thumbnails/previews", photo.key())).start();
+    workers.execute(() -> render(photo.value())); // expect: auto-commit-with-async-processing
+    new Thread(() -> thumbnails.postForLocation("http://thumbnails/previews", photo.key())).start(); // expect: auto-commit-with-async-processing
   }
 
   private void render(String location) {

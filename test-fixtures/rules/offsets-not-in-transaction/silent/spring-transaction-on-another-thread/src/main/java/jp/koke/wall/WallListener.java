@@ -19,6 +19,6 @@ public class WallListener {
 
     @KafkaListener(topics = "wall-humidity", containerFactory = "plainContainers")
     public void humidity(String wall) {
-        watering.submit(() -> template.executeInTransaction(operations -> operations.send("waterings", wall)));
+        watering.submit(() -> template.executeInTransaction(operations -> operations.send("waterings", wall))); // expect: auto-commit-with-async-processing
     }
 }

@@ -1,0 +1,167 @@
+package dev.eoslint.analyzer.dialect.delivery;
+
+import dev.eoslint.analyzer.dialect.inject.Handlers;
+import dev.eoslint.analyzer.facts.Operation;
+import dev.eoslint.analyzer.facts.ScopeFact;
+import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.facts.TransactionBoundary;
+import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.DeliveryHazard.SplitWrite;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds sends and database writes that can each take effect without the other. */
+record DatabaseHazards(Trace trace, Producers producers) {
+
+  Stream<DeliveryHazard> find() {
+    Stream<DeliveryHazard> ofSends =
+        trace
+            .steps(Step::isSend)
+            .filter(send -> !send.frame().handlesException())
+            .filter(send -> send.transactions().inside(TransactionBoundary.Kind.UNKNOWN).isEmpty())
+            .flatMap(send -> (isRelay(send) ? ofRelay(send) : ofOperation(send)).stream());
+    return Stream.concat(ofSends, writes().flatMap(this::withoutDatabaseManager));
+  }
+
+  private Stream<Step> writes() {
+    return trace.steps(Operation.Basic.DATABASE_WRITE);
+  }
+
+  /**
+   * A relay is a job without input that sends what a query returns. It finds an unmarked row again,
+   * so sending before the commit is right for it.
+   */
+  private boolean isRelay(Step send) {
+    boolean overRows =
+        send.frame().iterations().stream()
+            .anyMatch(loop -> !Collections.disjoint(loop.sources(), send.queries()));
+    return trace.delivery().isEmpty()
+        && send.frame().entered().stream()
+            .filter(
+                method ->
+                    method.declaration().parameters().isEmpty()
+                        && Handlers.threads(method).isEmpty())
+            .anyMatch(
+                job ->
+                    overRows
+                        || (Handlers.isOne(job)
+                            && (!send.queries().isEmpty() || !send.frame().loops().isEmpty())));
+  }
+
+  private Optional<DeliveryHazard> ofRelay(Step send) {
+    List<Step> marks =
+        writes()
+            .filter(write -> !write.frame().handlesException() && concernsSameRows(write, send))
+            .toList();
+    // A write before the send only claims the row if another one follows.
+    return marks.stream()
+        .filter(write -> write.follows(send))
+        .findFirst()
+        .or(
+            () ->
+                marks.stream()
+                    .filter(send::follows)
+                    .findFirst()
+                    .filter(
+                        claim ->
+                            writes()
+                                .noneMatch(
+                                    write ->
+                                        write.follows(send) && !write.frame().handlesException())))
+        .filter(mark -> mark.frame().detachments() <= send.frame().detachments())
+        .flatMap(mark -> ofMark(mark, send));
+  }
+
+  private static boolean concernsSameRows(Step write, Step send) {
+    return !Collections.disjoint(write.queries(), send.queries())
+        || !Collections.disjoint(write.frame().loops(), send.frame().loops());
+  }
+
+  private Optional<DeliveryHazard> ofMark(Step mark, Step send) {
+    if (send.follows(mark) && commitsBefore(mark, send)) {
+      return Optional.of(split(send, mark, SplitWrite.Order.ROW_SETTLED_FIRST));
+    } else if (producers.isPlain(send)) {
+      Confirmations confirmations = new Confirmations(trace);
+      return confirmations.isIgnored(send) || confirmations.runsAfterFailure(mark, send)
+          ? Optional.of(
+              new DeliveryHazard.UnconfirmedSend(
+                  send.site(), send.topic(), mark.site(), true, send.frame().path()))
+          : Optional.empty();
+    }
+    return commitsInsideKafkaTransaction(mark, send)
+        ? Optional.of(
+            new DeliveryHazard.RowSettledBeforeCommit(
+                mark.site(), send.site(), mark.frame().path()))
+        : Optional.empty();
+  }
+
+  /** Without a framework, a connection may be committed by hand at any later time. */
+  private static boolean commitsBefore(Step write, Step send) {
+    return Producers.isManaged(send)
+        && write.transactions().kafka().isEmpty()
+        && sharedTransaction(write, send).isEmpty();
+  }
+
+  /** A Kafka transaction that is synchronised with a database transaction commits after it. */
+  private boolean commitsInsideKafkaTransaction(Step write, Step send) {
+    List<ScopeFact> kafka = send.transactions().kafka();
+    return kafka.isEmpty()
+        ? Producers.isManaged(send)
+            && producers.isTransactional(send)
+            && sharedTransaction(write, send).isPresent()
+        : write.transactions().kafka().contains(kafka.get(kafka.size() - 1))
+            && !write.transactions().kafkaEndsFirst();
+  }
+
+  private Optional<DeliveryHazard> ofOperation(Step send) {
+    Optional<Step> shared =
+        writes()
+            .filter(write -> write.follows(send) || send.follows(write))
+            .filter(write -> sharedTransaction(write, send).isPresent())
+            .findFirst();
+    if (shared.isPresent() && (producers.isPlain(send) || send.transactions().kafkaEndsFirst())) {
+      return Optional.of(split(send, shared.get(), SplitWrite.Order.SEND_FIRST));
+    }
+    // Redelivery repeats a lost send, and a later write may record its outcome for a retry.
+    if (trace.delivery().isPresent()
+        || !Producers.isManaged(send)
+        || (shared.isEmpty() && writes().anyMatch(write -> write.follows(send)))) {
+      return Optional.empty();
+    }
+    return shared
+        .filter(write -> producers.isTransactional(send) && send.transactions().kafka().isEmpty())
+        .or(
+            () ->
+                writes()
+                    .filter(write -> send.follows(write) && commitsBefore(write, send))
+                    .findFirst())
+        .map(write -> split(send, write, SplitWrite.Order.DATABASE_FIRST));
+  }
+
+  private static Optional<TransactionBoundary> sharedTransaction(Step write, Step send) {
+    return write
+        .transactions()
+        .database()
+        .filter(open -> send.transactions().database().equals(Optional.of(open)));
+  }
+
+  private DeliveryHazard split(Step send, Step write, SplitWrite.Order order) {
+    return new SplitWrite(
+        send.site(),
+        send.topic(),
+        write.site(),
+        write.transactions().database().map(TransactionBoundary::site),
+        order,
+        trace.delivery().isPresent(),
+        send.frame().path());
+  }
+
+  private Stream<DeliveryHazard> withoutDatabaseManager(Step write) {
+    return trace.kafkaByDefault(write).stream()
+        .map(
+            annotation -> new DeliveryHazard.UnnamedManager(annotation, Optional.of(write.site())));
+  }
+}

@@ -1,0 +1,58 @@
+package dev.eoslint.analyzer.dialect.delivery;
+
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.Operation;
+import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.model.ClientConfig;
+import java.util.Optional;
+
+/**
+ * Tells whether the producer of a send is transactional. Both answers are no if that is unknown.
+ */
+final class Producers {
+
+  private final boolean withoutTransactions;
+
+  Producers(FactCollector facts) {
+
+    this.withoutTransactions =
+        facts.producers().stream().allMatch(producer -> producer.identities().isEmpty());
+  }
+
+  boolean isTransactional(Step send) {
+    return producerOf(send).filter(producer -> !producer.identities().isEmpty()).isPresent();
+  }
+
+  boolean isPlain(Step send) {
+    boolean known =
+        producerOf(send)
+            .filter(
+                producer ->
+                    producer.identities().isEmpty()
+                        && producer.configs().stream().allMatch(ClientConfig::complete))
+            .isPresent();
+    return known
+        || (templateOf(send).filter(Operation.Template::configurationComplete).isPresent()
+            && withoutTransactions
+            && send.transactions().kafka().isEmpty());
+  }
+
+  /** Returns whether the send throws unless the thread has a transaction. */
+  boolean needsTransaction(Step send) {
+    return isTransactional(send)
+        && templateOf(send).filter(Operation.Template::needsTransaction).isPresent();
+  }
+
+  static boolean isManaged(Step step) {
+    return templateOf(step).isPresent();
+  }
+
+  private static Optional<Operation.Template> templateOf(Step step) {
+    return step.operation() instanceof Operation.Send send ? send.template() : Optional.empty();
+  }
+
+  private static Optional<ClientFact> producerOf(Step step) {
+    return step.operation() instanceof Operation.Send send ? send.producer() : Optional.empty();
+  }
+}

@@ -1,0 +1,60 @@
+package dev.eoslint.analyzer.dialect.delivery;
+
+import dev.eoslint.analyzer.facts.ScopeFact;
+import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.facts.TransactionBoundary;
+import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.DeliveryHazard.StraySend;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TransactionScope;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds sends of a framework that miss the transaction around them. */
+record StraySends(Trace trace, Producers producers) {
+
+  Stream<DeliveryHazard> find() {
+    return trace
+        .steps(Producers::isManaged)
+        .flatMap(
+            send ->
+                (send.transactions().kafka().isEmpty() ? outside(send) : inside(send)).stream());
+  }
+
+  private Optional<DeliveryHazard> inside(Step send) {
+    if (send.frame().handlesException()) {
+      // A report of the failure is meant to survive the rollback.
+      return Optional.empty();
+    }
+    List<ScopeFact> open = send.transactions().kafka();
+    ScopeFact outer = open.get(0);
+    if (open.size() > 1
+        && open.get(open.size() - 1).kind() == TransactionScope.Kind.EXECUTE_IN_TRANSACTION) {
+      return Optional.of(stray(send, StraySend.Reason.NESTED_TRANSACTION, outer.begin()));
+    }
+    boolean besideTransactionalOutput =
+        trace.has(producers::isTransactional)
+            || outer.producer().filter(producer -> !producer.identities().isEmpty()).isPresent();
+    return producers.isPlain(send) && besideTransactionalOutput
+        ? Optional.of(stray(send, StraySend.Reason.PLAIN_PRODUCER, outer.begin()))
+        : Optional.empty();
+  }
+
+  private Optional<DeliveryHazard> outside(Step send) {
+    if (send.transactions().isNone()) {
+      return send.task()
+          .filter(task -> producers.needsTransaction(send))
+          .map(task -> stray(send, StraySend.Reason.OTHER_THREAD, task.site()));
+    }
+    return send.transactions()
+        .inside(TransactionBoundary.Kind.COMPLETED)
+        .filter(completed -> producers.isTransactional(send))
+        .map(completed -> stray(send, StraySend.Reason.AFTER_COMPLETION, completed.site()));
+  }
+
+  private static DeliveryHazard stray(Step send, StraySend.Reason reason, Site boundary) {
+    return new StraySend(send.site(), send.topic(), reason, boundary, send.frame().path());
+  }
+}

@@ -1,0 +1,105 @@
+package dev.eoslint.analyzer.dialect.delivery;
+
+import dev.eoslint.analyzer.dialect.kafka.KafkaClientSemantics;
+import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.Fork;
+import dev.eoslint.analyzer.facts.Operation;
+import dev.eoslint.analyzer.model.Value;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Adds to the trace what no framework owns: threads, futures, plain clients and entity changes. */
+final class TraceSemantics implements LibrarySemantics {
+  private static final Set<String> SUBMITS =
+      Set.of("execute", "submit", "schedule", "submitCompletable", "submitListenable");
+  private static final Set<String> STARTS =
+      Set.of("runAsync", "supplyAsync", "startVirtualThread", "sendAsync", "subscribe");
+  private static final Pattern EXECUTOR =
+      Pattern.compile(
+          "(java|org\\.springframework)\\..*(Executor|ExecutorService|TaskScheduler|ForkJoinPool)");
+  private static final String SINGLE_THREAD = "executor with one thread";
+  private static final Pattern CALLBACK =
+      Pattern.compile("(whenComplete|handle|exceptionally|then[A-Z]\\w+)(Async)?|addCallback");
+  private static final Set<String> WAITS =
+      Set.of(
+          "get",
+          "join",
+          "await",
+          "awaitTermination",
+          "invokeAll",
+          "take",
+          "block",
+          "blockLast",
+          "isDone",
+          "isCompletedExceptionally");
+  private static final Pattern AWAITABLE =
+      Pattern.compile(
+          "|.*(Future|Latch|ExecutorService|Executor|CompletionService|\\.Thread|\\.Mono|\\.Flux)");
+  private static final Set<String> REPOSITIONS = Set.of("seek", "commitSync", "commitAsync");
+
+  private final FactCollector facts;
+
+  TraceSemantics(FactCollector facts) {
+    this.facts = facts;
+  }
+
+  @Override
+  public Optional<AbstractValue> call(Invocation invocation) {
+    return Optional.empty();
+  }
+
+  @Override
+  public void observe(Invocation call) {
+    facts
+        .trace()
+        .startedBy(
+            call.frame().detachments() + 1,
+            forkKind(call)
+                .map(kind -> new Fork(call.site(), kind, call.derivedResult().sources())));
+    operation(call).ifPresent(operation -> facts.trace().add(operation, call));
+  }
+
+  private static Optional<Fork.Kind> forkKind(Invocation call) {
+    String method = call.method();
+    if (call.isOn(SINGLE_THREAD)) {
+      return Optional.of(Fork.Kind.ORDERED_TASK);
+    } else if (STARTS.contains(method)
+        || call.creates("java.lang.Thread")
+        || (SUBMITS.contains(method) && EXECUTOR.matcher(call.typeName()).matches())) {
+      return Optional.of(Fork.Kind.TASK);
+    }
+    return CALLBACK.matcher(method).matches() ? Optional.of(Fork.Kind.CALLBACK) : Optional.empty();
+  }
+
+  private Optional<Operation> operation(Invocation call) {
+    if (mayWait(call)) {
+      return Optional.of(Operation.Basic.WAIT);
+    } else if (REPOSITIONS.contains(call.method())) {
+      return Optional.of(Operation.Basic.REPOSITION);
+    } else if (call.method().equals("send") && KafkaTypes.isProducer(call.type())) {
+      Value topic =
+          KafkaClientSemantics.topicOf(
+              call.argument(0).orElseGet(AbstractValue::opaque), call.state());
+      return Optional.of(
+          new Operation.Send(
+              topic,
+              call.receiver().flatMap(AbstractValue::onlyObject).flatMap(facts::client),
+              Optional.empty()));
+    }
+    return Optional.empty();
+  }
+
+  /** A receiver of unknown type may be a future, unless it is asked for an element. */
+  private static boolean mayWait(Invocation call) {
+    boolean lookup = call.method().equals("get") && call.arguments().size() == 1;
+    return call.calls("java.util.concurrent.ExecutorService", "close")
+        || (WAITS.contains(call.method())
+            && !lookup
+            && AWAITABLE.matcher(call.typeName()).matches());
+  }
+}

@@ -1,0 +1,213 @@
+package dev.eoslint.analyzer.dialect.spring.delivery;
+
+import dev.eoslint.analyzer.config.spring.SpringProperty;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spring.bean.AnnotationValue;
+import dev.eoslint.analyzer.dialect.spring.bean.BeanFactory;
+import dev.eoslint.analyzer.dialect.spring.bean.Execution;
+import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.dialect.spring.delivery.CommitSettings.AckMode;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.TreeWalk;
+import dev.eoslint.analyzer.engine.spi.CompositeSemantics;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.facts.Delivery;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Describes how each container commits offsets and handles failures.
+ *
+ * <p>Source: {@code KafkaMessageListenerContainer} and {@code MessagingMessageListenerAdapter}.
+ */
+public final class Deliveries {
+  private static final Set<String> ERROR_HANDLERS =
+      Stream.of(
+              "CommonErrorHandler",
+              "DefaultErrorHandler",
+              "CommonLoggingErrorHandler",
+              "ErrorHandler",
+              "SeekToCurrentErrorHandler")
+          .map(name -> SpringTypes.KAFKA + "listener." + name)
+          .collect(Collectors.toUnmodifiableSet());
+
+  /** Parameters through which a listener can commit without an {@code Acknowledgment} parameter. */
+  private static final Set<String> CAN_COMMIT =
+      Set.of("Consumer", "KafkaConsumer", "Message", "MessageHeaders", "Map");
+
+  private final SpringBeans beans;
+  private final BeanFactory beanFactory;
+  private final FactCollector facts;
+  private final CommitSettings settings;
+  private final List<Run> runs = new ArrayList<>();
+
+  private record Run(ListenerContainer container, Optional<AckMode> mode, Trace trace) {}
+
+  public Deliveries(ModuleContext module, SpringBeans beans, BeanFactory beanFactory) {
+    this.beans = beans;
+    this.beanFactory = beanFactory;
+    this.facts = module.facts();
+    this.settings = new CommitSettings(module.configurations());
+  }
+
+  public LibrarySemantics semantics() {
+    return new CompositeSemantics(List.of(settings, new ErrorHandlerSemantics()));
+  }
+
+  /**
+   * Starts the execution of a listener.
+   *
+   * @param at the execution that created its container factory
+   */
+  public void startExecution(ListenerContainer container, Execution at) {
+    Optional<AckMode> mode = settings.ackMode(container, at);
+    Delivery delivery =
+        new Delivery(
+            container.annotation().site(),
+            container.transactional(),
+            commit(container, mode),
+            settings.mayOrderAcknowledgments(container, at),
+            container.returnsFuture() && !container.transactional(),
+            ProxyAnnotations.async(container.method()).map(MergedAnnotation::site),
+            errorHandler(container, at));
+    facts.startExecution(Optional.empty());
+    facts.trace().deliveredBy(delivery);
+    runs.add(new Run(container, mode, facts.trace()));
+  }
+
+  /** A container's transaction includes the offset unless the mode is MANUAL_IMMEDIATE. */
+  private static Delivery.Commit commit(ListenerContainer container, Optional<AckMode> mode) {
+    if (mode.filter(AckMode::isImmediate).isPresent()) {
+      return Delivery.Commit.IMMEDIATELY;
+    }
+    boolean manual =
+        container.acknowledgment().isPresent() || mode.filter(AckMode::isManual).isPresent();
+    return manual && !container.transactional()
+        ? Delivery.Commit.ON_ACKNOWLEDGMENT
+        : Delivery.Commit.ON_RETURN;
+  }
+
+  private Optional<Delivery.ErrorHandler> errorHandler(ListenerContainer container, Execution at) {
+    Optional<AnnotationValue> own = container.annotation().member("errorHandler");
+    if (own.isPresent()) {
+      return own.get()
+          .text()
+          .flatMap(name -> create(beans.named(name), at))
+          .flatMap(handler -> ErrorHandlerSemantics.describe(handler, at.state()));
+    }
+    Optional<Site> retryTopics =
+        container
+            .retryableTopic()
+            .map(MergedAnnotation::site)
+            .or(
+                () ->
+                    settings.property(container, "spring.kafka.retry.topic.enabled").stream()
+                        .filter(property -> property.value().text().equals(Optional.of("true")))
+                        .map(SpringProperty::site)
+                        .findFirst());
+    if (retryTopics.isPresent() || !beans.endingWith(".RetryTopicConfiguration").isEmpty()) {
+      return retryTopics.map(site -> new Delivery.ErrorHandler(site, Means.RETRY_TOPIC));
+    }
+    return at.attribute(container.factory(), ErrorHandlerSemantics.HANDLER)
+        .or(() -> container.configuredByBoot() ? errorHandlerBean(at) : Optional.empty())
+        .flatMap(handler -> ErrorHandlerSemantics.describe(handler, at.state()));
+  }
+
+  private Optional<AbstractValue> errorHandlerBean(Execution at) {
+    List<SpringBeans.Bean> methods = beans.ofType(ERROR_HANDLERS);
+    List<TypeSymbol> components = beans.components("CommonErrorHandler");
+    return methods.isEmpty() && components.size() == 1
+        ? Optional.of(at.engine().singleton(components.get(0), at.state(), at.frame()))
+        : create(methods, at);
+  }
+
+  private Optional<AbstractValue> create(List<SpringBeans.Bean> candidates, Execution at) {
+    return SpringBeans.unique(candidates).map(bean -> beanFactory.create(bean, at));
+  }
+
+  /** Adds the hazards that depend on all listeners and all configuration code. */
+  public void finish() {
+    List<RetryTopics> retryTopics =
+        runs.stream()
+            .map(Run::container)
+            .flatMap(
+                owner ->
+                    owner
+                        .retryableTopic()
+                        .map(annotation -> new RetryTopics(owner, annotation))
+                        .stream())
+            .toList();
+    for (Run run : runs) {
+      if (!settings.isChangedElsewhere()
+          && run.container().complete()
+          && !run.container().returnsFuture()) {
+        run.mode().flatMap(mode -> mismatch(run, mode)).ifPresent(facts::addHazard);
+      }
+      if (run.trace().has(Step::isWork)) {
+        retryTopics.stream()
+            .flatMap(topics -> topics.readBy(run.container()))
+            .forEach(facts::addHazard);
+      }
+    }
+  }
+
+  /** An annotation can make the parameter optional. */
+  private static Optional<DeliveryHazard> mismatch(Run run, AckMode mode) {
+    ListenerContainer container = run.container();
+    Optional<Site> site =
+        mode.isManual()
+            ? Optional.of(container.annotation().site()).filter(listener -> neverCommits(run))
+            : container
+                .acknowledgment()
+                .filter(parameter -> parameter.annotations().isEmpty())
+                .map(Variable::site);
+    return site.map(
+        place ->
+            new DeliveryHazard.AcknowledgmentMismatch(
+                place,
+                mode.name(),
+                mode.isManual(),
+                mode.setting(),
+                !container.configuredByBoot()));
+  }
+
+  /**
+   * A listener without lasting work may replay its topic on purpose, and one of several handlers of
+   * a class is covered by the acknowledgments of the others.
+   */
+  private static boolean neverCommits(Run run) {
+    ListenerContainer container = run.container();
+    Method method = container.method().declaration();
+    return commit(container, run.mode()) != Delivery.Commit.ON_RETURN
+        && run.trace().has(Step::isWork)
+        && method.site().contains(container.annotation().site())
+        && method.parameters().stream()
+            .noneMatch(parameter -> CAN_COMMIT.contains(parameter.type().simpleName()))
+        && container.acknowledgment().filter(parameter -> isUsed(parameter, method)).isEmpty();
+  }
+
+  private static boolean isUsed(Variable parameter, Method method) {
+    List<Expression> expressions = new ArrayList<>();
+    method.body().ifPresent(new TreeWalk(expressions::add)::visit);
+    return expressions.stream()
+        .anyMatch(
+            each ->
+                each instanceof Expression.Name name && name.identifier().equals(parameter.name()));
+  }
+}

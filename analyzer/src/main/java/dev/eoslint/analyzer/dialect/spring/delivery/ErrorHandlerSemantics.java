@@ -1,0 +1,207 @@
+package dev.eoslint.analyzer.dialect.spring.delivery;
+
+import dev.eoslint.analyzer.dialect.spring.bean.Execution;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.InertCode;
+import dev.eoslint.analyzer.engine.spi.Engine;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.facts.Delivery;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Error handlers, with their recoverers and back-offs.
+ *
+ * <p>Source: {@code FailedRecordTracker}, whose default recoverer logs the record.
+ */
+final class ErrorHandlerSemantics implements LibrarySemantics {
+  /** Attribute of a container factory: its error handler. */
+  static final String HANDLER = "error handler";
+
+  private static final String MEANS = "means";
+  private static final String BOUNDED = "bounded";
+  private static final String LISTENER = SpringTypes.KAFKA + "listener.";
+  private static final Set<String> RETRYING =
+      Set.of(LISTENER + "DefaultErrorHandler", LISTENER + "SeekToCurrentErrorHandler");
+  private static final Set<String> LOGGING =
+      Set.of(LISTENER + "CommonLoggingErrorHandler", LISTENER + "LoggingErrorHandler");
+  private static final String FIXED = "org.springframework.util.backoff.FixedBackOff";
+  private static final String EXPONENTIAL = "org.springframework.util.backoff.ExponentialBackOff";
+  private static final Set<String> BACK_OFFS =
+      Set.of(FIXED, EXPONENTIAL, SpringTypes.KAFKA + "support.ExponentialBackOffWithMaxRetries");
+  private static final Set<String> CALLBACKS =
+      Set.of(
+          "accept",
+          "handle",
+          "handleError",
+          "handleOne",
+          "handleRecord",
+          "handleRemaining",
+          "handleBatch");
+
+  @Override
+  public boolean knowsType(String name) {
+    return RETRYING.contains(name) || LOGGING.contains(name) || BACK_OFFS.contains(name);
+  }
+
+  @Override
+  public void observe(Invocation call) {
+    switch (call.method()) {
+      case "setCommonErrorHandler", "setErrorHandler" -> remember(HANDLER, call);
+      case "setMaxAttempts", "setMaxElapsedTime" -> remember(BOUNDED, call);
+      default -> {}
+    }
+  }
+
+  private static void remember(String attribute, Invocation setter) {
+    setter
+        .receiver()
+        .ifPresent(
+            owner ->
+                setter
+                    .argument(0)
+                    .ifPresent(
+                        value -> Execution.of(setter).setAttribute(owner, attribute, value)));
+  }
+
+  @Override
+  public Optional<AbstractValue> call(Invocation call) {
+    String type = call.typeName();
+    if (!call.method().equals("<init>") || !knowsType(type)) {
+      return Optional.empty();
+    }
+    Map<String, AbstractValue> attributes = new HashMap<>();
+    if (!BACK_OFFS.contains(type)) {
+      Optional<Means> means =
+          LOGGING.contains(type) ? Optional.of(Means.LOGGING_HANDLER) : afterRetries(call);
+      means.ifPresent(
+          known -> attributes.put(MEANS, AbstractValue.known(known.name(), call.site())));
+      call.argument(0)
+          .ifPresent(
+              recoverer ->
+                  call.engine()
+                      .run(
+                          recoverer,
+                          List.of(),
+                          call.state(),
+                          call.frame(),
+                          Engine.Timing.ELSEWHERE));
+    } else if (isBounded(call)) {
+      attributes.put(BOUNDED, AbstractValue.opaque());
+    }
+    return Optional.of(
+        call.state()
+            .reference(
+                new LibraryObject(JavaType.library(type), Optional.of(call.site()), attributes)));
+  }
+
+  private static boolean isBounded(Invocation backOff) {
+    return backOff.isOn(FIXED)
+        ? backOff
+            .argument(1)
+            .flatMap(AbstractValue::text)
+            .filter(attempts -> attempts.matches("\\d{1,6}"))
+            .isPresent()
+        : !backOff.isOn(EXPONENTIAL);
+  }
+
+  private static Optional<Means> afterRetries(Invocation creation) {
+    State state = creation.state();
+    Map<Boolean, List<AbstractValue>> byIsBackOff =
+        creation.arguments().stream()
+            .filter(argument -> !(argument instanceof AbstractValue.Null))
+            .collect(
+                Collectors.partitioningBy(
+                    argument ->
+                        state
+                            .object(argument, LibraryObject.class)
+                            .map(LibraryObject::type)
+                            .or(argument::typeIfOpaque)
+                            .filter(type -> type.simpleName().contains("BackOff"))
+                            .isPresent()));
+    if (byIsBackOff.getOrDefault(true, List.of()).stream()
+        .anyMatch(backOff -> Execution.of(creation).attribute(backOff, BOUNDED).isEmpty())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        byIsBackOff.getOrDefault(false, List.of()).stream()
+            .findFirst()
+            .map(
+                recoverer ->
+                    onlyLogs(recoverer, state).isPresent()
+                        ? Means.LOGGING_RECOVERER
+                        : Means.RECOVERER)
+            .orElse(Means.NO_RECOVERER));
+  }
+
+  /** Returns what {@code handler} does with a failed record, if it is known to move on. */
+  static Optional<Delivery.ErrorHandler> describe(AbstractValue handler, State state) {
+    return state
+        .object(handler, LibraryObject.class)
+        .flatMap(
+            object ->
+                object
+                    .attribute(MEANS)
+                    .flatMap(AbstractValue::text)
+                    .map(
+                        means ->
+                            new Delivery.ErrorHandler(
+                                object.creation().orElseThrow(), Means.valueOf(means))))
+        .or(
+            () ->
+                onlyLogs(handler, state)
+                    .map(site -> new Delivery.ErrorHandler(site, Means.LOGGING_HANDLER)));
+  }
+
+  /** Returns the code of a lambda or class of the project that does nothing with a failure. */
+  private static Optional<Site> onlyLogs(AbstractValue callback, State state) {
+    return state
+        .object(callback, Closure.class)
+        .filter(
+            closure ->
+                closure.code() instanceof Expression.Lambda lambda
+                    && InertCode.is(lambda.body(), closure.in()))
+        .map(closure -> closure.code().site())
+        .or(
+            () ->
+                state.object(callback, Instance.class).flatMap(object -> onlyLogs(object.type())));
+  }
+
+  private static Optional<Site> onlyLogs(TypeSymbol type) {
+    List<Method> callbacks =
+        type.declaration().methods().stream()
+            .filter(method -> CALLBACKS.contains(method.name()))
+            .toList();
+    boolean inert =
+        Collections.disjoint(type.superTypeNames(), RETRYING)
+            && callbacks.stream()
+                .flatMap(method -> method.body().stream())
+                .flatMap(body -> body.statements().stream())
+                .allMatch(statement -> InertCode.is(statement, type) || returnsHandled(statement));
+    return callbacks.stream().filter(method -> inert).map(Method::nameSite).findFirst();
+  }
+
+  private static boolean returnsHandled(Statement statement) {
+    return statement instanceof Statement.Return exit
+        && exit.value().orElse(null) instanceof Expression.Literal literal
+        && literal.text().equals("true");
+  }
+}

@@ -1,0 +1,50 @@
+package dev.eoslint.analyzer.dialect.spring.delivery;
+
+import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
+import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A listener method and what is known of its container.
+ *
+ * @param factory the container factory; opaque if it is unresolved
+ * @param configuredByBoot whether {@code spring.kafka.listener.*} and error handler beans apply
+ * @param complete whether all code that configures the factory is known
+ */
+public record ListenerContainer(
+    MethodSymbol method,
+    MergedAnnotation annotation,
+    List<Value> topics,
+    AbstractValue factory,
+    boolean configuredByBoot,
+    boolean transactional,
+    boolean complete) {
+
+  Optional<MergedAnnotation> retryableTopic() {
+    return Stream.concat(
+            MergedAnnotations.on(method, SpringTypes.RETRYABLE_TOPIC).stream(),
+            MergedAnnotations.on(method.owner(), SpringTypes.RETRYABLE_TOPIC).stream())
+        .findFirst();
+  }
+
+  Optional<Variable> acknowledgment() {
+    return method.declaration().parameters().stream()
+        .filter(
+            parameter -> method.owner().resolve(parameter.type()).is(SpringTypes.ACKNOWLEDGMENT))
+        .findFirst();
+  }
+
+  /** Since Spring Kafka 3.2, the container acknowledges when such a result completes. */
+  boolean returnsFuture() {
+    return Set.of("CompletableFuture", "Mono")
+        .contains(method.declaration().returnType().simpleName());
+  }
+}

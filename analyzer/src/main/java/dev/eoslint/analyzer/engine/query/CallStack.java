@@ -1,0 +1,78 @@
+package dev.eoslint.analyzer.engine.query;
+
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** The source code around a call and around each call that leads to it. */
+public final class CallStack {
+  private CallStack() {}
+
+  /**
+   * A statement that encloses one of the calls.
+   *
+   * @param call the call inside it
+   */
+  public record Enclosing(Statement statement, Site call, MethodSymbol method) {}
+
+  /** Returns the statements that are being executed at {@code site}, innermost first. */
+  public static List<Enclosing> around(Site site, Frame frame) {
+    List<Enclosing> found = new ArrayList<>();
+    frame.path().forEach(call -> collect(call.site(), frame, found));
+    collect(site, frame, found);
+    Collections.reverse(found);
+    return found;
+  }
+
+  private static void collect(Site call, Frame frame, List<Enclosing> found) {
+    methodAround(call, frame)
+        .ifPresent(
+            method -> {
+              TreeWalk walk =
+                  new TreeWalk(
+                      statement -> {
+                        if (statement.site().contains(call)) {
+                          found.add(new Enclosing(statement, call, method));
+                        }
+                      },
+                      expression -> {});
+              method.declaration().body().ifPresent(walk::visit);
+            });
+  }
+
+  /** Returns whether the method of {@code frame} was called on {@code this} or {@code super}. */
+  public static boolean isSelfInvocation(Frame frame) {
+    if (frame.path().isEmpty()) {
+      return false;
+    }
+    Site call = frame.path().get(frame.path().size() - 1).site();
+    List<Expression> expressions = new ArrayList<>();
+    methodAround(call, frame)
+        .flatMap(method -> method.declaration().body())
+        .ifPresent(new TreeWalk(expressions::add)::visit);
+    return expressions.stream().anyMatch(each -> each.site().equals(call) && isOnSelf(each));
+  }
+
+  static boolean isOnSelf(Expression expression) {
+    if (expression instanceof Expression.Call call) {
+      return call.scope().map(CallStack::isSelf).orElse(true);
+    }
+    return expression instanceof Expression.MethodReference reference && isSelf(reference.scope());
+  }
+
+  private static boolean isSelf(Expression receiver) {
+    return receiver instanceof Expression.This || receiver instanceof Expression.Super;
+  }
+
+  private static Optional<MethodSymbol> methodAround(Site site, Frame frame) {
+    return frame.entered().stream()
+        .filter(method -> method.declaration().site().contains(site))
+        .reduce((outer, inner) -> inner);
+  }
+}

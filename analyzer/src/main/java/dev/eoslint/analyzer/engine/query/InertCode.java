@@ -1,0 +1,88 @@
+package dev.eoslint.analyzer.engine.query;
+
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Recognises code that logs, counts or acknowledges, and neither keeps nor signals a failure. */
+public final class InertCode {
+  private static final int DEEPEST_HELPER = 2;
+  private static final Set<String> BOOKKEEPING =
+      Set.of(
+          "acknowledge",
+          "incrementAndGet",
+          "getAndIncrement",
+          "recordException",
+          "captureException");
+
+  private final TypeSymbol owner;
+  private final int depth;
+
+  private InertCode(TypeSymbol owner, int depth) {
+    this.owner = owner;
+    this.depth = depth;
+  }
+
+  /** Returns whether {@code code}, written in {@code owner}, is inert. */
+  public static boolean is(Statement code, TypeSymbol owner) {
+    return new InertCode(owner, 0).test(code);
+  }
+
+  private boolean test(Statement code) {
+    if (code instanceof Statement.Block block) {
+      return block.statements().stream().allMatch(this::test);
+    } else if (code instanceof Statement.If choice) {
+      return test(choice.whenTrue()) && choice.whenFalse().map(this::test).orElse(true);
+    } else if (code instanceof Statement.Return exit) {
+      return exit.value().map(InertCode::isNull).orElse(true);
+    } else if (code instanceof Statement.LocalVariables locals) {
+      return locals.variables().stream()
+          .allMatch(local -> local.type().simpleName().equals("String"));
+    } else if (code instanceof Statement.ExpressionStatement statement) {
+      return statement.expression() instanceof Expression.Call call
+          ? isInertCall(call)
+          : isNull(statement.expression());
+    }
+    return code instanceof Statement.Continue;
+  }
+
+  private boolean isInertCall(Expression.Call call) {
+    List<MethodSymbol> helpers =
+        receiverType(call)
+            .map(type -> type.methods(call.name(), call.arguments().size()))
+            .orElseGet(List::of);
+    if (helpers.isEmpty()) {
+      return Reporting.isReport(call.name()) || BOOKKEEPING.contains(call.name());
+    }
+    return depth < DEEPEST_HELPER && helpers.stream().allMatch(this::isInertMethod);
+  }
+
+  private boolean isInertMethod(MethodSymbol helper) {
+    return !helper.declaration().isUnreadable()
+        && helper
+            .declaration()
+            .body()
+            .filter(new InertCode(helper.owner(), depth + 1)::test)
+            .isPresent();
+  }
+
+  private Optional<TypeSymbol> receiverType(Expression.Call call) {
+    if (CallStack.isOnSelf(call)) {
+      return Optional.of(owner);
+    }
+    return call.scope().orElseThrow() instanceof Expression.Name name
+        ? owner
+            .fieldInScope(name.identifier())
+            .flatMap(field -> field.owner().resolve(field.declaration().type()).symbol())
+        : Optional.empty();
+  }
+
+  private static boolean isNull(Expression value) {
+    return value instanceof Expression.Literal literal
+        && literal.kind() == Expression.LiteralKind.NULL;
+  }
+}

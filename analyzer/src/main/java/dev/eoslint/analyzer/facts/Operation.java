@@ -1,0 +1,51 @@
+package dev.eoslint.analyzer.facts;
+
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.model.Value;
+import java.util.Optional;
+
+/** What a step of an execution does, in terms that all frameworks share. */
+public sealed interface Operation {
+
+  /** Operations without details. */
+  enum Basic implements Operation {
+    DATABASE_WRITE,
+    /** Any other lasting work, such as a request or a mail. */
+    OTHER_EFFECT,
+    ACKNOWLEDGE,
+    /** The listener manages its position itself: it rejects the record, seeks or commits. */
+    REPOSITION,
+    /** Waits for a future or for other threads. */
+    WAIT
+  }
+
+  /**
+   * Sends a record.
+   *
+   * @param producer who sends it, if that is known
+   * @param template the rules of the framework that sends it in the transaction of the thread;
+   *     empty for a plain client
+   */
+  record Send(Value topic, Optional<ClientFact> producer, Optional<Template> template)
+      implements Operation {}
+
+  /**
+   * What holds for all sends of a framework in one application.
+   *
+   * @param configurationComplete whether no unseen configuration can turn transactions on
+   * @param needsTransaction whether a transactional producer refuses to send without a transaction
+   */
+  record Template(boolean configurationComplete, boolean needsTransaction) {}
+
+  /** Returns the operation that {@code effect} is; nothing for a read. */
+  static Optional<Operation> of(Effect effect) {
+    if (effect.repetition() == Effect.Repetition.READS_ONLY) {
+      return Optional.empty();
+    }
+    FailureDomain domain = effect.kind().domain();
+    boolean database =
+        domain == FailureDomain.RELATIONAL_DATABASE || domain == FailureDomain.NOSQL_DATABASE;
+    return Optional.of(database ? Basic.DATABASE_WRITE : Basic.OTHER_EFFECT);
+  }
+}

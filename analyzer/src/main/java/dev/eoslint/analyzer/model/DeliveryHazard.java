@@ -1,0 +1,155 @@
+package dev.eoslint.analyzer.model;
+
+import java.util.List;
+import java.util.Optional;
+
+/** A point at which a failure loses or duplicates a record that passes through a framework. */
+public sealed interface DeliveryHazard {
+
+  /** Returns the code or setting that opens the gap. */
+  Site site();
+
+  /**
+   * One operation changes a database and sends a record.
+   *
+   * @param site the send
+   * @param transaction what opens the database transaction, if there is one
+   * @param redelivered whether a listener does it, so that a failed operation is repeated
+   */
+  record SplitWrite(
+      Site site,
+      Value topic,
+      Site write,
+      Optional<Site> transaction,
+      Order order,
+      boolean redelivered,
+      List<CallStep> path)
+      implements DeliveryHazard {
+
+    /** Which of the two becomes permanent first. */
+    public enum Order {
+      /** The record is published while the database transaction is open. */
+      SEND_FIRST,
+      /** The database commits before the record is sent or its Kafka transaction commits. */
+      DATABASE_FIRST,
+      /** A relay marks or deletes the row before it sends it. */
+      ROW_SETTLED_FIRST
+    }
+  }
+
+  /**
+   * A relay commits the mark on a row before the Kafka transaction that sends the row.
+   *
+   * @param site the write that marks or deletes the row
+   */
+  record RowSettledBeforeCommit(Site site, Site send, List<CallStep> path)
+      implements DeliveryHazard {}
+
+  /**
+   * The source of a record is given up whether or not its send succeeds.
+   *
+   * @param site the send
+   * @param settlement the listener whose offset is committed, or the write that marks a row
+   * @param row whether the source is a database row
+   */
+  record UnconfirmedSend(Site site, Value topic, Site settlement, boolean row, List<CallStep> path)
+      implements DeliveryHazard {}
+
+  /**
+   * The failure of a listener ends without a redelivery.
+   *
+   * @param site the {@code catch}, acknowledgment or error handler
+   * @param processing the call that can fail
+   * @param commitsOutput whether the container's transaction commits what was sent until then
+   */
+  record SwallowedFailure(Site site, Means means, Site processing, boolean commitsOutput)
+      implements DeliveryHazard {
+
+    /** What ends the failure. */
+    public enum Means {
+      /** A {@code catch} that only logs. */
+      CATCH,
+      /** An acknowledgment in a {@code finally} block or before a rethrow. */
+      ACKNOWLEDGMENT,
+      /** An error handler that only logs. */
+      LOGGING_HANDLER,
+      /** An error handler that retries, and then a recoverer of the application that only logs. */
+      LOGGING_RECOVERER,
+      /** An error handler that retries and then, by default, logs. */
+      NO_RECOVERER,
+      /** An error handler whose recoverer may keep the record, as in a dead-letter topic. */
+      RECOVERER,
+      /** The record is forwarded to a retry topic. */
+      RETRY_TOPIC
+    }
+  }
+
+  /**
+   * A listener acknowledges a record before its work is permanent.
+   *
+   * @param site the acknowledgment
+   * @param transaction the open database transaction, if the work is done but not committed
+   */
+  record EarlyAcknowledgment(Site site, Site processing, Optional<Site> transaction)
+      implements DeliveryHazard {}
+
+  /**
+   * A listener gives its work to another thread and does not wait for it.
+   *
+   * @param site the call that hands the work off
+   * @param acknowledgedThere whether the tasks acknowledge, in whatever order they end
+   */
+  record HandOff(Site site, Site processing, boolean acknowledgedThere) implements DeliveryHazard {}
+
+  /**
+   * A send that does not take part in the transaction that the code around it suggests.
+   *
+   * @param site the send
+   * @param boundary the transaction that it misses, or what takes it out of one
+   */
+  record StraySend(Site site, Value topic, Reason reason, Site boundary, List<CallStep> path)
+      implements DeliveryHazard {
+
+    /** Why it does not take part. */
+    public enum Reason {
+      /** Its producer is not transactional. */
+      PLAIN_PRODUCER,
+      /** It runs in a second transaction, which commits on its own. */
+      NESTED_TRANSACTION,
+      /** It runs on a thread without a transaction. */
+      OTHER_THREAD,
+      /** It joins a transaction that has already completed. */
+      AFTER_COMPLETION
+    }
+  }
+
+  /**
+   * A listener and its container disagree on who commits the offset.
+   *
+   * @param site the listener or its acknowledgment parameter
+   * @param mode the container's acknowledgment mode, as the framework names it
+   * @param manual whether the container waits for acknowledgments
+   * @param setting where the mode is set, or the container factory that lacks it
+   * @param ownFactory whether the mode has to be set in code
+   */
+  record AcknowledgmentMismatch(
+      Site site, String mode, boolean manual, Optional<Site> setting, boolean ownFactory)
+      implements DeliveryHazard {}
+
+  /**
+   * A listener reads a retry topic that the framework already consumes.
+   *
+   * @param site the listener
+   * @param retries what makes the framework consume the topic
+   */
+  record SecondRetryConsumer(Site site, String topic, Site retries) implements DeliveryHazard {}
+
+  /**
+   * A transactional method names no manager and does not get that of its database.
+   *
+   * @param site the annotation
+   * @param write a write that commits on its own under the Kafka manager; empty if the framework
+   *     cannot choose a manager at all
+   */
+  record UnnamedManager(Site site, Optional<Site> write) implements DeliveryHazard {}
+}

@@ -1,0 +1,67 @@
+package dev.eoslint.rules.delivery;
+
+import dev.eoslint.analyzer.model.DeliveryHazard.AcknowledgmentMismatch;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Rule;
+import dev.eoslint.analyzer.rule.RuleInfo;
+import dev.eoslint.analyzer.rule.Severity;
+import java.util.List;
+
+/**
+ * Reports listeners that do not fit the acknowledgment mode of their container.
+ *
+ * <p>Source: {@code KafkaMessageListenerContainer.ackCurrent} and {@code
+ * MessagingMessageListenerAdapter.checkAckArg}.
+ */
+@RuleInfo(
+    name = "ack-mode-mismatch",
+    title = "Listener does not fit the acknowledgment mode",
+    since = "0.1.0",
+    severity = Severity.WARNING,
+    confidence = Confidence.MEDIUM,
+    tags = {"consumer", "offsets"})
+public final class AckModeMismatch implements Rule {
+
+  @Override
+  public List<Problem> judge(KafkaApplication application) {
+    return application.hazards(AcknowledgmentMismatch.class).map(AckModeMismatch::problem).toList();
+  }
+
+  private static Problem problem(AcknowledgmentMismatch mismatch) {
+    Problem problem =
+        mismatch.manual() ? neverAcknowledges(mismatch) : getsNoAcknowledgment(mismatch);
+    return mismatch
+        .setting()
+        .map(setting -> problem.withRelated(setting, "determines the ack mode"))
+        .orElse(problem);
+  }
+
+  private static Problem neverAcknowledges(AcknowledgmentMismatch mismatch) {
+    return Problem.at(
+            mismatch.site(),
+            "Listener never acknowledges its records, but the ack mode is %s."
+                .formatted(mismatch.mode()))
+        .withWhy(
+            "Its offsets are never committed, so each restart or rebalance processes the records"
+                + " again.")
+        .withFix("Take an Acknowledgment parameter and call acknowledge() when the work is done.");
+  }
+
+  private static Problem getsNoAcknowledgment(AcknowledgmentMismatch mismatch) {
+    String setting =
+        mismatch.ownFactory()
+            ? "call getContainerProperties().setAckMode(AckMode.MANUAL) on the container factory"
+            : "set spring.kafka.listener.ack-mode to manual";
+    return Problem.at(
+            mismatch.site(),
+            "Listener takes an Acknowledgment, but the ack mode is %s.".formatted(mismatch.mode()))
+        .withWhy(
+            "The container has none to pass. Every record fails before the listener runs, and the"
+                + " default error handler then skips it.")
+        .withFix(
+            "Remove the parameter. Or, if all listeners of the factory acknowledge, %s."
+                .formatted(setting));
+  }
+}

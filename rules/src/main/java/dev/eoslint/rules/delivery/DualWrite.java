@@ -1,0 +1,72 @@
+package dev.eoslint.rules.delivery;
+
+import dev.eoslint.analyzer.model.DeliveryHazard.SplitWrite;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Rule;
+import dev.eoslint.analyzer.rule.RuleInfo;
+import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.SendProblems;
+import java.util.List;
+
+/**
+ * Reports operations that change a database and send a record without an outbox.
+ *
+ * <p>Source: Spring for Apache Kafka, "Transaction Synchronization"; KIP-98.
+ */
+@RuleInfo(
+    name = "dual-write",
+    title = "Database write and send are not atomic",
+    since = "0.1.0",
+    severity = Severity.WARNING,
+    confidence = Confidence.MEDIUM,
+    tags = {"producer", "database"})
+public final class DualWrite implements Rule {
+  private static final String OUTBOX =
+      "Insert the event into an outbox table in the same database transaction, and let a relay"
+          + " delete the row after the broker has confirmed the send.";
+
+  @Override
+  public List<Problem> judge(KafkaApplication application) {
+    return application
+        .hazards(SplitWrite.class)
+        .filter(split -> !SendProblems.isTelemetry(split.topic()))
+        .map(DualWrite::problem)
+        .toList();
+  }
+
+  private static Problem problem(SplitWrite split) {
+    Problem problem =
+        describe(split).withRelated(split.write(), "writes to the database").withPath(split.path());
+    return split
+        .transaction()
+        .map(begin -> problem.withRelated(begin, "opens the database transaction"))
+        .orElse(problem);
+  }
+
+  private static Problem describe(SplitWrite split) {
+    String send = SendProblems.sendTo(split.topic());
+    return switch (split.order()) {
+      case SEND_FIRST ->
+          Problem.at(split.site(), send + " is published before the database transaction commits.")
+              .withWhy(
+                  "Consumers can see the record before the change, and it stays in the topic if the"
+                      + " database rolls back.")
+              .withFix(OUTBOX)
+              .withSeverity(split.redelivered() ? Severity.INFO : Severity.WARNING);
+      case DATABASE_FIRST ->
+          Problem.at(split.site(), send + " takes effect only after the database has committed.")
+              .withWhy(
+                  "A crash or a Kafka outage between the two keeps the change and loses its"
+                      + " record.")
+              .withFix(OUTBOX)
+              .withSeverity(Severity.INFO);
+      case ROW_SETTLED_FIRST ->
+          Problem.at(split.site(), send + " runs after its row has been marked or deleted.")
+              .withWhy(
+                  "If the send fails or the process stops, the next run no longer finds the row.")
+              .withFix("Wait for the send with get() first, and then update or delete the row.");
+    };
+  }
+}

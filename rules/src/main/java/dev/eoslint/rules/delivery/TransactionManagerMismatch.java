@@ -1,0 +1,59 @@
+package dev.eoslint.rules.delivery;
+
+import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Rule;
+import dev.eoslint.analyzer.rule.RuleInfo;
+import dev.eoslint.analyzer.rule.Severity;
+import java.util.List;
+
+/**
+ * Reports transactional methods that lose their database transaction once Kafka has a manager too.
+ *
+ * <p>Source: {@code DataSourceTransactionManagerAutoConfiguration} and {@code
+ * TransactionAspectSupport.determineTransactionManager}.
+ */
+@RuleInfo(
+    name = "transaction-manager-mismatch",
+    title = "Method does not get the database's transaction manager",
+    since = "0.1.0",
+    severity = Severity.WARNING,
+    confidence = Confidence.MEDIUM,
+    tags = {"transactions", "database"})
+public final class TransactionManagerMismatch implements Rule {
+
+  @Override
+  public List<Problem> judge(KafkaApplication application) {
+    return application
+        .hazards(DeliveryHazard.UnnamedManager.class)
+        .map(
+            method ->
+                method
+                    .write()
+                    .map(write -> kafkaOnly(method.site(), write))
+                    .orElseGet(() -> ambiguous(method.site())))
+        .toList();
+  }
+
+  private static Problem kafkaOnly(Site annotation, Site write) {
+    return Problem.at(
+            annotation,
+            "@Transactional opens a Kafka transaction, but none for the database writes in it.")
+        .withWhy(
+            "Spring Boot creates no JDBC transaction manager beside a Kafka one. Each statement"
+                + " commits on its own and is not rolled back.")
+        .withFix("Declare a JdbcTransactionManager bean and mark it @Primary.")
+        .withRelated(write, "commits on its own");
+  }
+
+  private static Problem ambiguous(Site annotation) {
+    return Problem.at(
+            annotation, "@Transactional names no manager, but both JPA and Kafka have one.")
+        .withWhy("Neither is primary, so each call throws NoUniqueBeanDefinitionException.")
+        .withFix(
+            "Use Spring's @Transactional(\"transactionManager\") for the database transaction.");
+  }
+}

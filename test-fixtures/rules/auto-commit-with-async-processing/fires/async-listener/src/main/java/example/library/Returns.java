@@ -1,0 +1,22 @@
+package example.library;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.stereotype.Service;
+
+@Service
+public class Returns {
+  private final JdbcTemplate jdbc;
+
+  Returns(JdbcTemplate jdbc) {
+    this.jdbc = jdbc;
+  }
+
+  // expect: auto-commit-with-async-processing
+  @Async
+  @KafkaListener(topics = "returns")
+  public void onReturn(String id) {
+    jdbc.update("UPDATE loans SET returned = TRUE WHERE id = ?", id);
+  }
+}

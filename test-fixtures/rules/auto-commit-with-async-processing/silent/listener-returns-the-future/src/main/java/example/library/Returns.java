@@ -1,0 +1,23 @@
+package example.library;
+
+import java.util.concurrent.CompletableFuture;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.stereotype.Service;
+
+@Service
+public class Returns {
+  private final JdbcTemplate jdbc;
+
+  Returns(JdbcTemplate jdbc) {
+    this.jdbc = jdbc;
+  }
+
+  @KafkaListener(topics = "returns")
+  public CompletableFuture<Void> onReturn(String id) {
+    return CompletableFuture.runAsync(
+        () -> {
+          jdbc.update("UPDATE loans SET returned = TRUE WHERE id = ?", id);
+        });
+  }
+}

@@ -1,0 +1,25 @@
+package example.library;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.support.Acknowledgment;
+import org.springframework.stereotype.Service;
+
+@Service
+public class Returns {
+  private final JdbcTemplate jdbc;
+
+  Returns(JdbcTemplate jdbc) {
+    this.jdbc = jdbc;
+  }
+
+  @KafkaListener(topics = "returns")
+  public void onReturn(String id, Acknowledgment ack) {
+    try {
+      jdbc.update("UPDATE loans SET returned = TRUE WHERE id = ?", id);
+    } finally {
+      // expect: failure-skipped-then-committed
+      ack.acknowledge();
+    }
+  }
+}

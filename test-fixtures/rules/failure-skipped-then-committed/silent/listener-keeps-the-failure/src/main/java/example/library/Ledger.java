@@ -1,0 +1,17 @@
+package example.library;
+
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Service;
+
+@Service
+public class Ledger {
+  private final KafkaTemplate<String, String> kafka;
+
+  Ledger(KafkaTemplate<String, String> kafka) {
+    this.kafka = kafka;
+  }
+
+  public void error(String id) {
+    kafka.send("returns-failed", id).join();
+  }
+}

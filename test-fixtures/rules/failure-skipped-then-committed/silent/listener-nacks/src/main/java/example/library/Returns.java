@@ -1,0 +1,31 @@
+package example.library;
+
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.support.Acknowledgment;
+import org.springframework.stereotype.Service;
+
+@Service
+public class Returns {
+  private static final Logger LOG = LoggerFactory.getLogger(Returns.class);
+
+  private final JdbcTemplate jdbc;
+
+  Returns(JdbcTemplate jdbc) {
+    this.jdbc = jdbc;
+  }
+
+  @KafkaListener(topics = "returns")
+  public void onReturn(String id, Acknowledgment ack) {
+    try {
+      jdbc.update("UPDATE loans SET returned = TRUE WHERE id = ?", id);
+      ack.acknowledge();
+    } catch (Exception e) {
+      LOG.warn("Processing failed", e);
+      ack.nack(Duration.ofSeconds(2));
+    }
+  }
+}

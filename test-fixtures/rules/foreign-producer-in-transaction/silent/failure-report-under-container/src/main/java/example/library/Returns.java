@@ -1,0 +1,24 @@
+package example.library;
+
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Service;
+
+@Service
+public class Returns {
+  private final KafkaTemplate<String, String> kafka;
+
+  Returns(KafkaTemplate<String, String> kafka) {
+    this.kafka = kafka;
+  }
+
+  @KafkaListener(topics = "returns")
+  public void onReturn(String id) {
+    try {
+      kafka.send("loans-closed", id);
+    } catch (RuntimeException e) {
+      kafka.executeInTransaction(tx -> tx.send("loan-failures", id));
+      throw e;
+    }
+  }
+}

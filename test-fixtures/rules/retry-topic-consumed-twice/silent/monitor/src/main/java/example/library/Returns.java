@@ -1,0 +1,30 @@
+package example.library;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.annotation.RetryableTopic;
+import org.springframework.stereotype.Service;
+
+@Service
+public class Returns {
+  private static final Logger LOG = LoggerFactory.getLogger(Returns.class);
+
+  private final JdbcTemplate jdbc;
+
+  Returns(JdbcTemplate jdbc) {
+    this.jdbc = jdbc;
+  }
+
+  @RetryableTopic
+  @KafkaListener(topics = "returns")
+  public void onReturn(String id) {
+    jdbc.update("UPDATE loans SET returned = TRUE WHERE id = ?", id);
+  }
+
+  @KafkaListener(topics = "returns-retry", groupId = "retries")
+  public void onRetry(String id) {
+    LOG.info("Retrying {}", id);
+  }
+}

@@ -1,0 +1,20 @@
+package example.library;
+
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.event.TransactionPhase;
+import org.springframework.transaction.event.TransactionalEventListener;
+
+@Service
+public class Returns {
+  private final KafkaTemplate<String, String> kafka;
+
+  Returns(KafkaTemplate<String, String> kafka) {
+    this.kafka = kafka;
+  }
+
+  @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
+  public void onClosed(String id) {
+    kafka.send("loans-closed", id);
+  }
+}

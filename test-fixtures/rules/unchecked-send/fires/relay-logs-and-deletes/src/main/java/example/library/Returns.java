@@ -1,0 +1,34 @@
+package example.library;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Service;
+
+@Service
+public class Returns {
+  private static final Logger LOG = LoggerFactory.getLogger(Returns.class);
+
+  private final JdbcTemplate jdbc;
+  private final KafkaTemplate<String, String> kafka;
+
+  Returns(JdbcTemplate jdbc, KafkaTemplate<String, String> kafka) {
+    this.jdbc = jdbc;
+    this.kafka = kafka;
+  }
+
+  @Scheduled(fixedDelay = 500)
+  public void relay() {
+    for (String id : jdbc.queryForList("SELECT id FROM outbox LIMIT 50", String.class)) {
+      try {
+        // expect: unchecked-send
+        kafka.send("loans-closed", id).get();
+      } catch (Exception e) {
+        LOG.warn("Processing failed", e);
+      }
+      jdbc.update("DELETE FROM outbox WHERE id = ?", id);
+    }
+  }
+}
