@@ -56,7 +56,7 @@ final class CorpusReport {
     writeFamilies();
     writeRules();
     writeLabels(Fate.MISSED, "Problems that are missed");
-    writeLabels(Fate.ELSEWHERE, "Problems that a finding elsewhere may mean, to be judged by hand");
+    writeLabels(Fate.ELSEWHERE, "Problems that a finding elsewhere may mean, to review");
     writeFalseReports();
     writeUnlabelled();
     writeLabels(Fate.NOT_MEASURED, "Labels whose file was not there or not linted");
@@ -211,7 +211,7 @@ final class CorpusReport {
 
   private void writeUnlabelled() {
     List<ReportedFinding> findings = judgement.unlabelled();
-    section("Findings near no label, to be judged by hand", findings.size());
+    section("Findings near no label, to review", findings.size());
     String repository = "";
     for (ReportedFinding finding : findings) {
       if (!finding.repository().equals(repository)) {

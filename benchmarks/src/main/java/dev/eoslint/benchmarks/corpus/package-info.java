@@ -1,4 +1,4 @@
-/** Measures what eoslint finds in code whose mistakes people have labelled. */
+/** Measures what eoslint finds in a model-labelled corpus. */
 @NullMarked
 package dev.eoslint.benchmarks.corpus;
 

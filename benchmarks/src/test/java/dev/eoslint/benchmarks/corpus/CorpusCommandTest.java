@@ -122,14 +122,14 @@ final class CorpusCommandTest {
 
             == Problems that are missed: 0
 
-            == Problems that a finding elsewhere may mean, to be judged by hand: 0
+            == Problems that a finding elsewhere may mean, to review: 0
 
             == Findings on lines that are labelled clean: 1
             random-id  acme/relay  Relay.java:30
               This, too.
               clean (low): the caller gives it
 
-            == Findings near no label, to be judged by hand: 1
+            == Findings near no label, to review: 1
             acme/relay
               random-id  Relay.java:50
                 And this.

@@ -148,8 +148,9 @@ public final class PipelineSpansClusters implements Rule {
         .withRelated(pair.producer().site(), "the producer's cluster");
   }
 
+  /** The first server identifies the cluster well enough; the related places show the rest. */
   private static String display(Setting servers) {
-    return servers.value().display();
+    return servers.value().display().replaceFirst(",.*", ",...");
   }
 
   /** Kafka Streams takes other servers for its main consumer only; its producer has no own ones. */

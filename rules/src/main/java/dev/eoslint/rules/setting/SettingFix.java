@@ -82,15 +82,8 @@ public record SettingFix(String file, Syntax syntax, String name, String value) 
       case YAML -> name + ": " + value;
       case JAVA ->
           "%s to \"%s\" in %s".formatted(name, value, file.substring(file.lastIndexOf('/') + 1));
-      case VALUE ->
-          name
-              + " to "
-              + (Syntax.of(file) == Syntax.JAVA && !isCount() ? '"' + value + '"' : value);
+      case VALUE -> name + " to " + value;
     };
-  }
-
-  private boolean isCount() {
-    return value.matches("\\d+");
   }
 
   private static String prefixed(Client client, ClientConfig config, String key) {

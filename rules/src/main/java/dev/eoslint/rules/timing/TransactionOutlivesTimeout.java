@@ -51,8 +51,8 @@ public final class TransactionOutlivesTimeout implements Rule {
             "The broker aborts the transaction after transaction.timeout.ms, and the"
                 + " commit then fails.")
         .withFix(
-            "Wait before the transaction's first send, or use a time limit well below the"
-                + " timeout.")
+            "Wait before the transaction's first send, or cap the total wait well below"
+                + " the timeout and end the transaction when it expires.")
         .withRelated(transaction.begin(), transaction.kind().phrase())
         .withPath(wait.path());
   }

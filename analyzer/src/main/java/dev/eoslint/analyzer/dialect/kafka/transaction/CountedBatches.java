@@ -15,7 +15,7 @@ import java.util.TreeSet;
  */
 public final class CountedBatches {
 
-  private static final String EVENT = "enough records for its commit have come";
+  private static final String EVENT = "the batch is full";
 
   private CountedBatches() {}
 
