@@ -1,10 +1,14 @@
 package dev.eoslint.analyzer.source;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What the names of folders and files tell about tests, build output and generated code. */
 final class ProjectLayout {
@@ -48,6 +52,10 @@ final class ProjectLayout {
    */
   private static final Set<String> BUILD_OUTPUT = Set.of("bin", "build", "out", "target");
 
+  /** Entries that Maven, Gradle and IDEs create directly in their output folders. */
+  private static final List<String> OUTPUT_ENTRIES =
+      List.of("classes", "main", "pom.xml", "production", "resources", "src");
+
   private static final Set<String> BUILD_FILES =
       Set.of(
           ".classpath",
@@ -82,10 +90,19 @@ final class ProjectLayout {
 
   /**
    * Returns whether a folder that is named like build output may be something else when the build
-   * writes elsewhere. IDEs write to {@code bin} and {@code out} whatever the build says.
+   * writes elsewhere. An IDE or an earlier build tool may still have written to it.
    */
   static boolean mayBeHandWritten(Folder folder) {
-    return folder.name().equals("build") && !Files.exists(folder.location().resolve("classes"));
+    Path location = folder.location();
+    if (!isBuildOutput(folder.name())
+        || OUTPUT_ENTRIES.stream().map(location::resolve).anyMatch(Files::exists)) {
+      return false;
+    }
+    try (Stream<Path> files = Files.walk(location)) {
+      return files.noneMatch(file -> file.toString().endsWith(".class"));
+    } catch (IOException | UncheckedIOException unreadable) {
+      return false;
+    }
   }
 
   /** Returns whether a folder of this name is never read. */

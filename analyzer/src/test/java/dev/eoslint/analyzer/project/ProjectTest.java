@@ -98,6 +98,16 @@ final class ProjectTest {
   }
 
   @Test
+  void outputOfAnIdeIsRecognizedByItsContent() {
+    tree.withPom("", "a", "")
+        .with("bin/acme/A.class", "")
+        .with("bin/application.yml", "")
+        .with("out/deployment.yml", "");
+
+    assertThat(paths(FileKind.YAML)).containsExactly("out/deployment.yml");
+  }
+
+  @Test
   void linkedSourcesAndResourcesBelongToTheModule() throws IOException {
     tree.withJava("").with("shared/B.java", "").with("shared/base.yml", "");
     Files.createSymbolicLink(root.resolve("src/main/java/B.java"), root.resolve("shared/B.java"));

@@ -269,7 +269,10 @@ final class ScriptEvaluator {
     Map<String, String> entries = Expressions.named(expression);
     entries.forEach((key, value) -> project.define(variable + "." + key, value));
     if (entries.isEmpty()) {
-      project.define(variable, project.expand(String.join(",", Expressions.values(expression))));
+      String value = String.join(",", Expressions.values(expression));
+      // Variables are expanded where they are used, which is too late for the previous value.
+      project.define(
+          variable, value.contains("${" + variable + "}") ? project.expand(value) : value);
     }
   }
 }
