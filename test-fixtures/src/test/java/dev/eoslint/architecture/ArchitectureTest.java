@@ -8,6 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.GeneralCodingRules.ACCESS_STANDARD_STREAMS;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -50,7 +51,18 @@ final class ArchitectureTest {
   private static final String RULE = ANALYZER + ".rule";
   private static final String SOURCE = ANALYZER + ".source";
   private static final String CONFIG = ANALYZER + ".config";
-  private static final String JAVA = ANALYZER + ".java";
+  private static final String PROJECT = ANALYZER + ".project";
+  private static final String INFRA = ANALYZER + ".infra";
+  private static final String IR = ANALYZER + ".ir";
+  private static final String SYMBOLS = ANALYZER + ".symbols";
+  private static final String FRONTEND = ANALYZER + ".frontend";
+  private static final String ENGINE = ANALYZER + ".engine";
+  private static final String ENVIRONMENT = ANALYZER + ".environment";
+  private static final String FACTS = ANALYZER + ".facts";
+  private static final String LINK = ANALYZER + ".link";
+  private static final String ANALYSIS = ANALYZER + ".analysis";
+  private static final String COVERAGE = ANALYZER + ".coverage";
+
   private static final String DIALECT = ANALYZER + ".dialect";
   private static final String LINT = ANALYZER + ".lint";
 
@@ -88,9 +100,47 @@ final class ArchitectureTest {
         new Room(RULE, KAFKA, MODEL),
         new Room(SOURCE, KAFKA, MODEL),
         new Room(CONFIG, KAFKA, MODEL, SOURCE),
-        new Room(JAVA, KAFKA, MODEL, SOURCE),
-        new Room(DIALECT, KAFKA, MODEL, SOURCE, CONFIG, JAVA),
-        new Room(LINT, KAFKA, MODEL, RULE, SOURCE, CONFIG, JAVA, DIALECT),
+        new Room(PROJECT, KAFKA, MODEL, SOURCE, CONFIG),
+        new Room(INFRA, KAFKA, MODEL, SOURCE, CONFIG, PROJECT),
+        new Room(IR, KAFKA, MODEL),
+        new Room(SYMBOLS, KAFKA, MODEL, SOURCE, IR),
+        new Room(FRONTEND, KAFKA, MODEL, SOURCE, IR, SYMBOLS),
+        new Room(ENGINE, KAFKA, MODEL, SOURCE, IR, SYMBOLS),
+        new Room(ENVIRONMENT, KAFKA, MODEL, SOURCE, CONFIG, PROJECT, INFRA, ENGINE),
+        new Room(FACTS, KAFKA, MODEL, CONFIG, SYMBOLS, ENGINE),
+        new Room(
+            DIALECT,
+            KAFKA,
+            MODEL,
+            SOURCE,
+            CONFIG,
+            PROJECT,
+            IR,
+            SYMBOLS,
+            ENGINE,
+            ENVIRONMENT,
+            FACTS),
+        new Room(LINK, KAFKA, MODEL, PROJECT, INFRA, IR, SYMBOLS, FACTS),
+        new Room(COVERAGE, KAFKA, MODEL, SOURCE, CONFIG),
+        new Room(
+            ANALYSIS,
+            KAFKA,
+            MODEL,
+            SOURCE,
+            CONFIG,
+            PROJECT,
+            INFRA,
+            IR,
+            SYMBOLS,
+            FRONTEND,
+            ENGINE,
+            ENVIRONMENT,
+            FACTS,
+            DIALECT,
+            LINK),
+        new Room(
+            LINT, KAFKA, MODEL, RULE, SOURCE, CONFIG, PROJECT, IR, FRONTEND, ENGINE, DIALECT,
+            COVERAGE, ANALYSIS),
         new Room(RULES, KAFKA, MODEL, RULE),
         new Room(REPORTS, KAFKA, MODEL, RULE, SOURCE, LINT),
         new Room(CLI, KAFKA, MODEL, RULE, SOURCE, LINT, RULES, REPORTS),
@@ -116,10 +166,11 @@ final class ArchitectureTest {
 
   private static List<Library> libraries() {
     return List.of(
-        new Library("com.github.javaparser", JAVA),
+        new Library("com.github.javaparser", FRONTEND + ".java.parse"),
         new Library("net.sf.jsqlparser", DIALECT + ".effect.sql"),
         new Library("org.snakeyaml.engine", CONFIG),
-        new Library("org.apache.maven", MAVEN),
+        new Library("org.apache.maven", MAVEN, PROJECT + ".maven"),
+        new Library("org.tomlj", PROJECT + ".gradle"),
         new Library("org.apache.commons.cli", CLI));
   }
 
@@ -137,6 +188,25 @@ final class ArchitectureTest {
         .resideInAPackage(withSubpackages(room.name()))
         .should()
         .onlyDependOnClassesThat(room.reach())
+        .check(PRODUCT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"(**)", "(*).(*)..", "(*).(*).(*)..", "(*).(*).(*).(*).."})
+  void packagesFormNoCycleAtAnyDepth(String slice) {
+    slices().matching("dev.eoslint." + slice).should().beFreeOfCycles().check(PRODUCT);
+  }
+
+  @Test
+  void onlyTheRegistryNamesAFramework() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(withSubpackages(DIALECT))
+        .and(not(simpleName("Dialects")))
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage(withSubpackages(DIALECT))
+                .and(not(resideInAnyPackage(DIALECT + ".spi", DIALECT + ".effect.catalogue"))))
         .check(PRODUCT);
   }
 

@@ -2,8 +2,9 @@ package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
+import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
-import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
+import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.dialect.spi.Triggers;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.frontend.java.JavaFrontend;
@@ -22,6 +23,7 @@ import dev.eoslint.analyzer.project.ModuleFiles;
 import dev.eoslint.analyzer.project.ModuleVersions;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.project.Project;
+import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -40,7 +42,7 @@ public final class ApplicationReader {
 
   /** Returns the words that make a file worth understanding. */
   public static TriggerWords triggerWords() {
-    Triggers triggers = Dialects.triggers(Dialects.BUILT_IN);
+    Triggers triggers = Dialects.triggers(Dialects.builtIn(Catalogue::load));
     return TriggerWords.of(triggers.source(), triggers.configuration());
   }
 
@@ -53,8 +55,8 @@ public final class ApplicationReader {
    * Reads the application in {@code sources}.
    *
    * @param libraries what is known of libraries
-   * @param kafkaVersion the version of the Kafka clients to assume; when it is absent, the lowest
-   *     that build files show, or else the newest known one
+   * @param kafkaVersion the version of the Kafka clients to assume; when it is absent, the one that
+   *     each module's build files show, or else the newest known one
    * @param clients what the settings say of classes with effects outside of Kafka
    */
   public static ReadApplication read(
@@ -63,15 +65,37 @@ public final class ApplicationReader {
       Optional<KafkaVersion> kafkaVersion,
       List<DeclaredClient> clients) {
 
-    return read(libraries, new Project(sources, BuildFiles.read(sources)), kafkaVersion, clients);
+    return read(
+        libraries,
+        new Project(sources, BuildFiles.read(sources)),
+        sources.files(),
+        kafkaVersion,
+        clients);
   }
 
-  /** Reads the application in a project whose build files have been read. */
+  /**
+   * Reads as much of the application in a project as the findings in {@code reported} depend on.
+   */
   public static ReadApplication read(
       KnownLibraries libraries,
       Project project,
+      List<SourceFile> reported,
       Optional<KafkaVersion> kafkaVersion,
       List<DeclaredClient> clients) {
+    return read(
+        Dialects.builtIn(new Deferred<>(() -> libraries.effects().with(clients))),
+        libraries,
+        project,
+        reported,
+        kafkaVersion);
+  }
+
+  static ReadApplication read(
+      List<Dialect> dialects,
+      KnownLibraries libraries,
+      Project project,
+      List<SourceFile> reported,
+      Optional<KafkaVersion> kafkaVersion) {
     SourceTree sources = project.sources();
     BuildFiles buildFiles = project.buildFiles();
     ConfigurationFiles files = new ConfigurationFiles(sources, buildFiles::filterOf);
@@ -90,14 +114,13 @@ public final class ApplicationReader {
             frontend,
             deployments.environment(),
             versions,
-            libraries.with(clients),
-            Dialects.BUILT_IN);
-    List<UnitFacts> units = new Scheduler(workspace).analyse();
+            libraries,
+            dialects);
+    List<UnitFacts> units = new Scheduler(workspace).factsFor(reported);
 
     Map<SourceFile, ConfigFile> aboutKafka = new LinkedHashMap<>();
-    List<SourceFile> configuration =
-        sources.files().stream().filter(Configurations::isRelevant).toList();
-    configuration.stream()
+    sources.files().stream()
+        .filter(Configurations::isRelevant)
         .filter(SourceFile::matters)
         .forEach(file -> files.read(file).ifPresent(content -> aboutKafka.put(file, content)));
     KafkaApplication application =
@@ -111,15 +134,22 @@ public final class ApplicationReader {
 
     Set<Notice> notices = new TreeSet<>(sources.notices());
     notices.addAll(frontend.notices());
-    aboutKafka.values().forEach(content -> notices.addAll(content.notices()));
+    aboutKafka
+        .values()
+        .forEach(content -> notices.addAll(deployments.withoutGaps(content.notices())));
     units.forEach(unit -> notices.addAll(unit.faults()));
     Set<CoverageGap> gaps = new TreeSet<>(buildFiles.gaps());
+    gaps.addAll(deployments.gaps());
     units.forEach(unit -> gaps.addAll(unit.gaps()));
+    Set<String> parsed = frontend.parsedFiles();
     return new ReadApplication(
         application,
         List.copyOf(notices),
         List.copyOf(gaps),
-        frontend.parsedFiles().size() + configuration.size(),
+        (int)
+            reported.stream()
+                .filter(file -> parsed.contains(file.path()) || Configurations.isRelevant(file))
+                .count(),
         !sources.mattering(FileKind.JAVA).isEmpty() || !aboutKafka.isEmpty());
   }
 }

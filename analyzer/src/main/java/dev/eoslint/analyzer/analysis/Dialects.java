@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.dialect.delivery.DeliveryDialect;
 import dev.eoslint.analyzer.dialect.effect.EffectDialect;
+import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.inject.InjectDialect;
 import dev.eoslint.analyzer.dialect.kafka.KafkaDialect;
 import dev.eoslint.analyzer.dialect.spi.Dialect;
@@ -11,22 +12,24 @@ import dev.eoslint.analyzer.dialect.streams.StreamsDialect;
 import dev.eoslint.analyzer.dialect.timing.TimingDialect;
 import dev.eoslint.analyzer.dialect.topic.TopicDialect;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The frameworks and libraries that eoslint understands. */
 final class Dialects {
-  /** If two of them model the same call, the earlier one decides. */
-  static final List<Dialect> BUILT_IN =
-      List.of(
-          new TimingDialect(),
-          new StreamsDialect(),
-          new KafkaDialect(),
-          new SpringDialect(),
-          new InjectDialect(),
-          new TopicDialect(),
-          new EffectDialect(),
-          new DeliveryDialect());
-
   private Dialects() {}
+
+  /** Returns the dialects. If two of them model the same call, the earlier one decides. */
+  static List<Dialect> builtIn(Supplier<Catalogue> effects) {
+    return List.of(
+        new TimingDialect(),
+        new StreamsDialect(),
+        new KafkaDialect(),
+        new SpringDialect(),
+        new InjectDialect(),
+        new TopicDialect(),
+        new EffectDialect(effects),
+        new DeliveryDialect());
+  }
 
   static Triggers triggers(List<Dialect> dialects) {
     return dialects.stream().map(Dialect::triggers).reduce(Triggers.NONE, Triggers::and);

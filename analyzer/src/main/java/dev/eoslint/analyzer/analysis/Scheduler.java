@@ -6,38 +6,56 @@ import dev.eoslint.analyzer.project.AnalysisUnits;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.Workers;
-import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Analyses units in parallel. The result does not depend on the number of threads. */
 final class Scheduler {
   private final Workspace workspace;
+  private final Map<AnalysisUnit, UnitFacts> analysed = new HashMap<>();
+  private final Set<String> claimed = new HashSet<>();
 
   Scheduler(Workspace workspace) {
     this.workspace = workspace;
   }
 
-  /** Returns the facts of the units with anything about Kafka on their class path. */
-  List<UnitFacts> analyse() {
-    Map<Boolean, List<AnalysisUnit>> byPhase =
+  /**
+   * Returns, in folder order, the facts of the units that findings in {@code reported} can depend
+   * on.
+   */
+  List<UnitFacts> factsFor(List<SourceFile> reported) {
+    List<AnalysisUnit> units =
         AnalysisUnits.of(workspace.modules(), this::launches).stream()
             .filter(unit -> workspace.files().of(unit.classPath()).anyMatch(SourceFile::matters))
-            .collect(
-                Collectors.partitioningBy(unit -> unit.kind() == AnalysisUnit.Kind.APPLICATION));
-    // Applications go first: they give shared code and files the context that these lack alone.
-    List<UnitFacts> facts =
-        new ArrayList<>(analyse(byPhase.getOrDefault(true, List.of()), Set.of()));
-    Set<String> claimed =
-        facts.stream().flatMap(each -> each.claimed().stream()).collect(Collectors.toSet());
-    facts.addAll(analyse(byPhase.getOrDefault(false, List.of()), claimed));
-    return facts;
+            .toList();
+    UnitSelection selection = new UnitSelection(workspace, units);
+    analyse(selection.reading(reported));
+    if (analysed.size() < units.size()) {
+      analyse(selection.connectedTo(analysed));
+    }
+    return units.stream().map(analysed::get).filter(Objects::nonNull).toList();
   }
 
-  private List<UnitFacts> analyse(List<AnalysisUnit> units, Set<String> claimed) {
-    return Workers.map(units, 1, unit -> new UnitAnalysis(unit, workspace, claimed).run());
+  /** Applications go first: they give shared code and files the context that these lack alone. */
+  private void analyse(List<AnalysisUnit> units) {
+    List<AnalysisUnit> applications =
+        units.stream().filter(unit -> unit.kind() == AnalysisUnit.Kind.APPLICATION).toList();
+    inParallel(applications, Set.of());
+    applications.stream()
+        .map(analysed::get)
+        .filter(Objects::nonNull)
+        .forEach(facts -> claimed.addAll(facts.claimed()));
+    inParallel(units, Set.copyOf(claimed));
+  }
+
+  private void inParallel(List<AnalysisUnit> units, Set<String> covered) {
+    List<AnalysisUnit> open = units.stream().filter(unit -> !analysed.containsKey(unit)).toList();
+    Workers.map(open, 1, unit -> Map.entry(unit, new UnitAnalysis(unit, workspace, covered).run()))
+        .forEach(result -> analysed.put(result.getKey(), result.getValue()));
   }
 
   private boolean launches(ApplicationModule module) {

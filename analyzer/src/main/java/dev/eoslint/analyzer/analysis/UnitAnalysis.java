@@ -63,7 +63,12 @@ final class UnitAnalysis {
             .collect(Collectors.toSet());
     this.context =
         new ModuleContext(
-            unit, project, configurations, workspace.modules(), workspace.libraries(), facts);
+            unit,
+            project,
+            configurations,
+            workspace.modules(),
+            workspace.libraries().constants(),
+            facts);
   }
 
   UnitFacts run() {

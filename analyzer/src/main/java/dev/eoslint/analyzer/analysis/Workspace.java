@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.dialect.spi.Dialect;
-import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
 import dev.eoslint.analyzer.infra.deployment.DeploymentEnvironment;
 import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.project.ModuleFiles;

@@ -9,7 +9,8 @@ import java.util.List;
  *
  * @param root absolute folder that the sites of all findings are relative to; {@link ProjectRoot}
  *     finds it
- * @param inputs absolute folders or single files inside {@code root}
+ * @param inputs absolute folders or single files inside {@code root} to report on; the analysis
+ *     sees the project around them
  * @param settings how to lint
  * @param modules what the running build tool knows about the modules; empty to rely on build files
  */

@@ -12,9 +12,9 @@ import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Notice;
+import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceRequest;
 import dev.eoslint.analyzer.source.SourceTree;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -35,6 +35,7 @@ final class LintRun {
   private final RuleCatalogue catalogue;
   private final Linter.ReadingStep reading;
   private final LintRequest request;
+  private final Selection selection;
   private final LintSettings settings;
   private final List<RuleDescription> active;
   private final FindingMaker findings;
@@ -50,6 +51,7 @@ final class LintRun {
     this.catalogue = catalogue;
     this.reading = reading;
     this.request = request;
+    this.selection = new Selection(request);
     this.settings = request.settings();
     this.active = catalogue.active(settings);
     this.findings = new FindingMaker(settings);
@@ -60,29 +62,34 @@ final class LintRun {
         Project.read(
             new SourceRequest(
                 request.root(),
-                request.inputs(),
+                selection.toRead(),
                 settings.excludes(),
                 reading.triggerWords(),
                 settings.includeTests()),
             request.modules());
     SourceTree sources = project.sources();
-    ReadApplication read = reading.read(project, settings);
+    List<SourceFile> reported =
+        sources.files().stream().filter(file -> selection.contains(file.path())).toList();
+    ReadApplication read = reading.read(project, reported, settings);
     List<Finding> judged = judge(read.application());
     notices.addAll(sources.notices());
     notices.addAll(read.notices());
     Suppressions.Divided divided = divide(judged, sources);
+    notices.removeIf(
+        notice -> !notice.site().equals(NO_FILE) && !selection.contains(notice.site().file()));
     Coverage coverage =
-        new CoverageSurvey(sources, file -> true).of(read.application(), read.gaps(), notices);
+        new CoverageSurvey(sources, selection::contains)
+            .of(read.application(), read.gaps(), notices);
     return new LintResult(
         sources.root(),
-        divided.open().stream().filter(this::isSureEnough).sorted().toList(),
+        divided.open().stream().filter(this::isReported).sorted().toList(),
         divided.suppressed().stream()
-            .filter(suppressed -> isSureEnough(suppressed.finding()))
+            .filter(suppressed -> isReported(suppressed.finding()))
             .sorted(Comparator.comparing(SuppressedFinding::finding))
             .toList(),
         List.copyOf(notices),
         active,
-        summary(sources, read, coverage),
+        summary(reported, read, coverage),
         sources,
         coverage,
         settings.docsUrl());
@@ -148,21 +155,26 @@ final class LintRun {
 
   /** What was not read could hold the other half of a problem. */
   private boolean unusedIsCertain() {
-    return notices.stream().noneMatch(notice -> notice.level() == Notice.Level.INCOMPLETE)
-        && request.inputs().stream().allMatch(Files::isDirectory);
+    return notices.stream().noneMatch(notice -> notice.level() == Notice.Level.INCOMPLETE);
   }
 
-  private boolean isSureEnough(Finding finding) {
-    return finding.confidence().isAtLeast(settings.minimumConfidence());
+  private boolean isReported(Finding finding) {
+    return selection.contains(finding.site().file())
+        && finding.confidence().isAtLeast(settings.minimumConfidence());
   }
 
-  private static LintSummary summary(SourceTree sources, ReadApplication read, Coverage coverage) {
-    int javaFiles = sources.files(FileKind.JAVA).size();
-    int otherSources = sources.files(FileKind.OTHER_JVM_SOURCE).size();
+  private static LintSummary summary(
+      List<SourceFile> files, ReadApplication read, Coverage coverage) {
+    int javaFiles = count(files, FileKind.JAVA);
+    int otherSources = count(files, FileKind.OTHER_JVM_SOURCE);
     return new LintSummary(
         javaFiles,
-        sources.files().size() - javaFiles - otherSources,
+        files.size() - javaFiles - otherSources,
         read.analyzedFiles(),
         read.usesKafka() || coverage.hasUnsupportedCode());
+  }
+
+  private static int count(List<SourceFile> files, FileKind kind) {
+    return (int) files.stream().filter(file -> file.kind() == kind).count();
   }
 }

@@ -1,15 +1,16 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.analysis.ApplicationReader;
+import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.coverage.UnsupportedCode;
-import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.RuleSet;
 import dev.eoslint.analyzer.source.Deferred;
+import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.TriggerWords;
 import java.util.HashSet;
 import java.util.List;
@@ -97,8 +98,8 @@ public final class Linter {
     /** Loads what does not depend on a tree. */
     void prepare();
 
-    /** Returns the application in {@code project}. */
-    ReadApplication read(Project project, LintSettings settings);
+    /** Returns the application in {@code project}, as far as the reported files depend on it. */
+    ReadApplication read(Project project, List<SourceFile> reported, LintSettings settings);
 
     /** The real step. */
     final class OfApplications implements ReadingStep {
@@ -117,9 +118,10 @@ public final class Linter {
       }
 
       @Override
-      public ReadApplication read(Project project, LintSettings settings) {
+      public ReadApplication read(
+          Project project, List<SourceFile> reported, LintSettings settings) {
         return ApplicationReader.read(
-            libraries.get(), project, settings.kafkaVersion(), settings.clients());
+            libraries.get(), project, reported, settings.kafkaVersion(), settings.clients());
       }
     }
   }

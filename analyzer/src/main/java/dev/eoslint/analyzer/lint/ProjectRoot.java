@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.project.EnclosingProject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +18,8 @@ public final class ProjectRoot {
 
   /**
    * Returns the nearest folder, from the common folder of the inputs upwards, that holds a settings
-   * file, {@code .git} or {@code .mvn}; without any, that common folder itself.
+   * file, {@code .git} or {@code .mvn}; without any, the outermost build that the common folder is
+   * part of, or else that folder itself.
    *
    * @param inputs absolute, normalised folders or single files that exist, at least one
    * @throws IllegalArgumentException when there is no input or the inputs lie on different drives
@@ -28,7 +30,11 @@ public final class ProjectRoot {
             .map(ProjectRoot::folder)
             .reduce(ProjectRoot::commonFolder)
             .orElseThrow(() -> new IllegalArgumentException("There is no input."));
-    return upwardsFrom(common).filter(ProjectRoot::isMarked).findFirst().orElse(common);
+    return upwardsFrom(common)
+        .filter(ProjectRoot::isMarked)
+        .findFirst()
+        .or(() -> EnclosingProject.of(common))
+        .orElse(common);
   }
 
   /**

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * Which versions of the Kafka clients the parts of the tree are built with.
  *
- * @param assumed the version of code for which nothing shows one: of several in the tree the oldest
+ * @param assumed the version of code for which nothing shows one
  * @param ofModules the versions of the modules that are built with Kafka, empty for those whose
  *     build files lead to none
  */

@@ -45,11 +45,7 @@ public final class ModuleVersions {
         versions.put(module, Optional.empty());
       }
     }
-    return new KafkaVersions(wanted.or(this::lowest).orElse(newest), versions);
-  }
-
-  private Optional<KafkaVersion> lowest() {
-    return builtWith.values().stream().flatMap(Optional::stream).min(Comparator.naturalOrder());
+    return new KafkaVersions(wanted.orElse(newest), versions);
   }
 
   private static Optional<KafkaVersion> lowest(List<Optional<KafkaVersion>> used) {

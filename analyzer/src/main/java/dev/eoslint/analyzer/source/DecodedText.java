@@ -14,12 +14,12 @@ import java.util.Optional;
  * @param guessed whether the bytes are not what their encoding demands, so that they were read as
  *     ISO-8859-1, in which every byte is a character
  */
-record DecodedText(String content, boolean guessed) {
+public record DecodedText(String content, boolean guessed) {
 
   private static final char REPLACEMENT = '\uFFFD';
 
   /** Decodes UTF-16 with a byte order mark, and UTF-8 with or without. */
-  static DecodedText of(FileBytes file) {
+  public static DecodedText of(FileBytes file) {
     Optional<Charset> utf16 = file.utf16();
     if (utf16.isPresent()) {
       return new DecodedText(

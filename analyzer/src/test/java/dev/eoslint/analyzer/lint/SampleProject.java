@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.analysis.ApplicationReader;
+import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.analysis.ReadApplication;
-import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
 import dev.eoslint.analyzer.frontend.java.JavaFrontend;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.project.Project;
@@ -105,7 +105,7 @@ public final class SampleProject {
     public void prepare() {}
 
     @Override
-    public ReadApplication read(Project project, LintSettings settings) {
+    public ReadApplication read(Project project, List<SourceFile> reported, LintSettings settings) {
       SourceTree sources = project.sources();
       texts.clear();
       JavaFrontend frontend = new JavaFrontend(sources);

@@ -130,7 +130,7 @@ final class SuppressionRulesTest {
   }
 
   @Test
-  void isNotJudgedUnusedWhenASingleFileIsLinted() {
+  void isJudgedUnusedWhenASingleFileIsLinted() {
     SampleProject project =
         project("Relay.java", "class Relay {} // eoslint:ignore[first-rule] why\n");
     LintResult result =
@@ -140,7 +140,7 @@ final class SuppressionRulesTest {
                 new LintRequest(
                     folder, List.of(folder.resolve("Relay.java")), LintSettings.defaults()));
 
-    assertThat(result.findings()).isEmpty();
+    assertThat(result.findings()).extracting(Finding::rule).containsExactly("unused-suppression");
   }
 
   @Test

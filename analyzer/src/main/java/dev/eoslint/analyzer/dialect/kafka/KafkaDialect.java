@@ -56,8 +56,7 @@ public final class KafkaDialect implements Dialect {
     @Override
     public List<LibrarySemantics> semantics() {
       return List.of(
-          new KafkaClientSemantics(module.libraries().constants(), module.facts()),
-          new UuidSemantics());
+          new KafkaClientSemantics(module.constants(), module.facts()), new UuidSemantics());
     }
 
     @Override

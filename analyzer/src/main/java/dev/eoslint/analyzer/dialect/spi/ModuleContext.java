@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.spi;
 
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.kafka.ConfigConstants;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -13,7 +14,7 @@ import dev.eoslint.analyzer.symbols.JavaProject;
  * @param project the sources on the module's class path
  * @param configurations the configuration that the module finds at run time
  * @param modules the module graph
- * @param libraries the tables of known libraries, with what the settings add
+ * @param constants the constants that name Kafka's settings
  * @param facts collects what the dialects find
  */
 public record ModuleContext(
@@ -21,5 +22,5 @@ public record ModuleContext(
     JavaProject project,
     Configurations configurations,
     Modules modules,
-    KnownLibraries libraries,
+    ConfigConstants constants,
     FactCollector facts) {}

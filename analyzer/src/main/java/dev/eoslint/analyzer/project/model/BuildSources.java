@@ -16,7 +16,8 @@ public final class BuildSources {
   /** How deeply elements or blocks of a build file can be nested. */
   public static final int MAX_DEPTH = 100;
 
-  private static final int MAX_LENGTH = 1_000_000;
+  /** How many characters a build file can have. */
+  public static final int MAX_LENGTH = 1_000_000;
 
   private final SourceTree tree;
   private final Set<CoverageGap> gaps = new TreeSet<>();

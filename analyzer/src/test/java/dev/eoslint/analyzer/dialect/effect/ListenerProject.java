@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.analysis.ApplicationReader;
+import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
-import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.source.SourceRequest;

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
 import dev.eoslint.analyzer.analysis.ApplicationReader;
-import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
+import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.ProducerCall;

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.timing;
 
 import dev.eoslint.analyzer.analysis.ApplicationReader;
-import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
+import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Wait;
 import dev.eoslint.analyzer.project.TreeOnDisk;

@@ -3,7 +3,7 @@ package dev.eoslint.analyzer.dialect.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.analysis.ApplicationReader;
-import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
+import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.model.CreatedTopic;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;

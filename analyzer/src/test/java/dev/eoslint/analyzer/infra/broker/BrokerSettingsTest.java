@@ -3,7 +3,7 @@ package dev.eoslint.analyzer.infra.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.analysis.ApplicationReader;
-import dev.eoslint.analyzer.dialect.spi.KnownLibraries;
+import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.project.TreeOnDisk;
 import java.nio.file.Path;

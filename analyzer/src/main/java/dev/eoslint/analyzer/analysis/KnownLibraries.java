@@ -1,10 +1,8 @@
-package dev.eoslint.analyzer.dialect.spi;
+package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
-import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.kafka.ConfigConstants;
 import dev.eoslint.analyzer.kafka.ConfigKeys;
-import java.util.List;
 
 /**
  * What is known of libraries, whatever tree is read. It can be used for several trees and from
@@ -19,10 +17,5 @@ public record KnownLibraries(Catalogue effects, ConfigConstants constants, Confi
   /** Reads what is known from the resources of this program. */
   public static KnownLibraries load() {
     return new KnownLibraries(Catalogue.load(), ConfigConstants.load(), ConfigKeys.load());
-  }
-
-  /** Returns these libraries and the clients that the settings declare. */
-  public KnownLibraries with(List<DeclaredClient> clients) {
-    return new KnownLibraries(effects.with(clients), constants, keys);
   }
 }
