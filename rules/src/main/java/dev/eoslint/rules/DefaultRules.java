@@ -50,6 +50,7 @@ public final class DefaultRules {
           "idempotence-config-conflict",
           "idempotence-lost",
           "idempotence-mistaken-for-dedup",
+          "ignored-guarantee-setting",
           "ignored-send-on-old-client",
           "in-flight-above-idempotent-limit",
           "init-transactions-missing",

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.analysis;
 
+import dev.eoslint.analyzer.dialect.callback.CallbackDialect;
 import dev.eoslint.analyzer.dialect.delivery.DeliveryDialect;
 import dev.eoslint.analyzer.dialect.effect.EffectDialect;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
@@ -26,6 +27,7 @@ final class Dialects {
         new KafkaDialect(),
         new SpringDialect(),
         new InjectDialect(),
+        new CallbackDialect(),
         new TopicDialect(),
         new EffectDialect(effects),
         new DeliveryDialect());

@@ -8,6 +8,6 @@ import java.util.Optional;
  *
  * @param maker the bean method that makes its factory; absent when Spring Boot makes it
  * @param creation the expression that creates the factory, under the same condition
- * @param fix one sentence: how the container gets a manager
+ * @param fix how the container gets a manager: an instruction without a final period
  */
 public record ContainerFact(Optional<Site> maker, Optional<Site> creation, String fix) {}

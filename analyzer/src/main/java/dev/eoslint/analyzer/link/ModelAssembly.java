@@ -266,7 +266,8 @@ public final class ModelAssembly {
                     container.maker(),
                     sorted(
                         fact.ownTransactions().stream().map(this::scope).toList(),
-                        TransactionScope::begin)));
+                        TransactionScope::begin),
+                    container.fix()));
   }
 
   private boolean isManagedElsewhere(Site creation) {

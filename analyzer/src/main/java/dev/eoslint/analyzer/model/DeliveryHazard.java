@@ -152,4 +152,23 @@ public sealed interface DeliveryHazard {
    *     cannot choose a manager at all
    */
   record UnnamedManager(Site site, Optional<Site> write) implements DeliveryHazard {}
+
+  /**
+   * A transactional template sends while no transaction is open, and so throws.
+   *
+   * @param entry the container factory or entry point that opens no transaction
+   * @param fix one sentence: how the framework opens one there
+   */
+  record SendWithoutTransaction(Site site, Site entry, String fix, List<CallStep> path)
+      implements DeliveryHazard {}
+
+  /**
+   * Something needs transactions from a producer factory that has no transaction id prefix.
+   *
+   * @param user the class or method that needs them
+   * @param configuration where the factory or its missing prefix is configured
+   * @param fix how the factory gets a prefix
+   */
+  record FactoryWithoutPrefix(Site site, String user, Site configuration, String fix)
+      implements DeliveryHazard {}
 }

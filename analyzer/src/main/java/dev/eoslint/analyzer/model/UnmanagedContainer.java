@@ -11,11 +11,18 @@ import java.util.Optional;
  *     makes it
  * @param ownTransactions the Kafka transactions that the listener opens itself and in which it
  *     sends for certain, in the order of their begin sites
+ * @param fix how the container gets a manager: an instruction without a final period
  */
-public record UnmanagedContainer(Optional<Site> factory, List<TransactionScope> ownTransactions) {
+public record UnmanagedContainer(
+    Optional<Site> factory, List<TransactionScope> ownTransactions, String fix) {
 
   /** Copies the transactions. */
   public UnmanagedContainer {
     ownTransactions = List.copyOf(ownTransactions);
+  }
+
+  /** Creates a container without advice that is specific to its factory. */
+  public UnmanagedContainer(Optional<Site> factory, List<TransactionScope> ownTransactions) {
+    this(factory, ownTransactions, "Give the container a Kafka transaction manager");
   }
 }

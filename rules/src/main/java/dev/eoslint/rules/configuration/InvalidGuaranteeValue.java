@@ -45,7 +45,6 @@ public final class InvalidGuaranteeValue implements Rule {
     for (String key : GuaranteeKeys.of(client.config().role())) {
       client
           .stated(key)
-          .filter(Stated::isKafkaKey)
           .filter(stated -> !stated.text().isEmpty())
           .filter(stated -> !hasRuleOfItsOwn(stated))
           .flatMap(stated -> problem(client, stated))

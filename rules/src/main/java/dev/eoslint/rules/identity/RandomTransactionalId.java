@@ -136,8 +136,9 @@ public final class RandomTransactionalId implements Rule {
   }
 
   private static boolean commitsWithMetadata(TransactionScope scope) {
-    return scope.offsetCommits().stream()
-        .anyMatch(commit -> commit.means() == Action.Means.TRANSACTION_WITH_GROUP_METADATA);
+    return scope.kind() == TransactionScope.Kind.LISTENER_CONTAINER
+        || scope.offsetCommits().stream()
+            .anyMatch(commit -> commit.means() == Action.Means.TRANSACTION_WITH_GROUP_METADATA);
   }
 
   private static Optional<Problem> problem(

@@ -41,7 +41,7 @@ final class ContainerOffsets {
       TransactionScope transaction, UnmanagedContainer container, Pipeline pipeline) {
     List<Problem> acknowledged =
         transaction.offsetCommits().stream()
-            .map(commit -> acknowledged(commit, transaction))
+            .map(commit -> acknowledged(commit, transaction, container))
             .toList();
     List<Problem> problems =
         acknowledged.isEmpty() ? List.of(unnoticed(transaction, container)) : acknowledged;
@@ -56,13 +56,14 @@ final class ContainerOffsets {
         .orElse(complete);
   }
 
-  private static Problem acknowledged(Action.OffsetCommit commit, TransactionScope transaction) {
+  private static Problem acknowledged(
+      Action.OffsetCommit commit, TransactionScope transaction, UnmanagedContainer container) {
     return Problem.at(
             commit.site(), "acknowledge() commits the offset outside the Kafka transaction.")
         .withWhy(
             "The container has no Kafka transaction manager, so after an abort or a crash"
                 + " the record is skipped or its output is duplicated.")
-        .withFix(fix(transaction))
+        .withFix(fix(transaction, container))
         .withRelated(transaction.begin(), transaction.kind().phrase())
         .withPath(commit.path());
   }
@@ -94,16 +95,14 @@ final class ContainerOffsets {
         .withWhy(
             "A crash between the transaction commit and the offset commit publishes the"
                 + " output twice.")
-        .withFix(fix(transaction))
+        .withFix(fix(transaction, container))
         .withSeverity(Severity.WARNING)
         .withRelated(transaction.begin(), transaction.kind().phrase());
   }
 
   /** {@code executeInTransaction} never joins the container's transaction. */
-  private static String fix(TransactionScope transaction) {
-    return "Pass a KafkaTransactionManager to the container properties with"
-        + " setKafkaAwareTransactionManager() (setTransactionManager() before Spring"
-        + " Kafka 3.2)"
+  private static String fix(TransactionScope transaction, UnmanagedContainer container) {
+    return container.fix()
         + (transaction.kind() == TransactionScope.Kind.EXECUTE_IN_TRANSACTION
             ? ", and replace executeInTransaction() with plain send() calls."
             : ".");

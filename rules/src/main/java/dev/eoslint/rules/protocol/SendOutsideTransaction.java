@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.SendProblems;
 import dev.eoslint.rules.setting.Keys;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -38,9 +39,13 @@ public final class SendOutsideTransaction implements Rule {
                 call -> call.isAlways(ProducerState.Ready.class) || isBeforeInitialisation(call))
             .filter(call -> !application.protocol().mayWaitForBegin(call))
             .map(SendOutsideTransaction::problem);
-    return Stream.concat(
+    return Stream.of(
             ofClients,
-            SendProblems.stray(application, DeliveryHazard.StraySend.Reason.OTHER_THREAD))
+            SendProblems.stray(application, DeliveryHazard.StraySend.Reason.OTHER_THREAD),
+            application
+                .hazards(DeliveryHazard.SendWithoutTransaction.class)
+                .map(SendOutsideTransaction::ofTemplate))
+        .flatMap(Function.identity())
         .toList();
   }
 
@@ -84,5 +89,15 @@ public final class SendOutsideTransaction implements Rule {
               ready.since(), "no transaction is open after %s()".formatted(ready.by().method()));
     }
     return problem.withPath(call.path());
+  }
+
+  private static Problem ofTemplate(DeliveryHazard.SendWithoutTransaction send) {
+    return Problem.at(send.site(), "A transactional template sends while no transaction is open.")
+        .withWhy(
+            "The call throws IllegalStateException (No transaction is in process), and nothing is"
+                + " sent.")
+        .withFix(send.fix())
+        .withRelated(send.entry(), "opens no transaction")
+        .withPath(send.path());
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.protocol;
 
+import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.ProducerCall;
@@ -14,6 +15,7 @@ import dev.eoslint.rules.setting.SettingFix;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A rule that reports transactions of producers that have no transactional id.
@@ -53,7 +55,12 @@ public final class TransactionalApiWithoutId implements Rule {
           .ifPresent(
               producer -> firstOfEach.putIfAbsent(producer.creation(), problem(call, producer)));
     }
-    return List.copyOf(firstOfEach.values());
+    return Stream.concat(
+            firstOfEach.values().stream(),
+            application
+                .hazards(DeliveryHazard.FactoryWithoutPrefix.class)
+                .map(TransactionalApiWithoutId::ofFactory))
+        .toList();
   }
 
   /** A mode can keep transactions away from the producer, or choose another one for them. */
@@ -96,5 +103,14 @@ public final class TransactionalApiWithoutId implements Rule {
             "the producer's configuration")
         .withRelated(producer.creation(), "the producer")
         .withPath(call.path());
+  }
+
+  private static Problem ofFactory(DeliveryHazard.FactoryWithoutPrefix use) {
+    return Problem.at(
+            use.site(),
+            "%s uses a producer factory without a transaction id prefix.".formatted(use.user()))
+        .withWhy("It throws, because the factory does not support transactions.")
+        .withFix(use.fix())
+        .withRelated(use.configuration(), "the producer's configuration");
   }
 }

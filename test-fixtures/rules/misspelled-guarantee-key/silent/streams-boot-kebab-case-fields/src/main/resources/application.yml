@@ -5,7 +5,7 @@ spring:
       application-id: pilot-shifts
       auto-startup: true
       state-store-cache-max-size: 10MB
-      processing-guarantee: exactly_once_v2
+      processing-guarantee: exactly_once_v2 # expect: ignored-guarantee-setting
       cleanup:
         on-startup: false
       properties:

@@ -161,14 +161,13 @@ final class ListenerContainers {
                             && bean.type().name().startsWith("org.springframework.transaction."));
   }
 
-  private String managerFix(boolean configuredByBoot) {
-    if (!configuredByBoot) {
-      return "Give the container factory a KafkaTransactionManager with"
-          + " getContainerProperties().setKafkaAwareTransactionManager()"
-          + " (setTransactionManager() before Spring Kafka 3.2).";
-    }
-    return "Declare the manager bean as KafkaTransactionManager<Object, Object>: Spring Boot gives"
-        + " no other type arguments to its containers.";
+  private static String managerFix(boolean configuredByBoot) {
+    return configuredByBoot
+        ? "Declare a bean of exactly KafkaTransactionManager<Object, Object>, which Spring Boot"
+            + " gives to its containers"
+        : "Pass a KafkaTransactionManager to the container properties with"
+            + " setKafkaAwareTransactionManager() (setTransactionManager() before Spring Kafka"
+            + " 3.2)";
   }
 
   private List<IgnoredSetting> bypassedSettings(Execution at) {

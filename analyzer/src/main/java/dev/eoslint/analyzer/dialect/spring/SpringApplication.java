@@ -2,14 +2,18 @@ package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spring.bean.BeanType;
 import dev.eoslint.analyzer.dialect.spring.bean.BoundSettings;
 import dev.eoslint.analyzer.dialect.spring.bean.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.dialect.spring.boot.IgnoredProperties;
 import dev.eoslint.analyzer.dialect.spring.delivery.Deliveries;
 import dev.eoslint.analyzer.dialect.spring.factory.AutoConfiguration;
 import dev.eoslint.analyzer.dialect.spring.factory.ConfiguredClients;
 import dev.eoslint.analyzer.dialect.spring.factory.PrefixSemantics;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactories;
+import dev.eoslint.analyzer.dialect.spring.factory.TransactionRequirements;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.jdk.PropertiesLoading;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
@@ -27,6 +31,7 @@ final class SpringApplication implements DialectSession {
   private final AutoConfiguration boot;
   private final Deliveries deliveries;
   private final SpringListeners listeners;
+  private final TransactionRequirements requirements;
 
   SpringApplication(ModuleContext module) {
     this.module = module;
@@ -34,12 +39,14 @@ final class SpringApplication implements DialectSession {
     this.producers = new ProducerFactories(module.facts());
     this.boot = new AutoConfiguration(beans, module.configurations(), producers, module.facts());
     this.deliveries = new Deliveries(module, beans, boot.beanFactory());
+    this.requirements = new TransactionRequirements(module, beans, producers);
     this.listeners = new SpringListeners(module, beans, boot, producers, deliveries);
   }
 
   @Override
   public List<LibrarySemantics> semantics() {
     return List.of(
+        requirements,
         new PrefixSemantics(producers, module.facts()),
         new SpringKafkaSemantics(module, producers),
         deliveries.semantics(),
@@ -64,18 +71,36 @@ final class SpringApplication implements DialectSession {
     }
   }
 
-  /** Customizers change Boot's factory even if no bean injects it. */
+  /** Boot applies customizers and creates its manager even if no bean injects the factory. */
   private void createProducerFactory(Interpreter interpreter) {
     module.facts().startExecution(Optional.empty());
     beans.typesMentioning(AutoConfiguration.PRODUCER_CUSTOMIZER).stream()
         .findFirst()
         .ifPresent(type -> boot.producerFactory(Execution.start(type, interpreter.engine())));
+    if (boot.definesManager() && !beans.mentions("KafkaAutoConfiguration")) {
+      SpringBeans.unique(beans.candidates(BeanType.raw(SpringTypes.PRODUCER_FACTORY)))
+          .ifPresent(
+              bean -> {
+                Execution at = Execution.start(bean.method().owner(), interpreter.engine());
+                producers.of(boot.producerFactory(at), at).ifPresent(requirements::addBootManager);
+              });
+    }
   }
 
   @Override
   public void finish() {
     deliveries.finish();
-    new ConfiguredClients(module, beans).add(boot.producer());
-    producers.settle(false);
+    IgnoredProperties ignored = new IgnoredProperties(module);
+    new ConfiguredClients(module, beans, ignored).add(boot.producer());
+    producers.settle(
+        module
+            .modules()
+            .dependenciesOf(module.unit().main())
+            .version("org.springframework.kafka:spring-kafka")
+            .filter(version -> version.major() < 3)
+            .isPresent());
+    producers.all().forEach(ignored::addTo);
+    listeners.consumers().forEach(ignored::addTo);
+    requirements.finish();
   }
 }

@@ -25,6 +25,7 @@ import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -42,6 +43,7 @@ final class SpringListeners {
   private final Deliveries deliveries;
   private final ListenerContainers containers;
   private final ListenerConsumers consumers;
+  private final List<ClientFact> created = new ArrayList<>();
   private final Set<Variable> parameters = Collections.newSetFromMap(new IdentityHashMap<>());
 
   SpringListeners(
@@ -71,6 +73,11 @@ final class SpringListeners {
         : Optional.empty();
   }
 
+  /** Returns the consumers of the listeners that have run. */
+  List<ClientFact> consumers() {
+    return List.copyOf(created);
+  }
+
   /** Executes every listener in the scope that its container holds open. */
   void run(Interpreter interpreter) {
     for (Listener listener : ListenerMethods.find(beans)) {
@@ -80,6 +87,7 @@ final class SpringListeners {
       Container container = containers.container(listener, at);
       ClientFact consumer = consumers.of(listener, container, at);
       facts.addConsumer(consumer);
+      created.add(consumer);
       Frame.EnclosingScope scope = scope(listener, container, consumer, at);
       List<Action.Send> replies = replies(listener, container, at);
       deliveries.startExecution(describe(listener, container, consumer, at), at);

@@ -27,6 +27,7 @@ public final class BootSettings {
   static final String SERVERS = "spring.kafka.bootstrap-servers";
   static final String COMMON = "spring.kafka.properties";
   private static final String ISOLATION = "isolation.level";
+  private static final String MAX_POLL_INTERVAL = "max.poll.interval.ms";
   private static final String TRANSACTIONAL_ID = "transactional.id";
   private static final String PRODUCER = "spring.kafka.producer";
   private static final String TEMPLATE_PREFIX = "spring.kafka.template.transaction-id-prefix";
@@ -46,14 +47,24 @@ public final class BootSettings {
   private static final Map<String, String> CONSUMER_FIELDS =
       fields(
           Map.of(
-              "enable-auto-commit", "enable.auto.commit",
-              "isolation-level", ISOLATION,
-              "group-id", "group.id",
-              "auto-offset-reset", "auto.offset.reset",
-              "max-poll-records", "max.poll.records",
-              "auto-commit-interval", "auto.commit.interval.ms",
-              "bootstrap-servers", "bootstrap.servers",
-              "client-id", "client.id"));
+              "enable-auto-commit",
+              "enable.auto.commit",
+              "isolation-level",
+              ISOLATION,
+              "group-id",
+              "group.id",
+              "auto-offset-reset",
+              "auto.offset.reset",
+              "max-poll-records",
+              "max.poll.records",
+              "max-poll-interval",
+              MAX_POLL_INTERVAL,
+              "auto-commit-interval",
+              "auto.commit.interval.ms",
+              "bootstrap-servers",
+              "bootstrap.servers",
+              "client-id",
+              "client.id"));
 
   private static final Map<String, String> PRODUCER_FIELDS =
       fields(
@@ -106,16 +117,21 @@ public final class BootSettings {
   /** Returns the configuration of Boot's own producer factory, with its prefix as the id. */
   public static List<ClientConfig> producers(SpringEnvironment environment) {
     return environment.views().stream()
-        .map(
-            view ->
-                producer(view, environment)
-                    .withSettings(
-                        view
-                            .find(PREFIX)
-                            .map(prefix -> setting(TRANSACTIONAL_ID, prefix, prefix.key()))
-                            .stream()
-                            .toList()))
+        .map(view -> withPrefix(producer(view, environment), view))
         .toList();
+  }
+
+  private static ClientConfig withPrefix(ClientConfig config, SpringProperties view) {
+    Map<String, String> fields = new LinkedHashMap<>(PRODUCER_FIELDS);
+    fields.put("transaction-id-prefix", TRANSACTIONAL_ID);
+    return config
+        .withSettings(
+            view
+                .find(PREFIX)
+                .map(prefix -> setting(TRANSACTIONAL_ID, prefix, prefix.key()))
+                .stream()
+                .toList())
+        .withNaming(naming(view, PRODUCER, fields));
   }
 
   private static ClientConfig producer(SpringProperties view, SpringEnvironment environment) {
@@ -221,6 +237,8 @@ public final class BootSettings {
   private static KeyNaming naming(SpringProperties view, String role, Map<String, String> fields) {
     Map<String, String> dedicated = new LinkedHashMap<>();
     fields.forEach((field, key) -> dedicated.put(key, role + "." + field));
+    // Boot has this field only since 3.5, while the free property works in every version.
+    dedicated.remove(MAX_POLL_INTERVAL);
     return new KeyNaming(mainFile(view), role + ".properties.", dedicated);
   }
 
@@ -231,24 +249,6 @@ public final class BootSettings {
         .filter(file -> file.startsWith("application", file.lastIndexOf('/') + 1))
         .max(Comparator.naturalOrder())
         .orElse("application.properties");
-  }
-
-  /**
-   * Returns the isolation levels that the files set for Boot's consumers and that a consumer
-   * factory of the application does not get, one for each place that sets one.
-   */
-  public static List<IgnoredSetting> isolationOutOfReach(SpringEnvironment environment) {
-    return consumers(environment).stream()
-        .flatMap(config -> config.lastSetting(ISOLATION).stream())
-        .distinct()
-        .map(
-            setting ->
-                new IgnoredSetting(
-                    setting,
-                    "%s does not apply to a consumer factory that the application builds itself."
-                        .formatted(setting.spelling()),
-                    false))
-        .toList();
   }
 
   /** Environment variables can add keys anywhere; a file that names Kafka at all is a decision. */
@@ -267,7 +267,15 @@ public final class BootSettings {
     fields.forEach(
         (field, key) ->
             view.find(role + "." + field)
-                .ifPresent(property -> settings.add(setting(key, property, property.key()))));
+                .ifPresent(
+                    property ->
+                        settings.add(
+                            new Setting(
+                                key,
+                                BootValues.convert(key, property.value()),
+                                property.site(),
+                                property.key(),
+                                false))));
     for (SpringProperty property : view.under(role + ".properties")) {
       settings.add(setting(property.key(), property, role + ".properties." + property.key()));
     }

@@ -64,7 +64,7 @@ public final class ProfileMaps {
   }
 
   /** Returns whether {@code config} started as a map that Spring Boot built. */
-  public static boolean isFromBoot(ClientConfig config) {
+  private static boolean isFromBoot(ClientConfig config) {
     return config.settings().stream().anyMatch(ProfileMaps::isFromBoot);
   }
 

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
+import dev.eoslint.analyzer.dialect.spring.boot.IgnoredProperties;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
@@ -19,10 +20,12 @@ public final class ConfiguredClients {
 
   private final ModuleContext module;
   private final SpringBeans beans;
+  private final IgnoredProperties ignored;
 
-  public ConfiguredClients(ModuleContext module, SpringBeans beans) {
+  public ConfiguredClients(ModuleContext module, SpringBeans beans, IgnoredProperties ignored) {
     this.module = module;
     this.beans = beans;
+    this.ignored = ignored;
   }
 
   /** Adds Boot's producer, that of Spring Cloud Stream's binder, and Kafka Streams applications. */
@@ -68,6 +71,10 @@ public final class ConfiguredClients {
         .flatMap(config -> config.settings().stream())
         .findFirst()
         .map(setting -> AutoConfiguration.client(setting.site(), configs))
-        .ifPresent(module.facts().streams()::addApplication);
+        .ifPresent(
+            application -> {
+              ignored.addTo(application);
+              module.facts().streams().addApplication(application);
+            });
   }
 }

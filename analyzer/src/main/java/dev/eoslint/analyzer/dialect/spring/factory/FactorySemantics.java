@@ -103,9 +103,7 @@ public final class FactorySemantics implements LibrarySemantics {
             invocation.argument(0).orElseGet(AbstractValue::opaque),
             invocation.state(),
             consumer ? List.of(BootSettings.CONTAINER_AUTO_COMMIT) : List.of());
-    if (consumer && !ProfileMaps.isFromBoot(config)) {
-      config = config.withIgnored(BootSettings.isolationOutOfReach(environment));
-    }
+
     return new ClientFact(
         invocation.site(),
         Framework.SPRING_KAFKA,

@@ -78,6 +78,11 @@ public final class ProducerFactories {
         .filter(byFact::containsKey);
   }
 
+  /** Returns the factories of all executions. */
+  public List<ClientFact> all() {
+    return List.copyOf(byFact.keySet());
+  }
+
   /** Returns what all executions did with a factory that {@link #of} has returned. */
   public ProducerFactoryUsage usage(ClientFact factory) {
     return Objects.requireNonNull(byFact.get(factory));

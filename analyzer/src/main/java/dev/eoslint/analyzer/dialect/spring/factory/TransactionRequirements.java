@@ -1,0 +1,229 @@
+package dev.eoslint.analyzer.dialect.spring.factory;
+
+import dev.eoslint.analyzer.config.spring.SpringProperties;
+import dev.eoslint.analyzer.config.spring.SpringProperty;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spring.bean.ConditionalBeans;
+import dev.eoslint.analyzer.dialect.spring.bean.Execution;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.CalledNames;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.ContainerFacts;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.PipelineFact;
+import dev.eoslint.analyzer.facts.Transactions;
+import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Copies;
+import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds what Spring rejects because a producer factory is transactional, or is not.
+ *
+ * <p>Source: {@code KafkaTemplate.getTheProducer}, {@code KafkaTemplate.executeInTransaction} and
+ * the constructor of {@code KafkaTransactionManager}.
+ */
+public final class TransactionRequirements implements LibrarySemantics {
+
+  /** Methods that Spring calls without a transaction. Any other can have a caller with one. */
+  private static final Set<String> ENTRY_POINTS =
+      Set.of(
+          "Scheduled",
+          "RequestMapping",
+          "GetMapping",
+          "PostMapping",
+          "PutMapping",
+          "PatchMapping",
+          "DeleteMapping");
+
+  private final ModuleContext module;
+  private final SpringBeans beans;
+  private final ProducerFactories factories;
+  private final List<Use> sends = new ArrayList<>();
+  private final List<Use> transactions = new ArrayList<>();
+  private Optional<ClientFact> ofBootManager = Optional.empty();
+
+  private record Use(ClientFact factory, Site site, Frame frame, String operation) {}
+
+  public TransactionRequirements(
+      ModuleContext module, SpringBeans beans, ProducerFactories factories) {
+    this.module = module;
+    this.beans = beans;
+    this.factories = factories;
+  }
+
+  @Override
+  public Optional<AbstractValue> call(Invocation invocation) {
+    return Optional.empty();
+  }
+
+  @Override
+  public void observe(Invocation call) {
+    if (call.creates(SpringTypes.MANAGER)) {
+      use(call.argument(0), call, "KafkaTransactionManager").ifPresent(transactions::add);
+    } else if (call.creates(SpringTypes.TEMPLATE)
+        && call.arguments().stream().skip(1).anyMatch(argument -> argument.text().isEmpty())) {
+      // A map of overrides makes a copy of the factory, perhaps with an id.
+      factories.addUnattributedPrefix();
+    } else if (SpringTypes.isTemplate(call.typeName())) {
+      switch (call.method()) {
+        case "executeInTransaction" ->
+            use(call.receiver(), call, "executeInTransaction()").ifPresent(transactions::add);
+        case "send", "sendDefault" -> use(call.receiver(), call, "send()").ifPresent(sends::add);
+        default -> {}
+      }
+    }
+  }
+
+  private Optional<Use> use(Optional<AbstractValue> holder, Invocation call, String operation) {
+    return holder
+        .flatMap(value -> factories.of(value, Execution.of(call)))
+        .filter(factory -> !isConditional(factory) && !ConditionalBeans.isAround(call.frame()))
+        .map(factory -> new Use(factory, call.site(), call.frame(), operation));
+  }
+
+  private static boolean isConditional(ClientFact factory) {
+    return factory.copies() instanceof Copies.Unclear;
+  }
+
+  /** Records that Boot builds its transaction manager on a factory of the application. */
+  public void addBootManager(ClientFact factory) {
+    ofBootManager = Optional.of(factory).filter(known -> !isConditional(known));
+  }
+
+  /** Adds the hazards, once the prefixes of all factories are settled. */
+  public void finish() {
+    FactCollector facts = module.facts();
+    sends.stream()
+        .filter(this::isRejected)
+        .flatMap(send -> withoutTransaction(send).stream())
+        .forEach(facts::addHazard);
+    Map<Site, DeliveryHazard> firstByFactory = new LinkedHashMap<>();
+    ofBootManager
+        .filter(factories::isNonTransactional)
+        .flatMap(this::ofBootManager)
+        .ifPresent(hazard -> firstByFactory.put(hazard.site(), hazard));
+    for (Use use : transactions) {
+      if (use.frame().conditions().isEmpty()
+          && factories.isNonTransactional(use.factory())
+          && !beans.mentions("isTransactional", "transactionCapable")) {
+        firstByFactory.putIfAbsent(
+            use.factory().creation(),
+            new DeliveryHazard.FactoryWithoutPrefix(
+                use.site(), use.operation(), use.factory().creation(), prefixFix(use.factory())));
+      }
+    }
+    firstByFactory.values().forEach(facts::addHazard);
+  }
+
+  private Optional<DeliveryHazard> ofBootManager(ClientFact factory) {
+    boolean enabled =
+        beans.mentions("SpringBootApplication", "EnableAutoConfiguration")
+            || module
+                .modules()
+                .dependenciesOf(module.unit().main())
+                .version("org.springframework.boot:spring-boot")
+                .isPresent();
+    boolean excluded =
+        views()
+            .flatMap(view -> view.under("spring.autoconfigure").stream())
+            .anyMatch(property -> property.value().display().contains("Kafka"));
+    return property(BootSettings.PREFIX)
+        .filter(prefix -> enabled && !excluded && beans.named("kafkaTransactionManager").isEmpty())
+        .filter(prefix -> !prefix.value().display().equals("false"))
+        .map(
+            prefix ->
+                new DeliveryHazard.FactoryWithoutPrefix(
+                    factory.creation(),
+                    "Spring Boot's KafkaTransactionManager",
+                    prefix.site(),
+                    "Pass %s to setTransactionIdPrefix(): Spring Boot applies it only to its own factory."
+                        .formatted(BootSettings.PREFIX)));
+  }
+
+  private static String prefixFix(ClientFact factory) {
+    return (factory.creation().file().endsWith(".java")
+            ? "Call setTransactionIdPrefix() on the factory with"
+            : "Set " + BootSettings.PREFIX + " to")
+        + " a prefix that is unique to each instance. All sends of the factory then need a"
+        + " transaction.";
+  }
+
+  private boolean isRejected(Use send) {
+    Frame frame = send.frame();
+    return frame.detachments() == 0
+        && !frame.isStartup()
+        && Transactions.around(frame).isNone()
+        && factories.isTransactional(send.factory())
+        && module.configurations().springEnvironment().complete()
+        && property("spring.kafka.template.allow-non-transactional").isEmpty()
+        && !beans.mentions(
+            "setAllowNonTransactional",
+            "isTransactional",
+            "inTransaction",
+            "TransactionInterceptor",
+            "DefaultTransactionDefinition")
+        && frame.entered().stream().noneMatch(TransactionRequirements::mayOpenTransaction);
+  }
+
+  private static boolean mayOpenTransaction(MethodSymbol method) {
+    return CalledNames.in(method.declaration()).contains("getTransaction");
+  }
+
+  private Optional<DeliveryHazard> withoutTransaction(Use send) {
+    List<CallStep> path = send.frame().path();
+    Optional<PipelineFact> listener = module.facts().processing(send.frame());
+    if (listener.isPresent()) {
+      ContainerFacts containers = module.facts().containers();
+      return listener
+          .get()
+          .container()
+          .filter(
+              container ->
+                  containers.unclear().isEmpty()
+                      && container.creation().filter(containers::isManaged).isEmpty())
+          .map(
+              container ->
+                  new DeliveryHazard.SendWithoutTransaction(
+                      send.site(),
+                      container.maker().orElse(listener.get().entry()),
+                      container.fix() + ".",
+                      path));
+    }
+    return send.frame().entered().stream()
+        .limit(1)
+        .flatMap(root -> root.declaration().annotations().stream())
+        .filter(annotation -> ENTRY_POINTS.contains(annotation.simpleName()))
+        .findFirst()
+        .map(
+            entry ->
+                new DeliveryHazard.SendWithoutTransaction(
+                    send.site(),
+                    entry.site(),
+                    "Send inside executeInTransaction(), or in a @Transactional method that is"
+                        + " called through its proxy.",
+                    path));
+  }
+
+  private Optional<SpringProperty> property(String name) {
+    return views().flatMap(view -> view.find(name).stream()).findFirst();
+  }
+
+  private Stream<SpringProperties> views() {
+    return module.configurations().springEnvironment().views().stream();
+  }
+}

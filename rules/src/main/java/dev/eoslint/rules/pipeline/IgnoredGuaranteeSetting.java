@@ -1,0 +1,146 @@
+package dev.eoslint.rules.pipeline;
+
+import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.Client;
+import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.Effective;
+import dev.eoslint.analyzer.model.IgnoredSetting;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Rule;
+import dev.eoslint.analyzer.rule.RuleInfo;
+import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingFix;
+import dev.eoslint.rules.setting.Stated;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reports a setting that asks for a guarantee from a place where no client reads it.
+ *
+ * <p>Source: {@code KafkaProperties} and {@code KafkaAutoConfiguration} of Spring Boot.
+ */
+@RuleInfo(
+    name = "ignored-guarantee-setting",
+    title = "Setting never reaches the client",
+    since = "0.1.0",
+    severity = Severity.WARNING,
+    confidence = Confidence.HIGH,
+    tags = {"producer", "consumer", "configuration"})
+public final class IgnoredGuaranteeSetting implements Rule {
+
+  /** The values that ask for a guarantee. All that match for one key mean the same. */
+  private static final Map<String, Pattern> GUARANTEES =
+      Map.of(
+          Keys.ISOLATION_LEVEL,
+          Pattern.compile("read_committed"),
+          Keys.ACKS,
+          Pattern.compile("all|-1"),
+          Keys.IDEMPOTENCE,
+          Pattern.compile("true"),
+          Keys.PROCESSING_GUARANTEE,
+          Pattern.compile("exactly_once.*"));
+
+  private static final Set<String> TUNING =
+      Set.of(Keys.OFFSET_RESET, Keys.MAX_POLL_INTERVAL, Keys.TRANSACTION_TIMEOUT);
+
+  @Override
+  public List<Problem> judge(KafkaApplication application) {
+    List<Client> clients =
+        Stream.of(
+                application.producers(),
+                application.consumers(),
+                application.streams().applications())
+            .<Client>flatMap(List::stream)
+            .toList();
+    Set<Site> excluded = reportedByIsolationRules(application);
+    Set<Request> honoured = new HashSet<>();
+    for (Client client : clients) {
+      client.configs().stream()
+          .flatMap(config -> config.settings().stream())
+          .forEach(
+              setting -> {
+                excluded.add(setting.site());
+                honoured.add(new Request(client.module(), setting.key()));
+              });
+    }
+    List<Problem> problems = new ArrayList<>();
+    for (Client client : clients) {
+      for (ClientConfig config : client.configs()) {
+        config.ignored().stream()
+            .filter(ignored -> !excluded.contains(ignored.setting().site()))
+            .filter(
+                ignored ->
+                    !honoured.contains(new Request(client.module(), ignored.setting().key())))
+            .flatMap(ignored -> judge(ignored, client, config, application).stream())
+            .forEach(problems::add);
+      }
+    }
+    return problems;
+  }
+
+  /**
+   * If another client of the module sets the key, the ignored setting may be meant for that one.
+   */
+  private record Request(ApplicationModule module, String key) {}
+
+  private static Set<Site> reportedByIsolationRules(KafkaApplication application) {
+    Set<Site> sites = new HashSet<>();
+    Stream.of(new PipelineReadsUncommitted(), new TransactionalTopicReadUncommitted())
+        .flatMap(rule -> rule.judge(application).stream())
+        .forEach(
+            problem -> {
+              sites.add(problem.site());
+              problem.related().forEach(related -> sites.add(related.site()));
+            });
+    return sites;
+  }
+
+  private static Optional<Problem> judge(
+      IgnoredSetting ignored, Client client, ClientConfig config, KafkaApplication application) {
+    String key = ignored.setting().key();
+    if (key.equals(Keys.TRANSACTIONAL_ID) && config.complete()) {
+      return Optional.of(
+          problem(ignored, client, "the producer is not transactional")
+              .withFix(
+                  "Remove it, or %s and send only inside transactions."
+                      .formatted(
+                          SettingFix.set(client, config, key, "<service>-<instance>-").clause())));
+    }
+    if (!(application.effective(client, config, key) instanceof Effective.DefaultApplies actual)) {
+      return Optional.empty();
+    }
+    return Stated.of(ignored.setting())
+        .map(Stated::text)
+        .filter(wanted -> matters(key, wanted, actual.value()))
+        .map(
+            wanted ->
+                problem(ignored, client, "the client uses " + actual.value())
+                    .withFix(SettingFix.set(client, config, key, wanted).text())
+                    .withSeverity(TUNING.contains(key) ? Severity.INFO : Severity.WARNING));
+  }
+
+  private static boolean matters(String key, String wanted, String actual) {
+    Pattern guarantee = GUARANTEES.get(key);
+    return guarantee == null
+        ? TUNING.contains(key) && !wanted.equalsIgnoreCase(actual)
+        : guarantee.matcher(wanted).matches() && !guarantee.matcher(actual).matches();
+  }
+
+  private static Problem problem(IgnoredSetting ignored, Client client, String outcome) {
+    return Problem.at(
+            ignored.setting().site(),
+            "%s has no effect: %s.".formatted(ignored.setting().spelling(), outcome))
+        .withWhy(ignored.reason())
+        .withRelated(client.creation(), "the client");
+  }
+}

@@ -1,0 +1,3 @@
+package com.acme.ferry;
+
+record TripEnded(String id) {}

@@ -1,0 +1,19 @@
+package com.acme.ferry;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Component;
+
+@Component
+class TripListener {
+  @Autowired private KafkaTemplate<String, String> kafka;
+  @Autowired private ApplicationEventPublisher events;
+
+  @KafkaListener(topics = "trips")
+  public void onTrip(String trip) {
+    events.publishEvent(new TripBooked(trip));
+    kafka.send("tickets", trip);
+  }
+}

@@ -1,0 +1,15 @@
+package com.acme.ferry;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Component;
+
+@Component
+class TripListener {
+  @Autowired private KafkaTemplate<String, String> kafka;
+
+  @OnTrips(settings = "max.poll.records=10") // expect: pipeline-reads-uncommitted
+  public void onTrip(String trip) {
+    kafka.send("tickets", trip);
+  }
+}

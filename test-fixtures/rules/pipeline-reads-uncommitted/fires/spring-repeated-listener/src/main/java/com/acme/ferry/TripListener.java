@@ -1,0 +1,20 @@
+package com.acme.ferry;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.annotation.KafkaListeners;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Component;
+
+@Component
+class TripListener {
+  @Autowired private KafkaTemplate<String, String> kafka;
+
+  @KafkaListeners({
+    @KafkaListener(topics = "trips", properties = "isolation.level:read_committed"),
+    @KafkaListener(topics = "charters") // expect: pipeline-reads-uncommitted
+  })
+  public void onTrip(String trip) {
+    kafka.send("tickets", trip);
+  }
+}

@@ -1,0 +1,19 @@
+package com.acme.ferry;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
+
+@Configuration
+class Wiring {
+  @Bean
+  ConsumerFactory<?, ?> consumers() {
+    Map<String, Object> config = new HashMap<>(); // expect: pipeline-reads-uncommitted
+    config.put("bootstrap.servers", "kafka:9092");
+    config.put("auto.offset.reset", "earliest");
+    return new DefaultKafkaConsumerFactory<>(config);
+  }
+}

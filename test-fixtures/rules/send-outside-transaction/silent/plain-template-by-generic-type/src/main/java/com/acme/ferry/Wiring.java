@@ -1,0 +1,43 @@
+package com.acme.ferry;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.core.ProducerFactory;
+
+@Configuration
+class Wiring {
+  @Bean
+  ProducerFactory<String, String> producers() {
+    Map<String, Object> config = new HashMap<>();
+    config.put("bootstrap.servers", "kafka:9092");
+    var factory = new DefaultKafkaProducerFactory<String, String>(config);
+    return factory;
+  }
+
+  @Bean
+  KafkaTemplate<String, String> template(ProducerFactory<String, String> factory) {
+    var template = new KafkaTemplate<>(factory);
+    return template;
+  }
+
+  @Bean
+  ProducerFactory<String, Long> fareProducers() {
+    Map<String, Object> config = new HashMap<>();
+    config.put("bootstrap.servers", "kafka:9092");
+    var factory = new DefaultKafkaProducerFactory<String, Long>(config);
+    factory.setTransactionIdPrefix("ferry-" + System.getenv("HOSTNAME"));
+    return factory;
+  }
+
+  @Bean
+  @Primary
+  KafkaTemplate<String, Long> fares(ProducerFactory<String, Long> factory) {
+    var template = new KafkaTemplate<>(factory);
+    return template;
+  }
+}

@@ -1,0 +1,14 @@
+package com.acme.ferry;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Component;
+
+@Component
+class Timetable {
+  @Autowired private KafkaTemplate<String, String> kafka;
+
+  public void publish() {
+    kafka.send("departures", "next").join();
+  }
+}

@@ -1,0 +1,6 @@
+package com.acme.ferry;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class FerryApplication {}
