@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.CollectedBatch;
 import dev.eoslint.analyzer.model.CountedCommit;
 import dev.eoslint.analyzer.model.DatabaseCommit;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.GuardedSend;
 import dev.eoslint.analyzer.model.TimedCommit;
 import dev.eoslint.analyzer.model.Wait;
 import dev.eoslint.analyzer.model.WholeInput;
@@ -48,6 +49,10 @@ public final class Actions {
     if (action instanceof DatabaseCommit commit) {
       return new DatabaseCommit(
           commit.site(), commit.call(), commit.writes(), commit.remembers(), commit.inside(), path);
+    }
+    if (action instanceof GuardedSend send) {
+      return new GuardedSend(
+          send.site(), send.check(), send.call(), send.mark(), send.order(), path);
     }
     Effect effect = (Effect) action;
     return new Effect(

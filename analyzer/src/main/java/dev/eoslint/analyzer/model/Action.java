@@ -10,6 +10,7 @@ public sealed interface Action
         CountedCommit,
         DatabaseCommit,
         Effect,
+        GuardedSend,
         TimedCommit,
         Wait,
         WholeInput {

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.Optional;
@@ -27,7 +28,7 @@ final class Assignments {
       at.state().changeAllStatuses(Typestate::whenPerhapsToldApart);
     }
     if (target instanceof Expression.Name name) {
-      storeName(name.identifier(), value, at);
+      storeName(name.identifier(), value, name.site(), at);
     } else if (target instanceof Expression.Select select) {
       storeSelected(select, value, at);
     } else if (target instanceof Expression.ArrayAccess access) {
@@ -40,7 +41,7 @@ final class Assignments {
         .anyMatch(instance -> instance.constant().isPresent());
   }
 
-  private void storeName(String name, AbstractValue value, ExecutionContext at) {
+  private void storeName(String name, AbstractValue value, Site site, ExecutionContext at) {
     Optional<Member> member =
         at.state().variable(name).isPresent()
             ? Optional.empty()
@@ -55,6 +56,7 @@ final class Assignments {
       interpreter.staticFields().write(member.get().field(), value, at);
     } else {
       Fields.write(member.get().owner(), name, typed(value, member.get().field(), at), at.state());
+      interpreter.flowTracking().written(member.get().owner(), name, value, site, at);
     }
   }
 
@@ -76,6 +78,7 @@ final class Assignments {
     } else {
       AbstractValue scope = interpreter.evaluate(select.scope(), at);
       Fields.write(scope, select.name(), value, at.state());
+      interpreter.flowTracking().written(scope, select.name(), value, select.site(), at);
     }
   }
 

@@ -46,7 +46,7 @@ final class Expressions {
     } else if (expression instanceof Expression.Assignment assignment) {
       return assign(assignment, at);
     } else if (expression instanceof Expression.Binary binary) {
-      return binary(binary, at);
+      return interpreter.flowTracking().computed(binary.operator(), binary(binary, at), at.state());
     } else if (expression instanceof Expression.Conditional conditional) {
       return conditional(conditional, at);
     }
@@ -104,6 +104,7 @@ final class Expressions {
           assignment.operator().equals("+=")
               ? Operators.add(before, value, assignment.site())
               : Operators.derivedFrom(before, value);
+      value = interpreter.flowTracking().computed(assignment.operator(), value, at.state());
     }
     interpreter.assignments().store(assignment.target(), value, at);
     CallResults.bind(assignment.value(), assignment.target(), at);
@@ -188,9 +189,11 @@ final class Expressions {
       case "++", "--" -> {
         AbstractValue one =
             AbstractValue.known(unary.operator().equals("++") ? "1" : "-1", unary.site());
-        interpreter
-            .assignments()
-            .store(unary.operand(), Operators.add(operand, one, unary.site()), at);
+        AbstractValue next =
+            interpreter
+                .flowTracking()
+                .computed(unary.operator(), Operators.add(operand, one, unary.site()), at.state());
+        interpreter.assignments().store(unary.operand(), next, at);
         yield operand;
       }
       default -> operand;

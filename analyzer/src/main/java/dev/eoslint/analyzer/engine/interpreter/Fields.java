@@ -15,8 +15,11 @@ final class Fields {
 
   private final SymbolicInputs symbolicInputs;
   private final ObtainedObjects obtainedObjects;
+  private final FlowTracking flowTracking;
 
-  Fields(SymbolicInputs symbolicInputs, ObtainedObjects obtainedObjects) {
+  Fields(
+      SymbolicInputs symbolicInputs, ObtainedObjects obtainedObjects, FlowTracking flowTracking) {
+    this.flowTracking = flowTracking;
     this.symbolicInputs = symbolicInputs;
     this.obtainedObjects = obtainedObjects;
   }
@@ -37,7 +40,7 @@ final class Fields {
       values.add(instance.fields().getOrDefault(name, AbstractValue.opaque()));
     }
     AbstractValue value =
-        values.isEmpty() ? AbstractValue.derivedFrom(owner.sources()) : AbstractValue.join(values);
+        values.isEmpty() ? readOpaque(owner, name, at.state()) : AbstractValue.join(values);
     if (!(value instanceof AbstractValue.Opaque opaque)) {
       return value;
     }
@@ -49,6 +52,11 @@ final class Fields {
             .orElseGet(() -> symbolicInputs.materialise(value, type, at.state(), at.frame()));
     update(owner, name, materialised, at.state());
     return materialised;
+  }
+
+  /** Returns a field of an object that is not in the heap. */
+  AbstractValue readOpaque(AbstractValue owner, String name, State state) {
+    return flowTracking.read(owner, name, AbstractValue.derivedFrom(owner.sources()), state);
   }
 
   /** Stores {@code value} in the field {@code name} of the objects that {@code owner} can be. */

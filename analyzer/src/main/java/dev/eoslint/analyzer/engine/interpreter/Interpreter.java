@@ -69,6 +69,7 @@ public final class Interpreter {
   private final EnclosingInstances enclosingInstances = new EnclosingInstances(this);
   private final ObtainedObjects obtainedObjects;
   private final Fields fields;
+  private final FlowTracking flowTracking;
   private final FollowedResults followedResults = new FollowedResults();
   private final StaticFields staticFields = new StaticFields(this);
   private final Assignments assignments = new Assignments(this);
@@ -102,7 +103,8 @@ public final class Interpreter {
     this.laterChanges = new LaterChanges(fieldChanges, this.semantics);
     this.callTargets = new CallTargets(project, this.semantics, framework);
     this.obtainedObjects = new ObtainedObjects(this.semantics);
-    this.fields = new Fields(symbolicInputs, obtainedObjects);
+    this.flowTracking = new FlowTracking(this, this.semantics);
+    this.fields = new Fields(symbolicInputs, obtainedObjects, flowTracking);
   }
 
   /**
@@ -375,6 +377,10 @@ public final class Interpreter {
 
   EnclosingInstances enclosingInstances() {
     return enclosingInstances;
+  }
+
+  FlowTracking flowTracking() {
+    return flowTracking;
   }
 
   Fields fields() {

@@ -40,7 +40,7 @@ final class Names {
     return interpreter
         .fields()
         .read(scope, select.name(), at)
-        .orElseGet(() -> AbstractValue.derivedFrom(scope.sources()));
+        .orElseGet(() -> interpreter.fields().readOpaque(scope, select.name(), at.state()));
   }
 
   AbstractValue self(Expression.This self, ExecutionContext at) {

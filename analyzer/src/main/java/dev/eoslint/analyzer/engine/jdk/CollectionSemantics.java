@@ -204,11 +204,11 @@ final class CollectionSemantics implements LibrarySemantics {
     } else if (method.equals("forEach")) {
       return forEach(receiver, invocation);
     } else if (SAME_ELEMENTS.contains(method)) {
-      invocation.arguments().forEach(closure -> runOverElements(closure, receiver, invocation));
-      return Optional.of(
+      AbstractValue remaining =
           sequence.fixed() && LEAVING_OUT.contains(method)
               ? invocation.state().reference(sequence.ofSome())
-              : receiver);
+              : receiver;
+      return Optional.of(sameElements(remaining, invocation));
     } else if (MAPPERS.contains(method)) {
       return Optional.of(mapped(receiver, sequence, invocation));
     } else if (ONE_ELEMENT.contains(method)) {
@@ -272,8 +272,7 @@ final class CollectionSemantics implements LibrarySemantics {
     }
     AbstractValue element = Sequences.element(receiver, invocation.state());
     if (SAME_ELEMENTS.contains(method)) {
-      invocation.arguments().forEach(closure -> runOverElements(closure, receiver, invocation));
-      return Optional.of(receiver);
+      return Optional.of(sameElements(receiver, invocation));
     } else if (MAPPERS.contains(method)) {
       AbstractValue result =
           invocation
@@ -293,6 +292,16 @@ final class CollectionSemantics implements LibrarySemantics {
       return Optional.of(invocation.derivedResult());
     }
     return Optional.empty();
+  }
+
+  private static AbstractValue sameElements(AbstractValue stream, Invocation invocation) {
+    for (AbstractValue closure : invocation.arguments()) {
+      AbstractValue result = runOverElements(closure, stream, invocation);
+      if (invocation.method().equals("filter")) {
+        return StreamFilters.filtered(stream, result, invocation);
+      }
+    }
+    return stream;
   }
 
   private static AbstractValue mapped(

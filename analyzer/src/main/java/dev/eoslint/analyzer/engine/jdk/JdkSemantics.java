@@ -26,6 +26,7 @@ public final class JdkSemantics implements LibrarySemantics {
     this.parts =
         new CompositeSemantics(
             List.of(
+                new OptionalAnswers(),
                 new TextSemantics(),
                 new NumberSemantics(),
                 new EnvironmentSemantics(environment),

@@ -82,7 +82,7 @@ final class OptionalSemantics implements LibrarySemantics {
   }
 
   /** Returns what an optional holds, which for an unseen one is known by its type alone. */
-  private static AbstractValue content(AbstractValue value) {
+  static AbstractValue content(AbstractValue value) {
     return value instanceof AbstractValue.Opaque opaque
             && opaque.type().filter(type -> type.is(OPTIONAL)).isPresent()
         ? new AbstractValue.Opaque(

@@ -109,4 +109,9 @@ public record CompositeSemantics(List<LibrarySemantics> parts) implements Librar
     }
     return refined;
   }
+
+  @Override
+  public List<FlowTracker> trackers() {
+    return parts.stream().flatMap(part -> part.trackers().stream()).toList();
+  }
 }

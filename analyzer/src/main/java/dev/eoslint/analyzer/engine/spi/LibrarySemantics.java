@@ -148,4 +148,9 @@ public interface LibrarySemantics {
   default boolean knowsType(String qualifiedName) {
     return false;
   }
+
+  /** Returns the trackers with which these semantics follow data through opaque objects. */
+  default List<FlowTracker> trackers() {
+    return List.of();
+  }
 }

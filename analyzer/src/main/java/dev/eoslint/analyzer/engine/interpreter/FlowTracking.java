@@ -1,0 +1,66 @@
+package dev.eoslint.analyzer.engine.interpreter;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
+import dev.eoslint.analyzer.engine.spi.CompositeSemantics;
+import dev.eoslint.analyzer.engine.spi.FlowTracker;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Reports field accesses and arithmetic on values with sources to the flow trackers. */
+final class FlowTracking {
+
+  private static final Set<String> ARITHMETIC =
+      Set.of("+", "-", "*", "/", "+=", "-=", "*=", "/=", "++", "--");
+
+  private final Interpreter interpreter;
+  private final List<FlowTracker> trackers;
+
+  FlowTracking(Interpreter interpreter, List<LibrarySemantics> semantics) {
+    this.interpreter = interpreter;
+    this.trackers = new CompositeSemantics(semantics).trackers();
+  }
+
+  AbstractValue read(AbstractValue owner, String field, AbstractValue value, State state) {
+    return owner instanceof Opaque opaque && !opaque.sources().isEmpty()
+        ? labelled(value, tracker -> tracker.fieldRead(opaque, field, state))
+        : value;
+  }
+
+  AbstractValue computed(String operator, AbstractValue result, State state) {
+    return ARITHMETIC.contains(operator) && !result.sources().isEmpty()
+        ? labelled(result, tracker -> tracker.computed(result, state))
+        : result;
+  }
+
+  void written(
+      AbstractValue owner, String field, AbstractValue value, Site site, ExecutionContext at) {
+    if (owner instanceof Opaque opaque && !opaque.sources().isEmpty()) {
+      Invocation assignment =
+          new Invocation(
+              site,
+              opaque.type(),
+              Optional.of(owner),
+              field,
+              List.of(value),
+              at.state(),
+              at.frame(),
+              new CallEngine(interpreter, at.exits()));
+      trackers.forEach(tracker -> tracker.fieldWritten(assignment));
+    }
+  }
+
+  private AbstractValue labelled(AbstractValue value, Function<FlowTracker, Set<Integer>> labels) {
+    AbstractValue result = value;
+    for (FlowTracker tracker : trackers) {
+      result = result.withSources(labels.apply(tracker));
+    }
+    return result;
+  }
+}

@@ -1,0 +1,53 @@
+package dev.eoslint.analyzer.engine.jdk;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.Decisions;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
+import dev.eoslint.analyzer.engine.state.Sequences;
+import dev.eoslint.analyzer.engine.state.Sources;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Filtered;
+import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Labels the elements that {@code Stream.filter} selects by the answer to a question. */
+final class StreamFilters {
+
+  private static final JavaType LABEL = JavaType.library("filtered element");
+
+  private StreamFilters() {}
+
+  /** Returns {@code stream} after a filter whose predicate returned {@code passes}. */
+  static AbstractValue filtered(AbstractValue stream, AbstractValue passes, Invocation filter) {
+    State state = filter.state();
+    Set<Integer> questions = Decisions.questions(passes, state);
+    // A filter on the rows of a query does not decide on anything but the rows themselves.
+    questions.removeAll(Sources.of(stream, state));
+    if (questions.isEmpty()) {
+      return stream;
+    }
+    int label = state.allocate(new LibraryObject(LABEL, Optional.of(filter.site()), Map.of()));
+    state.setStatus(label, new Filtered(filter.site(), questions));
+    AbstractValue element = Sequences.element(stream, state);
+    for (int id : element.references()) {
+      state
+          .object(id, Instance.class)
+          .ifPresent(instance -> state.update(id, labelled(instance, label)));
+    }
+    return state.reference(
+        new Sequence(List.of(element.withSources(Set.of(label))), false, Optional.empty()));
+  }
+
+  private static Instance labelled(Instance instance, int label) {
+    Map<String, AbstractValue> fields = new LinkedHashMap<>(instance.fields());
+    fields.replaceAll((name, value) -> value.withSources(Set.of(label)));
+    return new Instance(instance.type(), fields, instance.creation());
+  }
+}

@@ -1,0 +1,26 @@
+package dev.eoslint.analyzer.engine.spi;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
+import dev.eoslint.analyzer.engine.state.State;
+import java.util.Set;
+
+/**
+ * Follows data through opaque objects, whose fields the heap does not hold. A tracker labels values
+ * by adding sources to them, and recognises its labels wherever the values flow.
+ */
+public interface FlowTracker {
+
+  /** Returns the labels of the value that is read from {@code owner.field}. */
+  Set<Integer> fieldRead(Opaque owner, String field, State state);
+
+  /** Returns the labels of the result of an arithmetic operator. */
+  Set<Integer> computed(AbstractValue result, State state);
+
+  /**
+   * Sees an assignment to a field of an opaque object.
+   *
+   * @param assignment the assignment as a call: the method is the field, the argument is the value
+   */
+  void fieldWritten(Invocation assignment);
+}

@@ -1,0 +1,10 @@
+package dev.eoslint.analyzer.engine.typestate;
+
+import dev.eoslint.analyzer.model.Site;
+import java.util.Set;
+
+/**
+ * Labels the elements that passed a filter whose predicate depends on the answers to questions. The
+ * decision holds for those elements, not for the path, so an {@link Answer} cannot record it.
+ */
+public record Filtered(Site filter, Set<Integer> questions) implements Typestate {}
