@@ -38,6 +38,7 @@ public final class DefaultRules {
           "database-commit-in-transaction",
           "delivery-timeout-too-small",
           "dual-write",
+          "duplicate-check-skips-send",
           "error-swallowed-in-transaction",
           "external-effect-in-transaction",
           "external-effect-without-idempotency-key",

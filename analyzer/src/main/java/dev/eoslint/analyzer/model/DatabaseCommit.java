@@ -8,8 +8,7 @@ import java.util.List;
  * @param site the call that commits
  * @param call class and method for people: {@code "Connection.commit"}
  * @param writes what it commits, as far as it is seen
- * @param remembers whether what was handled, how far it was read, or what is still to be sent is
- *     noted in the database before the commit
+ * @param remembers whether it also stores the event id under a unique key, or the offset
  * @param inside whether the Kafka transaction that it stands beside is still open
  * @param path the calls that lead to it from the scope or entry point, outermost first
  */

@@ -14,7 +14,7 @@ public enum EffectKind {
   /** A key-value store such as Redis. */
   KEY_VALUE_STORE("a key-value store write", FailureDomain.KEY_VALUE_STORE),
   /** A mail server. */
-  MAIL("a mail", FailureDomain.REMOTE_SERVICE),
+  MAIL("an email", FailureDomain.REMOTE_SERVICE),
   /** A remote service by calls that are no plain HTTP requests. */
   REMOTE_CALL("a remote call", FailureDomain.REMOTE_SERVICE),
   /** A document, wide-column or graph database. */

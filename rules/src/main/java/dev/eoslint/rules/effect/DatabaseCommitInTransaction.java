@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A rule that reports the commit of a database inside or right behind a Kafka transaction, which no
+ * A rule that reports the commit of a database inside or right after a Kafka transaction, which no
  * common decision binds together.
  *
  * <p>Source: KIP-98: a transaction covers records and offsets in Kafka and nothing else; KIP-939:
@@ -26,7 +26,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "database-commit-in-transaction",
-    title = "Database commit inside a Kafka transaction",
+    title = "Database and Kafka commit separately",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -56,19 +56,8 @@ public final class DatabaseCommitInTransaction implements Rule {
   }
 
   private static Problem problem(DatabaseCommit commit, TransactionScope transaction) {
-    String message =
-        commit.inside()
-            ? "'%s' commits the database inside a Kafka transaction, and nothing decides on both"
-                + " together. When the Kafka transaction aborts afterwards, the row stays, and when"
-                + " the work is repeated, a second execution inserts a second row or fails on the"
-                + " first one; write what is to be sent into the same database"
-                + " transaction, or note there what was handled."
-            : "'%s' commits the database behind the Kafka transaction that it belongs to, and"
-                + " nothing decides on both together. After a crash between the two the records"
-                + " count as processed and the row is missing; write what is to be sent into the"
-                + " same database transaction, or keep the offsets there.";
     Problem problem =
-        Problem.at(commit.site(), message.formatted(commit.call()))
+        (commit.inside() ? beforeKafka(commit) : afterKafka(commit))
             .withRelated(transaction.begin(), transaction.kind().phrase())
             .withPath(commit.path());
     for (Effect write : commit.writes()) {
@@ -77,5 +66,31 @@ public final class DatabaseCommitInTransaction implements Rule {
       }
     }
     return problem;
+  }
+
+  private static Problem beforeKafka(DatabaseCommit commit) {
+    return Problem.at(
+            commit.site(),
+            "'%s' commits a plain INSERT before the Kafka transaction commits."
+                .formatted(commit.call()))
+        .withWhy(
+            "If Kafka then aborts, the row stays, and the retry inserts a second row or fails on"
+                + " the first.")
+        .withFix(
+            "Key the row by a unique event id and insert it with ON CONFLICT DO NOTHING or MERGE."
+                + " Send to Kafka even if the row exists.");
+  }
+
+  private static Problem afterKafka(DatabaseCommit commit) {
+    return Problem.at(
+            commit.site(),
+            "'%s' commits an INSERT after the Kafka transaction has committed."
+                .formatted(commit.call()))
+        .withWhy(
+            "A crash between the two commits loses the row, because Kafka does not redeliver the"
+                + " record.")
+        .withFix(
+            "Commit the database first. Key the row by a unique event id and insert it with ON"
+                + " CONFLICT DO NOTHING or MERGE.");
   }
 }

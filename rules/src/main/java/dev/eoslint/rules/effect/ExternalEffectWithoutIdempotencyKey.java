@@ -1,6 +1,5 @@
 package dev.eoslint.rules.effect;
 
-import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -22,12 +21,15 @@ import java.util.List;
  */
 @RuleInfo(
     name = "external-effect-without-idempotency-key",
-    title = "External effect that a redelivered record repeats",
+    title = "Redelivered record repeats a side effect",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
     tags = {"consumer", "effects", "idempotency"})
 public final class ExternalEffectWithoutIdempotencyKey implements Rule {
+
+  private static final RepeatedEffects EFFECTS =
+      new RepeatedEffects("in a consumer", "Kafka redelivers records after a crash or rebalance");
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -35,31 +37,12 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
     for (Pipeline pipeline : application.pipelines()) {
       if (pipeline.transaction().isEmpty()) {
         pipeline.effects().stream()
-            .filter(Effect::isUnguarded)
             .filter(effect -> !effect.kind().oftenMeantAtLeastOnce())
-            .map(effect -> problem(effect, pipeline))
-            .forEach(problems::add);
-        pipeline.effects().stream()
-            .filter(effect -> !effect.kind().oftenMeantAtLeastOnce())
-            .flatMap(
-                effect -> GuardedElsewhere.problem(effect, "in the processing of records").stream())
+            .flatMap(effect -> EFFECTS.problem(effect).stream())
             .map(problem -> problem.withRelated(pipeline.entry(), "reads the records"))
             .forEach(problems::add);
       }
     }
     return problems;
-  }
-
-  private static Problem problem(Effect effect, Pipeline pipeline) {
-    Problem problem =
-        Problem.at(
-                effect.site(),
-                ("'%s' is %s in the processing of records: %s. A record can be delivered again"
-                        + " after a crash or rebalance, and then this happens a second time; pass a"
-                        + " key from the record that lets the other side recognise it.")
-                    .formatted(effect.call(), effect.kind().phrase(), effect.reason()))
-            .withRelated(pipeline.entry(), "reads the records")
-            .withPath(effect.path());
-    return Evidence.explained(problem, effect);
   }
 }

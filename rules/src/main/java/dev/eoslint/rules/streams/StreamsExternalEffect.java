@@ -1,7 +1,5 @@
 package dev.eoslint.rules.streams;
 
-import dev.eoslint.analyzer.model.Effect;
-import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.TopologyStep;
@@ -10,7 +8,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
-import dev.eoslint.rules.effect.GuardedElsewhere;
+import dev.eoslint.rules.effect.RepeatedEffects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +22,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "streams-external-effect",
-    title = "External effect in a Kafka Streams topology",
+    title = "Non-idempotent side effect in a Streams topology",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
@@ -36,43 +34,21 @@ public final class StreamsExternalEffect implements Rule {
     List<Problem> problems = new ArrayList<>();
     for (TopologyStep step : application.streams().steps()) {
       Optional<Setting> exactlyOnce = Streams.exactlyOnceIn(step.module(), application);
+      RepeatedEffects effects =
+          new RepeatedEffects(
+              "in the topology's '%s'".formatted(step.operator()),
+              "A failed task reprocesses its records even with exactly-once");
       step.effects().stream()
-          .filter(Effect::isUnguarded)
           .filter(effect -> exactlyOnce.isPresent() || !effect.kind().oftenMeantAtLeastOnce())
-          .map(effect -> problem(effect, step, exactlyOnce))
-          .forEach(problems::add);
-      step.effects().stream()
-          .filter(effect -> exactlyOnce.isPresent() || !effect.kind().oftenMeantAtLeastOnce())
-          .flatMap(effect -> GuardedElsewhere.problem(effect, "in the code of a topology").stream())
-          .map(problem -> problem.withRelated(step.entry(), "the code of the topology"))
+          .flatMap(effect -> effects.problem(effect).stream())
+          .map(problem -> problem.withRelated(step.entry(), "runs for each record"))
+          .map(
+              problem ->
+                  exactlyOnce
+                      .map(setting -> problem.withRelated(setting.site(), "enables exactly-once"))
+                      .orElseGet(() -> problem.withConfidence(Confidence.MEDIUM)))
           .forEach(problems::add);
     }
     return problems;
-  }
-
-  private static Problem problem(Effect effect, TopologyStep step, Optional<Setting> exactlyOnce) {
-    String scope =
-        exactlyOnce.isPresent()
-            ? "Exactly-once covers topics and state stores only: when a task fails, its records are"
-                + " processed again, and then this happens again"
-            : "When a task fails, its records are processed again, and then this happens again";
-    Problem problem =
-        Problem.at(
-                effect.site(),
-                "'%s' is %s in the code of '%s': %s."
-                        .formatted(
-                            effect.call(), effect.kind().phrase(), step.operator(), effect.reason())
-                    + " %s; write to a topic instead and let an idempotent consumer do it."
-                        .formatted(scope))
-            .withRelated(step.entry(), "the code of the topology")
-            .withPath(effect.path())
-            .withConfidence(exactlyOnce.isPresent() ? Confidence.HIGH : Confidence.MEDIUM);
-    if (exactlyOnce.isPresent()) {
-      problem = problem.withRelated(exactlyOnce.get().site(), "asks for exactly-once");
-    }
-    for (IdempotencyEvidence evidence : effect.evidence()) {
-      problem = problem.withRelated(evidence.site(), evidence.description());
-    }
-    return problem;
   }
 }

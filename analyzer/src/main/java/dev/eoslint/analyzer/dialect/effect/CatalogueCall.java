@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
 import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
 import dev.eoslint.analyzer.dialect.effect.http.RequestSteps;
 import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
 import dev.eoslint.analyzer.dialect.effect.persistence.StatementSteps;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
@@ -17,7 +18,6 @@ import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sources;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,7 +47,7 @@ final class CatalogueCall {
     this.request = new RequestSteps(objects, draft, outcome, reporter, interceptors);
     this.statement = new StatementSteps(objects, draft, outcome, reporter);
     this.content = new ContentSteps(objects, draft);
-    this.effect = new EffectSteps(objects, draft, outcome);
+    this.effect = new EffectSteps(objects, draft, outcome, reporter);
   }
 
   /** A request that comes from elsewhere may hold anything. */
@@ -67,7 +67,7 @@ final class CatalogueCall {
     if (isAboutReceiver(rule)) {
       objects.storeInReceiver(draft);
     }
-    return outcome.answered(outcome.returned().orElseGet(() -> defaultResult(rule)));
+    return outcome.returned().orElseGet(() -> defaultResult(rule));
   }
 
   /** A request that waits runs what it is given later, a scheduler on a thread of its own. */
@@ -90,7 +90,7 @@ final class CatalogueCall {
 
   private void execute(Step step) {
     switch (step.kind().subject()) {
-      case RESULT -> result(step).ifPresent(outcome::returns);
+      case RESULT -> result(step).filter(result -> !outcome.isCheck()).ifPresent(outcome::returns);
       case REQUEST -> request.execute(step);
       case STATEMENT -> statement.execute(step);
       case CONTENT -> content.execute(step);
@@ -117,6 +117,7 @@ final class CatalogueCall {
 
   private Optional<AbstractValue> json(AbstractValue object) {
     return BodyKey.in(object, invocation.state())
+        .filter(key -> IdempotencyKeys.flaw(key.value()).isEmpty())
         .map(
             key ->
                 Scalars.concatenation(
@@ -133,8 +134,6 @@ final class CatalogueCall {
     if (builds && invocation.receiver().isPresent()) {
       return invocation.receiver().get();
     }
-    List<AbstractValue> operands = new ArrayList<>(invocation.arguments());
-    invocation.receiver().ifPresent(operands::add);
-    return AbstractValue.derivedFrom(Sources.ofAll(operands, invocation.state()));
+    return outcome.result();
   }
 }

@@ -5,8 +5,8 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.CallRule;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
 import dev.eoslint.analyzer.dialect.effect.catalogue.TypeRules;
+import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
-import dev.eoslint.analyzer.dialect.effect.persistence.SqlJudgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
@@ -15,9 +15,12 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /** Follows the library calls that the catalogue describes. */
 final class CatalogueCalls implements LibrarySemantics {
+
+  private static final Set<String> SENDS = Set.of("send", "sendDefault");
 
   private final Catalogue catalogue;
   private final EffectReporter reporter;
@@ -31,7 +34,7 @@ final class CatalogueCalls implements LibrarySemantics {
 
   @Override
   public boolean knowsType(String qualifiedName) {
-    return catalogue.knows(qualifiedName) || SqlJudgement.isDuplicateException(qualifiedName);
+    return catalogue.knows(qualifiedName) || DuplicateKeys.isException(qualifiedName);
   }
 
   @Override
@@ -62,6 +65,14 @@ final class CatalogueCalls implements LibrarySemantics {
         found ->
             new CatalogueCall(invocation, rules.get().receiver(), reporter, interceptors)
                 .execute(found));
+  }
+
+  @Override
+  public void observe(Invocation invocation) {
+    if (SENDS.contains(invocation.method())
+        && catalogue.isMarked("kafka-sender", invocation.typeName())) {
+      reporter.sendsToKafka(invocation);
+    }
   }
 
   private static boolean isFollowed(TypeRules rules, Invocation invocation) {

@@ -5,6 +5,8 @@ import dev.eoslint.analyzer.dialect.reactor.ReactiveSemantics;
 import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** Calls that reach outside Kafka: requests, database writes, mail. */
@@ -18,9 +20,21 @@ public final class EffectDialect implements Dialect {
 
   @Override
   public DialectSession open(ModuleContext module) {
-    EffectSemantics effects =
-        new EffectSemantics(new EffectPlacement(module.facts()), module.project(), catalogue.get());
+    EffectPlacement placement = new EffectPlacement(module.facts());
+    LibrarySemantics effects =
+        EffectSemantics.of(placement, module.project(), catalogue.get());
     // A reactive client sends its request on subscription, which only Reactor's semantics see.
-    return DialectSession.of(new ReactiveSemantics(effects), effects);
+    List<LibrarySemantics> semantics = List.of(new ReactiveSemantics(effects), effects);
+    return new DialectSession() {
+      @Override
+      public List<LibrarySemantics> semantics() {
+        return semantics;
+      }
+
+      @Override
+      public void finish() {
+        placement.finish();
+      }
+    };
   }
 }

@@ -13,13 +13,19 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
+import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.DatabaseCommit;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Puts an effect where it belongs: into the transaction that is open for certain, or else into the
@@ -30,6 +36,7 @@ final class EffectPlacement implements EffectSink {
   private final FactCollector facts;
   private final PlainLoops loops;
   private final Map<Effect, Set<ScopeFact>> writtenIn = new HashMap<>();
+  private final List<Runnable> pending = new ArrayList<>();
 
   EffectPlacement(FactCollector facts) {
     this.facts = facts;
@@ -42,24 +49,52 @@ final class EffectPlacement implements EffectSink {
     if (effect.repetition() != Effect.Repetition.READS_ONLY) {
       loops.processes(invocation);
     }
+    for (InTransaction transaction : open(invocation)) {
+      writtenIn.computeIfAbsent(effect, fresh -> new LinkedHashSet<>()).add(transaction.scope());
+    }
+  }
+
+  @Override
+  public void place(Supplier<Optional<? extends Action>> verdict, Invocation invocation) {
     Frame frame = invocation.frame();
-    if (facts.addToEnclosing(effect, frame)) {
-      return;
-    }
-    List<InTransaction> open = OpenTransactions.around(invocation.state(), frame);
-    // What is left open when its loop ends was given up by an exception or a fenced producer.
-    open.stream()
-        .filter(transaction -> frame.loops().containsAll(transaction.loops()))
-        .forEach(
-            transaction -> {
-              transaction.scope().add(OpenTransactions.relativeTo(effect, transaction));
-              writtenIn
-                  .computeIfAbsent(effect, fresh -> new LinkedHashSet<>())
-                  .add(transaction.scope());
-            });
-    if (open.isEmpty() && !OpenTransactions.mayBeOpen(invocation.state())) {
-      addToProcessing(effect, invocation);
-    }
+    boolean enclosed = frame.isIn(ScopeFact.class) || frame.isIn(PipelineFact.class);
+    List<InTransaction> transactions = enclosed ? List.of() : open(invocation);
+    List<PipelineFact> pipelines =
+        enclosed || OpenTransactions.mayBeOpen(invocation.state())
+            ? List.of()
+            : pollLoops(invocation);
+    pending.add(
+        () -> verdict.get().ifPresent(action -> add(action, frame, transactions, pipelines)));
+  }
+
+  private void add(
+      Action action, Frame frame, List<InTransaction> transactions, List<PipelineFact> pipelines) {
+    facts.addToEnclosing(action, frame);
+    transactions.forEach(each -> each.scope().add(OpenTransactions.relativeTo(action, each)));
+    pipelines.forEach(each -> each.add(Actions.withPath(action, each.pathFrom(frame.path()))));
+  }
+
+  /** Adds the actions, now that all code has run. */
+  void finish() {
+    pending.forEach(Runnable::run);
+  }
+
+  @Override
+  public List<Site> kafkaTransactions(Invocation invocation) {
+    return Stream.concat(
+            invocation.frame().scopes().stream()
+                .filter(ScopeFact.class::isInstance)
+                .map(ScopeFact.class::cast),
+            open(invocation).stream().map(InTransaction::scope))
+        .map(ScopeFact::begin)
+        .toList();
+  }
+
+  /** What is left open when its loop ends was given up by an exception or a fenced producer. */
+  private static List<InTransaction> open(Invocation invocation) {
+    return OpenTransactions.around(invocation.state(), invocation.frame()).stream()
+        .filter(transaction -> invocation.frame().loops().containsAll(transaction.loops()))
+        .toList();
   }
 
   /**
@@ -72,12 +107,9 @@ final class EffectPlacement implements EffectSink {
     if (facts.addToEnclosing(commit, frame)) {
       return;
     }
-    List<InTransaction> open = OpenTransactions.around(invocation.state(), frame);
-    open.stream()
-        .filter(transaction -> frame.loops().containsAll(transaction.loops()))
-        .forEach(
-            transaction ->
-                transaction.scope().add(OpenTransactions.relativeTo(commit, transaction)));
+    List<InTransaction> open = open(invocation);
+    open.forEach(
+        transaction -> transaction.scope().add(OpenTransactions.relativeTo(commit, transaction)));
     if (open.isEmpty() && !OpenTransactions.mayBeOpen(invocation.state())) {
       DatabaseCommit behind =
           new DatabaseCommit(
@@ -88,7 +120,8 @@ final class EffectPlacement implements EffectSink {
     }
   }
 
-  private void addToProcessing(Effect effect, Invocation invocation) {
+  private List<PipelineFact> pollLoops(Invocation invocation) {
+    List<PipelineFact> pipelines = new ArrayList<>();
     for (int object : invocation.state().objectsWithStatus()) {
       for (Typestate status : invocation.state().statuses(object)) {
         if (status instanceof ConsumerTypestate.Polled polled
@@ -99,9 +132,10 @@ final class EffectPlacement implements EffectSink {
               facts.pipeline(
                   object,
                   new PipelineFact(polled.site(), facts.client(object), invocation.frame().path()));
-          pipeline.add(Actions.withPath(effect, pipeline.pathFrom(invocation.frame().path())));
+          pipelines.add(pipeline);
         }
       }
     }
+    return pipelines;
   }
 }

@@ -3,15 +3,14 @@ package dev.eoslint.analyzer.dialect.effect;
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.CallOutcome;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.call.StoreAccess;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
-import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.EffectKind;
-import dev.eoslint.analyzer.model.Value;
-import java.util.List;
 import java.util.Optional;
 
 /** The steps of a call that say what a second execution does and what its answer tells. */
@@ -21,12 +20,14 @@ final class EffectSteps {
   private final Invocation invocation;
   private final Draft draft;
   private final CallOutcome outcome;
+  private final StoreAccess store;
 
-  EffectSteps(CallObjects objects, Draft draft, CallOutcome outcome) {
+  EffectSteps(CallObjects objects, Draft draft, CallOutcome outcome, EffectReporter reporter) {
     this.objects = objects;
     this.invocation = objects.invocation();
     this.draft = draft;
     this.outcome = outcome;
+    this.store = new StoreAccess(invocation, draft, outcome, reporter);
   }
 
   void execute(Step step) {
@@ -34,24 +35,14 @@ final class EffectSteps {
       case KIND -> kind(step.text());
       case ONCE -> draft.markOnce();
       case LATER -> outcome.waits();
-      case ASKS -> outcome.asks(outcome.isAboutMemory());
-      case LOOKS_UP -> {
-        if (objects.argument(step, 0).filter(EffectSteps::namesMemory).isPresent()) {
-          outcome.asks(true);
-        }
-      }
-      case READS -> outcome.happens(Judgement.reads());
-      case REPEATS -> {
-        outcome.happens(Judgement.repeats());
-        if (draft.isOnce()) {
-          outcome.asks(true);
-        }
-      }
-      case ADDS -> outcome.happens(WriteJudgement.adds(step.text(), draft, invocation));
-      case ADDS_IF -> outcome.happens(addsIf(step.text()));
-      case UPDATES -> outcome.happens(updates(step));
-      case STORES -> outcome.happens(WriteJudgement.stores(stored(step), step.text(), invocation));
-      case MAY_ADD -> outcome.happens(Judgement.undecided());
+      case ASKS -> store.checks(Check.Kind.LOOKUP);
+      case READS -> store.happens(Judgement.reads());
+      case REPEATS -> store.happens(Judgement.repeats());
+      case ADDS -> store.happens(WriteJudgement.adds(step.text(), draft, invocation));
+      case ADDS_IF -> store.happens(addsIf(step.text()));
+      case UPDATES -> store.happens(updates(step));
+      case STORES -> store.happens(WriteJudgement.stores(stored(step), step.text(), invocation));
+      case MAY_ADD -> store.happens(Judgement.undecided());
       default -> throw new IllegalStateException("No step of an effect: " + step.kind());
     }
   }
@@ -88,15 +79,5 @@ final class EffectSteps {
     return step.operands().isEmpty()
         ? Optional.of(draft)
         : objects.argument(step, 0).flatMap(objects::draftOf);
-  }
-
-  private static boolean namesMemory(AbstractValue key) {
-    return parts(key.asValue()).stream()
-        .flatMap(part -> part.text().stream())
-        .anyMatch(IdempotencyNames::isMemory);
-  }
-
-  private static List<Value> parts(Value value) {
-    return value instanceof Value.Composite composite ? composite.parts() : List.of(value);
   }
 }

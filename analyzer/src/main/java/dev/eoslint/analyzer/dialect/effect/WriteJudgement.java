@@ -2,10 +2,10 @@ package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.CarriedEvidence;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
-import dev.eoslint.analyzer.dialect.effect.persistence.SqlJudgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
@@ -56,11 +56,7 @@ final class WriteJudgement {
     }
     List<IdempotencyEvidence> evidence =
         new ArrayList<>(CarriedEvidence.of(draft, invocation.state(), invocation.site()));
-    if (SqlJudgement.catchesDuplicate(invocation)) {
-      evidence.add(
-          new IdempotencyEvidence(
-              invocation.site(), "the violated unique constraint is caught", true));
-    }
+    DuplicateKeys.evidence(invocation).ifPresent(evidence::add);
     return Judgement.adds(reason).with(evidence);
   }
 
@@ -97,8 +93,7 @@ final class WriteJudgement {
       return adds(draft.accumulation().get(), draft, invocation);
     } else if (random.isPresent()) {
       return adds(
-          "a second execution stores a second one because '%s' gives it a new name"
-              .formatted(random.get()),
+          "a retry stores a second one because '%s' generates its name".formatted(random.get()),
           draft,
           invocation);
     } else if (draft.identity().isPresent()) {
@@ -153,18 +148,16 @@ final class WriteJudgement {
     if (operator.find()) {
       return Optional.of(executedAgain(operator.group(1)));
     } else if (CREATE_NODE.matcher(text).find()) {
-      return Optional.of("a second execution creates a second node");
+      return Optional.of("a retry creates a second node");
     }
     boolean accumulates =
         SELF_ASSIGNMENT.matcher(text).find()
             || ADD_CLAUSE.matcher(text).find()
             || LIST_APPEND.matcher(text).find();
-    return accumulates
-        ? Optional.of("a second execution changes the value once more")
-        : Optional.empty();
+    return accumulates ? Optional.of("a retry changes the value again") : Optional.empty();
   }
 
   private static String executedAgain(String operator) {
-    return "a second execution applies '%s' again".formatted(operator);
+    return "a retry applies '%s' again".formatted(operator);
   }
 }

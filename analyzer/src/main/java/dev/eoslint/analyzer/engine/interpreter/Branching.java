@@ -78,7 +78,7 @@ final class Branching {
   }
 
   private static AbstractValue together(Ways left, Ways right) {
-    return AbstractValue.derivedFrom(AbstractValue.union(List.of(left.value(), right.value())));
+    return Operators.logical(left.value(), right.value());
   }
 
   private Ways simple(Expression condition, ExecutionContext at) {

@@ -148,7 +148,7 @@ final class Expressions {
       return right;
     }
     at.goOn(List.of(at.state().fork(), skipped));
-    return right.isKnown(decisive) ? right : Operators.derivedFrom(left, right);
+    return right.isKnown(decisive) ? right : Operators.logical(left, right);
   }
 
   private AbstractValue conditional(Expression.Conditional conditional, ExecutionContext at) {

@@ -34,6 +34,13 @@ final class Operators {
     };
   }
 
+  /** Returns an undecided {@code &&} or {@code ||}; {@code n != null && n > 0} is one answer. */
+  static AbstractValue logical(AbstractValue left, AbstractValue right) {
+    return left.reply().equals(right.reply())
+        ? right.saying(false).withSources(left.sources())
+        : derivedFrom(left, right);
+  }
+
   private static boolean isNothing(AbstractValue value) {
     return value instanceof AbstractValue.Null || isZero(value);
   }

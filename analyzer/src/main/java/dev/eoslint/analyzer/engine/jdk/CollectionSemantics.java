@@ -129,7 +129,7 @@ final class CollectionSemantics implements LibrarySemantics {
     } else if (GeneratedStreams.creates(invocation)) {
       return Optional.of(GeneratedStreams.create(invocation));
     }
-    return Optional.empty();
+    return StreamFilters.negation(invocation);
   }
 
   private static AbstractValue streamOf(AbstractValue elements) {
@@ -295,12 +295,13 @@ final class CollectionSemantics implements LibrarySemantics {
   }
 
   private static AbstractValue sameElements(AbstractValue stream, Invocation invocation) {
-    for (AbstractValue closure : invocation.arguments()) {
-      AbstractValue result = runOverElements(closure, stream, invocation);
-      if (invocation.method().equals("filter")) {
-        return StreamFilters.filtered(stream, result, invocation);
-      }
+    boolean filters = invocation.method().equals("filter") && invocation.arguments().size() == 1;
+    if (filters
+        && Sequences.apart(stream, invocation.state()).stream()
+            .noneMatch(element -> Pools.isClient(element, invocation.state()))) {
+      return StreamFilters.filtered(stream, frameOfRound(stream, invocation), invocation);
     }
+    invocation.arguments().forEach(closure -> runOverElements(closure, stream, invocation));
     return stream;
   }
 

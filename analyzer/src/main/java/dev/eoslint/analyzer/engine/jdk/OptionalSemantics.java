@@ -1,9 +1,11 @@
 package dev.eoslint.analyzer.engine.jdk;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.Decisions;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,7 +51,7 @@ final class OptionalSemantics implements LibrarySemantics {
                   .map(mapper -> run(mapper, List.of(content(value)), invocation))
               : Optional.empty();
       case "filter" ->
-          isOptional(invocation)
+          isOptional(invocation) || isWrappedValue(invocation)
               ? invocation.argument(0).map(test -> filtered(value, test, invocation))
               : Optional.empty();
       default -> Optional.empty();
@@ -69,12 +71,27 @@ final class OptionalSemantics implements LibrarySemantics {
         || invocation.receiver().orElse(null) instanceof AbstractValue.Scalar;
   }
 
+  /** {@code Optional.of(x)} is {@code x}, whose class has no such method of its own. */
+  private static boolean isWrappedValue(Invocation invocation) {
+    return invocation.isOn("java.lang.String")
+        || invocation
+            .type()
+            .flatMap(JavaType::symbol)
+            .filter(type -> type.methods(invocation.method(), 1).isEmpty())
+            .isPresent();
+  }
+
   /** What comes from outside may be absent as it is, so that a test adds nothing to it. */
   private static AbstractValue filtered(
       AbstractValue value, AbstractValue test, Invocation invocation) {
     AbstractValue passes = run(test, List.of(content(value)), invocation);
     if (passes.isKnown(false)) {
       return new AbstractValue.Null();
+    } else if (!Decisions.questions(passes, invocation.state()).isEmpty()) {
+      JavaType type =
+          JavaType.library(OPTIONAL).withArguments(content(value).typeIfOpaque().stream().toList());
+      return new AbstractValue.Opaque(Optional.of(type), passes.sources())
+          .withSources(value.sources());
     } else if (passes.isKnown(true) || value.text().isEmpty()) {
       return value;
     }

@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.engine.jdk;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.Decisions;
+import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
@@ -22,11 +24,45 @@ final class StreamFilters {
 
   private static final JavaType LABEL = JavaType.library("filtered element");
 
+  private static final String PREDICATE = "java.util.function.Predicate";
+  private static final String NEGATED = "negated";
+
   private StreamFilters() {}
 
-  /** Returns {@code stream} after a filter whose predicate returned {@code passes}. */
-  static AbstractValue filtered(AbstractValue stream, AbstractValue passes, Invocation filter) {
+  /** Returns the result of {@code Predicate.not}, if that is what is called. */
+  static Optional<AbstractValue> negation(Invocation invocation) {
+    return invocation
+        .argument(0)
+        .filter(test -> invocation.calls(PREDICATE, "not"))
+        .map(
+            test ->
+                invocation
+                    .state()
+                    .reference(
+                        new LibraryObject(
+                            JavaType.library(PREDICATE),
+                            Optional.of(invocation.site()),
+                            Map.of(NEGATED, test))));
+  }
+
+  private static AbstractValue test(AbstractValue element, Frame round, Invocation filter) {
+    AbstractValue predicate = filter.arguments().get(0);
+    Optional<AbstractValue> negated =
+        filter
+            .state()
+            .object(predicate, LibraryObject.class)
+            .flatMap(not -> not.attribute(NEGATED));
+    return filter
+        .engine()
+        .run(negated.orElse(predicate), List.of(element), filter.state(), round, Timing.MAYBE)
+        .saying(negated.isPresent());
+  }
+
+  /** Returns {@code stream} after a filter, whose predicate runs in {@code round}. */
+  static AbstractValue filtered(AbstractValue stream, Frame round, Invocation filter) {
     State state = filter.state();
+    AbstractValue element = Sequences.element(stream, state);
+    AbstractValue passes = test(element, round, filter);
     Set<Integer> questions = Decisions.questions(passes, state);
     // A filter on the rows of a query does not decide on anything but the rows themselves.
     questions.removeAll(Sources.of(stream, state));
@@ -34,8 +70,10 @@ final class StreamFilters {
       return stream;
     }
     int label = state.allocate(new LibraryObject(LABEL, Optional.of(filter.site()), Map.of()));
-    state.setStatus(label, new Filtered(filter.site(), questions));
-    AbstractValue element = Sequences.element(stream, state);
+    state.setStatus(
+        label,
+        new Filtered(filter.site(), questions, passes.reply().map(reply -> !reply.negated())));
+
     for (int id : element.references()) {
       state
           .object(id, Instance.class)

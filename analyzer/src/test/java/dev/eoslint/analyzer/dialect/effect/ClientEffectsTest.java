@@ -215,11 +215,14 @@ class ClientEffectsTest {
         "if (!redis.opsForValue().setIfAbsent(record.key(), \"1\")) return;"
             + " jdbc.update(\"UPDATE a SET n = n + 1\"); ~ KEY_VALUE_STORE",
         "if (jdbc.queryForList(\"SELECT 1 FROM inbox WHERE id = ?\", record.key()).size() > 0)"
-            + " return; redis.opsForValue().increment(\"n\"); ~ RELATIONAL_DATABASE",
+            + " return; redis.opsForValue().increment(\"n\"); jdbc.update(\"INSERT INTO inbox"
+            + " VALUES (1)\"); ~ RELATIONAL_DATABASE",
         "if (redisson.getBucket(\"seen:\" + record.key()).isExists()) return;"
-            + " orders.updateOne(Filters.eq(\"_id\", 1), Updates.inc(\"n\", 1)); ~ KEY_VALUE_STORE",
+            + " orders.updateOne(Filters.eq(\"_id\", 1), Updates.inc(\"n\", 1));"
+            + " redisson.getBucket(\"seen:\" + record.key()).set(1); ~ KEY_VALUE_STORE",
         "if (mongo.getCollection(\"processed\").countDocuments(unknown) > 0) return;"
-            + " jdbc.update(\"UPDATE a SET n = n + 1\"); ~ NOSQL_DATABASE"
+            + " jdbc.update(\"UPDATE a SET n = n + 1\");"
+            + " mongo.getCollection(\"processed\").insertOne(unknown); ~ NOSQL_DATABASE"
       })
   void tellsGuardsInOtherSystems(String body, FailureDomain domain) throws IOException {
     assertThat(effects(body))
@@ -241,6 +244,7 @@ class ClientEffectsTest {
                 "if (!redis.opsForValue().setIfAbsent(record.key(), \"1\")) return;"
                     + " redis.opsForValue().increment(\"n\"); push.send(unknown);"
                     + " if (jdbc.queryForList(\"SELECT 1 FROM inbox\").size() > 0) return;"
+                    + " jdbc.update(\"INSERT INTO inbox VALUES (1) ON CONFLICT DO NOTHING\");"
                     + " jdbc.update(\"UPDATE a SET n = n + 1\");"))
         .filteredOn(effect -> effect.repetition() == Repetition.ADDS_ANOTHER_EFFECT)
         .hasSize(3)

@@ -165,7 +165,7 @@ class HttpEffectsTest {
             evidence -> {
               assertThat(evidence.accepted()).isFalse();
               assertThat(evidence.description())
-                  .startsWith("the header 'Idempotency-Key' holds")
+                  .startsWith("the header 'Idempotency-Key' comes from")
                   .endsWith("which is new at each execution");
             });
   }
@@ -201,7 +201,8 @@ class HttpEffectsTest {
                 }
                 """)
             .effects(
-                "RestTemplate rest; WebClient web;",
+                "RestTemplate rest; WebClient web; void wire() { rest.getInterceptors().add(new"
+                    + " Keys()); }",
                 """
                 rest.postForObject("http://a/b", record.value(), A.class);
                 web.post().uri("/b").retrieve().toBodilessEntity().block();
@@ -212,7 +213,7 @@ class HttpEffectsTest {
         .containsExactly(tuple("RestTemplate.postForObject", false), tuple("WebClient.post", true));
     assertThat(effects.get(0).evidence())
         .extracting(IdempotencyEvidence::description)
-        .containsExactly("'Keys' adds a key to every request");
+        .containsExactly("the interceptor's header 'Idempotency-Key'");
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
+import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.HashSet;
@@ -157,5 +158,28 @@ public final class CallObjects {
     return invocation
         .engine()
         .run(closure, arguments, invocation.state(), invocation.frame(), timing);
+  }
+
+  /** Adds an object or map with headers to a request. */
+  public void addHeaders(AbstractValue headers, Draft draft) {
+    Optional<ConfigMap> map = mapOf(headers);
+    Optional<Draft> built = draftOf(headers);
+    if (built.isPresent()) {
+      draft.add(built.get());
+    } else if (map.isPresent()) {
+      map.get()
+          .entries()
+          .forEach((name, entry) -> draft.header(constant(name), entry.value(), entry.site()));
+      if (!map.get().complete()) {
+        draft.markUnseen();
+      }
+    } else if (headers.text().isEmpty() && !(headers instanceof AbstractValue.Null)) {
+      draft.markUnseen();
+    }
+  }
+
+  /** Returns the value of a header, which some clients take as a list. */
+  public AbstractValue headerValue(AbstractValue value) {
+    return Sequences.fixed(value, invocation.state()).stream().findFirst().orElse(value);
   }
 }

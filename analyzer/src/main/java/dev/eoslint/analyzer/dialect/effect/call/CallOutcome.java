@@ -1,14 +1,13 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
-import dev.eoslint.analyzer.dialect.effect.idempotency.DeduplicationStore;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.model.EffectKind;
-import dev.eoslint.analyzer.model.FailureDomain;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** What a library call turns out to do, and what its answer tells. */
@@ -18,10 +17,9 @@ public final class CallOutcome {
   private final Receiver receiver;
   private final Draft draft;
   private final EffectReporter reporter;
-  private boolean asks;
-  private boolean certainMemory;
+
   private boolean waits;
-  private Optional<FailureDomain> asked = Optional.empty();
+
   private Optional<AbstractValue> returned = Optional.empty();
 
   public CallOutcome(
@@ -51,36 +49,8 @@ public final class CallOutcome {
     return returned;
   }
 
-  /**
-   * Says that the answer tells whether something is known.
-   *
-   * @param memory whether it is certainly a memory of handled records
-   */
-  public void asks(boolean memory) {
-    asks = true;
-    certainMemory |= memory;
-  }
-
-  /** Says the same of the system {@code domain}. */
-  public void asks(FailureDomain domain, boolean memory) {
-    asked = Optional.of(domain);
-    asks(memory);
-  }
-
-  /** Says that the call has an effect; a write to a memory of handled records notes one. */
-  public void happens(Judgement judgement) {
-    EffectKind kind = kind().orElse(EffectKind.REMOTE_CALL);
-    boolean writes = judgement.repetition() != Effect.Repetition.READS_ONLY;
-    if (writes && kind.domain().remembers() && isAboutMemory()) {
-      report(kind, Judgement.undecided());
-      DeduplicationStore.noted("notes the record as handled", kind.domain(), invocation);
-    } else {
-      report(kind, judgement);
-    }
-  }
-
   public void report(EffectKind kind, Judgement judgement) {
-    String call = draft.call().orElseGet(() -> EffectReporter.callOf(invocation));
+    String call = call();
     if (waits) {
       draft.call(call);
       draft.defer(kind, judgement);
@@ -89,26 +59,21 @@ public final class CallOutcome {
     }
   }
 
-  /** Whether a collection, map or class that the call names seems to hold what was handled. */
-  public boolean isAboutMemory() {
-    boolean named = draft.name().filter(IdempotencyNames::isMemory).isPresent();
-    boolean ofClass =
-        kind().filter(EffectKind.NOSQL::equals).isPresent()
-            && invocation.arguments().stream()
-                .flatMap(argument -> argument.text().stream())
-                .anyMatch(IdempotencyNames::isMemory);
-    return named || ofClass;
+  /** Returns class and method, for messages. */
+  public String call() {
+    return draft.call().orElseGet(() -> EffectReporter.callOf(invocation));
   }
 
-  /** Returns {@code value} with what it tells. */
-  public AbstractValue answered(AbstractValue value) {
-    return asks
-        ? DeduplicationStore.asked(
-            value,
-            EffectReporter.callOf(invocation) + " asks",
-            certainMemory,
-            asked.or(() -> kind().map(EffectKind::domain)),
-            invocation)
-        : value;
+  /** Returns the result so far; by default a value into which all operands flow. */
+  public AbstractValue result() {
+    List<AbstractValue> operands = new ArrayList<>(invocation.arguments());
+    invocation.receiver().ifPresent(operands::add);
+    return returned.orElseGet(
+        () -> AbstractValue.derivedFrom(Sources.ofAll(operands, invocation.state())));
+  }
+
+  /** Returns whether the result is that of a check, which later steps must not replace. */
+  public boolean isCheck() {
+    return returned.flatMap(AbstractValue::reply).isPresent();
   }
 }

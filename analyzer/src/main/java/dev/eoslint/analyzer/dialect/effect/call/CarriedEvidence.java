@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
@@ -21,7 +21,7 @@ public final class CarriedEvidence {
     Optional<AbstractValue> name = draft.keyName();
     if (name.isPresent()) {
       found.add(
-          judged(
+          IdempotencyKeys.evidence(
               name.get().text().orElse(""),
               draft.key().orElseGet(AbstractValue::opaque),
               name.get().asValue().innermostOrigin().orElse(site)));
@@ -29,21 +29,13 @@ public final class CarriedEvidence {
     draft
         .body()
         .flatMap(body -> BodyKey.in(body, state))
-        .ifPresent(key -> found.add(judged("the field '" + key.name() + "'", key.value(), site)));
+        .ifPresent(
+            key ->
+                found.add(
+                    IdempotencyKeys.evidence("the field '" + key.name() + "'", key.value(), site)));
     draft
         .condition()
         .ifPresent(condition -> found.add(new IdempotencyEvidence(site, condition, true)));
     return found;
-  }
-
-  private static IdempotencyEvidence judged(String what, AbstractValue key, Site site) {
-    return Randomness.of(key)
-        .map(
-            random ->
-                new IdempotencyEvidence(
-                    site,
-                    "%s holds '%s', which is new at each execution".formatted(what, random),
-                    false))
-        .orElseGet(() -> new IdempotencyEvidence(site, what, true));
   }
 }

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.model.Effect.Repetition;
@@ -110,7 +110,10 @@ public final class Draft {
     if (text.isEmpty()) {
       markUnseen();
     } else if (IdempotencyNames.isKeyHeader(text.get())) {
-      key("the header '%s'".formatted(text.get()), value, site);
+      key(
+          "the header '%s'".formatted(text.get()),
+          IdempotencyNames.isPrecondition(text.get()) ? AbstractValue.opaque() : value,
+          site);
     }
   }
 
@@ -126,7 +129,7 @@ public final class Draft {
 
   /** A key that holds is not replaced by one that does not. */
   private void key(AbstractValue name, AbstractValue value) {
-    boolean worse = attributes.containsKey(KEY) && Randomness.of(value).isPresent();
+    boolean worse = attributes.containsKey(KEY) && IdempotencyKeys.flaw(value).isPresent();
     if (!worse) {
       attributes.put(KEY_NAME, name);
       attributes.put(KEY, value);
@@ -228,13 +231,15 @@ public final class Draft {
     return text(NAME);
   }
 
-  /** Says what it is about; of a name only the known start may be known. */
+  /** Says what it is about; of a name only the start may be known. */
   public void name(AbstractValue name) {
-    Value first =
-        name.asValue() instanceof Value.Composite composite
-            ? composite.parts().get(0)
-            : name.asValue();
-    first.text().ifPresent(text -> attributes.put(NAME, AbstractValue.of(Value.known(text))));
+    prefixOf(name).ifPresent(text -> attributes.put(NAME, AbstractValue.of(Value.known(text))));
+  }
+
+  static Optional<String> prefixOf(AbstractValue name) {
+    return name.asValue() instanceof Value.Composite composite
+        ? composite.parts().get(0).text()
+        : name.text();
   }
 
   /** Returns what kind of effect it has, if a call has said so. */

@@ -1,20 +1,29 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
-import dev.eoslint.analyzer.dialect.effect.idempotency.DeduplicationStore;
+import dev.eoslint.analyzer.dialect.effect.guard.GuardLedger;
+import dev.eoslint.analyzer.dialect.effect.guard.GuardedSends;
+import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.DatabaseCommit;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
-import java.util.ArrayList;
+import dev.eoslint.analyzer.model.Site;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Tells the sink what happens, with what guards it on the way. */
 public final class EffectReporter {
 
   private final EffectSink sink;
+  private final GuardLedger ledger = new GuardLedger();
+  private final GuardedSends sends = new GuardedSends(ledger);
 
   public EffectReporter(EffectSink sink) {
     this.sink = sink;
@@ -23,40 +32,77 @@ public final class EffectReporter {
   /**
    * Says that {@code invocation} has an effect.
    *
-   * @param call how people call it
+   * @param call class and method, for messages
    */
   public void happens(EffectKind kind, String call, Judgement judgement, Invocation invocation) {
-    List<IdempotencyEvidence> evidence = new ArrayList<>(judgement.evidence());
-    if (judgement.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
-        || judgement.repetition() == Effect.Repetition.ADDS_OR_FAILS) {
-      evidence.addAll(DeduplicationStore.evidence(invocation.state()));
-    }
-    Effect effect =
-        new Effect(
-            invocation.site(),
-            kind,
-            call,
-            judgement.repetition(),
-            judgement.reason(),
-            evidence,
-            invocation.frame().path());
+    Supplier<Effect> verdict = verdict(kind, call, judgement, invocation);
+    Effect effect = verdict.get();
     boolean writes = effect.repetition() != Effect.Repetition.READS_ONLY;
     if (writes && kind.domain() == FailureDomain.RELATIONAL_DATABASE) {
       PendingWrites.add(effect, invocation.state());
     }
     sink.happens(effect, invocation);
+    sink.place(() -> Optional.of(verdict.get()), invocation);
+  }
+
+  /** Reports an effect unless, once all code has run, another call has reported it. */
+  public void happensUnless(
+      BooleanSupplier superseded,
+      EffectKind kind,
+      String call,
+      Judgement judgement,
+      Invocation invocation) {
+    Supplier<Effect> verdict = verdict(kind, call, judgement, invocation);
+    sink.place(
+        () -> superseded.getAsBoolean() ? Optional.empty() : Optional.of(verdict.get()),
+        invocation);
+  }
+
+  private Supplier<Effect> verdict(
+      EffectKind kind, String call, Judgement judgement, Invocation invocation) {
+    boolean needsGuard =
+        judgement.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
+            || judgement.repetition() == Effect.Repetition.ADDS_OR_FAILS;
+    Supplier<List<IdempotencyEvidence>> guards =
+        needsGuard ? ledger.evidence(kind.domain(), invocation) : List::of;
+    Site site = invocation.site();
+    List<CallStep> path = invocation.frame().path();
+    return () ->
+        new Effect(
+            site,
+            kind,
+            call,
+            judgement.repetition(),
+            judgement.reason(),
+            Stream.concat(judgement.evidence().stream(), guards.get().stream()).toList(),
+            path);
+  }
+
+  /** Says that {@code invocation} changes what checks of a store will find. */
+  public void writes(Write write, String call, Invocation invocation) {
+    ledger.add(write, call, sink.kafkaTransactions(invocation), invocation);
+  }
+
+  /** Says that {@code invocation} hands a record to a Kafka producer. */
+  public void sendsToKafka(Invocation invocation) {
+    sends
+        .add(invocation, sink.kafkaTransactions(invocation))
+        .ifPresent(verdict -> sink.place(verdict, invocation));
   }
 
   /** Says that {@code invocation} commits what was written to a relational database. */
   public void commits(String call, Invocation invocation) {
     List<Effect> writes = PendingWrites.take(invocation.state());
+    if (sink.kafkaTransactions(invocation).isEmpty()) {
+      sends.committedOutsideKafka(writes);
+    }
     if (!writes.isEmpty()) {
       sink.commits(
           new DatabaseCommit(
               invocation.site(),
               call,
               writes,
-              DeduplicationStore.isNoted(FailureDomain.RELATIONAL_DATABASE, invocation.state()),
+              GuardLedger.hasBarrier(FailureDomain.RELATIONAL_DATABASE, invocation.state()),
               true,
               invocation.frame().path()),
           invocation);

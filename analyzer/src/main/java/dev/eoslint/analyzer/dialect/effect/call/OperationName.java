@@ -112,6 +112,6 @@ public record OperationName(List<String> words) {
         !words.isEmpty()
             && ADDING.contains(words.get(0))
             && words.stream().noneMatch(ONCE::contains);
-    return adds ? Judgement.adds("a second call is a second request") : Judgement.undecided();
+    return adds ? Judgement.adds("a retry repeats the call") : Judgement.undecided();
   }
 }

@@ -45,7 +45,7 @@ public record DeclaredClient(
           Map.entry("process", EffectKind.PROCESS),
           Map.entry("workflow", EffectKind.WORKFLOW));
 
-  private static final String REASON = "a second execution does it again";
+  private static final String REASON = "a retry does it again";
 
   /** Copies the collections. */
   public DeclaredClient {

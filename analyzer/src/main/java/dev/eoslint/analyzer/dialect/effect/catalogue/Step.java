@@ -85,7 +85,7 @@ public record Step(Kind kind, List<Operand> operands, String text) {
     ONCE(Subject.EFFECT),
     LATER(Subject.EFFECT),
     ASKS(Subject.EFFECT),
-    LOOKS_UP(Subject.EFFECT),
+
     READS(Subject.EFFECT),
     REPEATS(Subject.EFFECT),
     ADDS(Subject.EFFECT),
@@ -119,7 +119,6 @@ public record Step(Kind kind, List<Operand> operands, String text) {
             ROLLS_BACK,
             TRANSACTION,
             ASKS,
-            LOOKS_UP,
             READS,
             REPEATS,
             ADDS,

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.http;
 
+import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
@@ -8,6 +9,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
@@ -24,7 +26,7 @@ final class AnnotatedRequest {
   private static final String BY_TEXT = "LINE";
 
   private static final Set<String> HEADER_PARAMETERS =
-      Set.of("RequestHeader", "HeaderParam", "Header");
+      Set.of("RequestHeader", "HeaderParam", "Header", "HeaderMap");
 
   private static final Set<String> WITH_HEADERS =
       Set.of(
@@ -114,19 +116,17 @@ final class AnnotatedRequest {
         .flatMap(name -> annotation.member(name).stream())
         .flatMap(member -> elements(member).stream())
         .flatMap(element -> evaluated(element).text().stream())
-        .map(AnnotatedRequest::headerName)
-        .filter(IdempotencyNames::isKeyHeader)
-        .forEach(
-            name ->
-                draft.header(
-                    AbstractValue.of(Value.known(name)),
-                    AbstractValue.opaque(),
-                    annotation.site()));
+        .forEach(header -> fixedHeader(header, annotation.site()));
   }
 
-  /** {@code name: value}, {@code name=value}, or the name alone. */
-  private static String headerName(String header) {
-    return header.split("[:=]", 2)[0].strip();
+  /** {@code name: value}, {@code name=value}, or the name alone; braces mark a template. */
+  private void fixedHeader(String header, Site site) {
+    String[] parts = header.split("[:=]", 2);
+    boolean constant = parts.length == 2 && !parts[1].contains("{");
+    draft.header(
+        AbstractValue.known(parts[0].strip(), site),
+        constant ? AbstractValue.known(parts[1].strip(), site) : AbstractValue.opaque(),
+        site);
   }
 
   private void parameters() {
@@ -142,7 +142,12 @@ final class AnnotatedRequest {
         parameter.annotations().stream()
             .filter(annotation -> HEADER_PARAMETERS.contains(annotation.simpleName()))
             .findFirst();
-    if (header.isPresent()) {
+    boolean isMap =
+        parameter.type().simpleName().endsWith("Map")
+            || parameter.type().simpleName().equals("HttpHeaders");
+    if (header.isPresent() && isMap) {
+      new CallObjects(invocation).addHeaders(argument, draft);
+    } else if (header.isPresent()) {
       AbstractValue name =
           member(header.get(), "value", "name")
               .orElseGet(() -> AbstractValue.known(parameter.name(), parameter.site()));

@@ -63,8 +63,8 @@ final class HttpJudgement {
     }
     String reason =
         verb.get().equals("POST")
-            ? "a second POST is a second request"
-            : "a second %s changes the resource once more".formatted(verb.get());
+            ? "a retry repeats the POST"
+            : "a retry applies the %s again".formatted(verb.get());
     return Judgement.adds(reason).with(CarriedEvidence.of(draft, state, site));
   }
 
@@ -77,7 +77,7 @@ final class HttpJudgement {
         .map(
             random ->
                 Judgement.adds(
-                    "a second PUT goes to another address because of '%s'".formatted(random)));
+                    "a retry sends the PUT to a different URL because of '%s'".formatted(random)));
   }
 
   private static Optional<String> randomPartOfPath(Value url) {

@@ -150,7 +150,7 @@ public final class InterfaceClients implements LibrarySemantics {
     reporter.happens(
         EffectKind.HTTP,
         draft.call().orElseThrow(),
-        interceptors.considered(judgement, draft.family()),
+        interceptors.considered(judgement, draft.family(), invocation),
         invocation);
     return typed(method, invocation);
   }

@@ -1,84 +1,151 @@
 package dev.eoslint.analyzer.dialect.effect.http;
 
+import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.spi.Engine;
+import dev.eoslint.analyzer.engine.spi.Engine.Timing;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
-import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * Interceptors of the project that add an idempotency key to every request of a family of clients.
- *
- * <p>An interceptor counts when its file names such a header. Which of several clients it is
- * registered with is not looked at.
+ * The idempotency keys that interceptors add to the requests of a family of clients, found by
+ * running each interceptor on an unknown request. Clients of one family are not told apart.
  */
-public final class RequestInterceptors {
+public final class RequestInterceptors implements LibrarySemantics {
+
+  private static final Set<String> HEADER_SETTERS =
+      Set.of(
+          "add",
+          "addHeader",
+          "addIfAbsent",
+          "header",
+          "put",
+          "putIfAbsent",
+          "putSingle",
+          "set",
+          "setHeader");
 
   private final JavaProject project;
   private final Catalogue catalogue;
-  private final Map<String, Optional<IdempotencyEvidence>> known = new HashMap<>();
+  private final Map<String, Set<IdempotencyEvidence>> keysByFamily = new HashMap<>();
+
+  /** Collects the keys while interceptors run. */
+  private Optional<Set<IdempotencyEvidence>> recording = Optional.empty();
 
   public RequestInterceptors(JavaProject project, Catalogue catalogue) {
     this.project = project;
     this.catalogue = catalogue;
   }
 
-  /** Returns {@code judgement} with what interceptors of {@code family} add to the request. */
-  Judgement considered(Judgement judgement, Optional<String> family) {
-    if (family.isEmpty() || judgement.repetition() != Repetition.ADDS_ANOTHER_EFFECT) {
-      return judgement;
-    }
-    Optional<IdempotencyEvidence> added = known.computeIfAbsent(family.get(), this::find);
-    if (added.isEmpty()) {
+  /** Returns {@code judgement} with the keys that interceptors of {@code family} add. */
+  Judgement considered(Judgement judgement, Optional<String> family, Invocation request) {
+    if (family.isEmpty()
+        || recording.isPresent()
+        || judgement.repetition() != Repetition.ADDS_ANOTHER_EFFECT) {
       return judgement;
     }
     List<IdempotencyEvidence> evidence = new ArrayList<>(judgement.evidence());
-    evidence.add(added.get());
+    evidence.addAll(keysByFamily.computeIfAbsent(family.get(), name -> keys(name, request)));
     return judgement.with(evidence);
   }
 
-  private Optional<IdempotencyEvidence> find(String family) {
-    return catalogue.interceptors().entrySet().stream()
-        .filter(entry -> entry.getValue().equals(family))
-        .map(Map.Entry::getKey)
-        .sorted()
-        .flatMap(type -> find(type, simpleName(type)).stream())
-        .findFirst();
-  }
-
-  private Optional<IdempotencyEvidence> find(String type, String simpleName) {
-    for (SourceFile file : project.filesContaining(simpleName)) {
-      String text = project.sources().text(file).content().toLowerCase(Locale.ROOT);
-      if (text.contains("idempot")) {
-        Optional<TypeSymbol> owner =
-            project.typesIn(file).stream()
-                .filter(
-                    symbol ->
-                        symbol.superTypeNames().contains(type)
-                            || symbol.file().imports().stream()
-                                .anyMatch(each -> each.name().equals(type)))
-                .findFirst();
-        if (owner.isPresent()) {
-          return Optional.of(
-              new IdempotencyEvidence(
-                  owner.get().declaration().nameSite(),
-                  "'%s' adds a key to every request".formatted(owner.get().displayName()),
-                  true));
-        }
-      }
+  @Override
+  public Optional<AbstractValue> call(Invocation invocation) {
+    if (recording.isPresent()
+        && invocation.receiver().isPresent()
+        && invocation.arguments().size() == 2
+        && HEADER_SETTERS.contains(invocation.method())) {
+      AbstractValue key = new CallObjects(invocation).headerValue(invocation.arguments().get(1));
+      invocation
+          .arguments()
+          .get(0)
+          .text()
+          .filter(IdempotencyNames::isExplicitKeyHeader)
+          .map(
+              name ->
+                  IdempotencyKeys.evidence(
+                      "the interceptor's header '%s'".formatted(name), key, invocation.site()))
+          .ifPresent(recording.get()::add);
     }
     return Optional.empty();
   }
 
-  private static String simpleName(String type) {
-    return type.substring(type.lastIndexOf('.') + 1);
+  private Set<IdempotencyEvidence> keys(String family, Invocation request) {
+    InterceptorCode code = new InterceptorCode(family, project, catalogue);
+    Set<IdempotencyEvidence> keys = new LinkedHashSet<>();
+    recording = Optional.of(keys);
+    try {
+      request
+          .engine()
+          .attempt(
+              engine -> {
+                code.classes()
+                    .forEach(
+                        type -> run(type, method -> method.modifiers().contains("public"), engine));
+                code.inline().forEach(inline -> run(inline, engine));
+              });
+    } finally {
+      recording = Optional.empty();
+    }
+    return keys;
+  }
+
+  private static void run(TypeSymbol type, Predicate<Method> chosen, Engine engine) {
+    for (Method method : type.declaration().methods()) {
+      if (!method.isConstructor() && !method.isGenerated() && chosen.test(method)) {
+        State state = new State();
+        Frame frame = frameIn(type, state);
+        engine.invoke(
+            new MethodSymbol(type, method),
+            frame.self(),
+            List.of(),
+            state,
+            frame,
+            method.nameSite());
+      }
+    }
+  }
+
+  private static void run(InterceptorCode.Inline inline, Engine engine) {
+    if (inline.code() instanceof Expression.MethodReference reference) {
+      run(inline.owner(), method -> method.name().equals(reference.name()), engine);
+      return;
+    }
+    State state = new State();
+    Frame frame = frameIn(inline.owner(), state);
+    AbstractValue lambda =
+        state.reference(new Closure(inline.code(), Map.of(), frame.self(), inline.owner()));
+    engine.run(lambda, List.of(), state, frame, Timing.IN_PLACE);
+  }
+
+  /** Keeps the engine from pruning the calls of an interceptor, which lead to no Kafka client. */
+  private record Intercepting() implements Frame.WatchedScope {}
+
+  private static Frame frameIn(TypeSymbol type, State state) {
+    AbstractValue self = state.reference(new Instance(type, Map.of(), Optional.empty()));
+    return Frame.root(type, Optional.empty(), self).inScope(new Intercepting());
   }
 }

@@ -10,7 +10,6 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
@@ -130,7 +129,9 @@ public final class RequestSteps {
 
   private void header(AbstractValue name, Step step) {
     draft.header(
-        name, objects.argument(step, 1).orElseGet(AbstractValue::opaque), invocation.site());
+        name,
+        objects.argument(step, 1).map(objects::headerValue).orElseGet(AbstractValue::opaque),
+        invocation.site());
   }
 
   private void headers(Step step) {
@@ -147,26 +148,7 @@ public final class RequestSteps {
       objects.run(argument.get(), headers);
       objects.draftOf(headers).ifPresent(draft::add);
     } else {
-      argument.ifPresent(this::addHeaders);
-    }
-  }
-
-  private void addHeaders(AbstractValue headers) {
-    Optional<ConfigMap> map = objects.mapOf(headers);
-    Optional<Draft> built = objects.draftOf(headers);
-    if (built.isPresent()) {
-      draft.add(built.get());
-    } else if (map.isPresent()) {
-      map.get()
-          .entries()
-          .forEach(
-              (name, entry) ->
-                  draft.header(CallObjects.constant(name), entry.value(), entry.site()));
-      if (!map.get().complete()) {
-        draft.markUnseen();
-      }
-    } else if (headers.text().isEmpty() && !(headers instanceof AbstractValue.Null)) {
-      draft.markUnseen();
+      argument.ifPresent(headers -> objects.addHeaders(headers, draft));
     }
   }
 
@@ -265,7 +247,7 @@ public final class RequestSteps {
     reporter.happens(
         deferred.map(Draft.Deferred::kind).orElse(EffectKind.HTTP),
         call,
-        interceptors.considered(judgement, draft.family()),
+        interceptors.considered(judgement, draft.family(), invocation),
         invocation);
   }
 
@@ -287,7 +269,8 @@ public final class RequestSteps {
     boolean adds = judgement.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT;
     outcome.report(
         EffectKind.REMOTE_CALL,
-        interceptors.considered(adds ? judgement.with(carried()) : judgement, draft.family()));
+        interceptors.considered(
+            adds ? judgement.with(carried()) : judgement, draft.family(), invocation));
   }
 
   private List<IdempotencyEvidence> carried() {

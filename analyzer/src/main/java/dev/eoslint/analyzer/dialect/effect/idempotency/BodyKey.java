@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -68,7 +69,14 @@ public record BodyKey(String name, AbstractValue value) {
 
   private static Optional<BodyKey> inText(Value text) {
     if (text instanceof Value.Composite composite) {
-      return composite.parts().stream().flatMap(part -> inText(part).stream()).findFirst();
+      List<Value> parts = composite.parts();
+      for (int index = 1; index < parts.size(); index++) {
+        if (parts.get(index - 1).text().filter(IdempotencyNames::endsWithKeyField).isPresent()
+            && parts.get(index) instanceof Value.Random random) {
+          return Optional.of(new BodyKey("idempotency key", AbstractValue.of(random)));
+        }
+      }
+      return parts.stream().flatMap(part -> inText(part).stream()).findFirst();
     }
     return text.text()
         .filter(IdempotencyNames::holdsKeyField)

@@ -20,16 +20,18 @@ public final class IdempotencyNames {
           "amqduplid",
           "natsmsgid");
 
+  private static final Set<String> PRECONDITIONS = Set.of("ifmatch", "ifnonematch");
+
   private static final Set<String> KEY_FIELDS =
       Set.of("clientrequesttoken", "clienttoken", "requestid");
 
   private static final Pattern KEY_IN_TEXT =
       Pattern.compile("idempot|dedup|client_?request_?token|client_?token|request_?id");
 
-  private static final Pattern MEMORY =
+  private static final Pattern INBOX =
       Pattern.compile(
-          "idempot|dedup|inbox|outbox|(^|_)(processed|handled|consumed|seen|duplicate|duplicates"
-              + "|already)(_|$)|(message|event)_?log|received_?(message|event)");
+          "idempot|dedup|inbox|(^|_)(processed|handled|consumed|seen|duplicate|duplicates"
+              + "|already)(_|$)|received_?(message|event)");
 
   private static final Pattern POSITIONS = Pattern.compile("(^|_)(offset|checkpoint)s?(_|$)");
 
@@ -37,6 +39,9 @@ public final class IdempotencyNames {
       Pattern.compile(
           "(^|_)(version|revision|offset|sequence|seq|status|state|processed|handled|applied|epoch"
               + "|etag|generation|position|last|event|events)($|_)");
+
+  private static final Pattern STATUS =
+      Pattern.compile("(^|_)(status|state|version|pending|true|false|null|not)($|_)");
 
   private static final Pattern BETWEEN_WORDS =
       Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|[^A-Za-z0-9]");
@@ -47,6 +52,11 @@ public final class IdempotencyNames {
   public static boolean isKeyHeader(String name) {
     String plain = plain(name);
     return plain.contains("idempot") || plain.contains("dedup") || KEY_HEADERS.contains(plain);
+  }
+
+  /** As {@link #isKeyHeader}, without the request ids that interceptors add for tracing. */
+  public static boolean isExplicitKeyHeader(String name) {
+    return isKeyHeader(name) && !isPrecondition(name) && !plain(name).matches("x?requestid");
   }
 
   /** Returns whether a field of a request body with this name does so. */
@@ -60,12 +70,20 @@ public final class IdempotencyNames {
     return KEY_IN_TEXT.matcher(text.toLowerCase(Locale.ROOT)).find();
   }
 
-  /**
-   * Returns whether a table, class, method or key of this name seems to hold what was handled, or
-   * waits to be handled.
-   */
-  public static boolean isMemory(String name) {
-    return MEMORY.matcher(words(name)).find();
+  /** Returns whether the value of such a field comes right after {@code text}. */
+  static boolean endsWithKeyField(String text) {
+    return holdsKeyField(
+        text.substring(Math.max(text.lastIndexOf(','), text.lastIndexOf('&')) + 1));
+  }
+
+  /** Returns whether the header makes a request conditional, whatever its value. */
+  public static boolean isPrecondition(String header) {
+    return PRECONDITIONS.contains(plain(header));
+  }
+
+  /** Returns whether a table, class, method or key of this name seems to list processed records. */
+  public static boolean isInbox(String name) {
+    return INBOX.matcher(words(name)).find();
   }
 
   /** Returns whether a table of this name seems to hold how far records were read. */
@@ -79,6 +97,11 @@ public final class IdempotencyNames {
    */
   public static boolean isState(String name) {
     return STATE.matcher(words(name)).find();
+  }
+
+  /** Returns whether a query condition or finder name selects rows by how far they have got. */
+  public static boolean isStatus(String condition) {
+    return STATUS.matcher(words(condition)).find();
   }
 
   private static String words(String name) {

@@ -22,24 +22,28 @@ public record Judgement(Repetition repetition, String reason, List<IdempotencyEv
   }
 
   public static Judgement repeats() {
-    return new Judgement(
-        Repetition.SAME_END_STATE, "a second execution leaves the same state", List.of());
+    return new Judgement(Repetition.SAME_END_STATE, "a retry leaves the same state", List.of());
   }
 
   public static Judgement adds(String reason) {
     return new Judgement(Repetition.ADDS_ANOTHER_EFFECT, reason, List.of());
   }
 
+  /** A write of {@code what} that is calculated from its previous value. */
+  public static Judgement readModifyWrite(String what) {
+    return adds("a retry applies the change to %s again".formatted(what));
+  }
+
   public static Judgement addsOrFails() {
     return new Judgement(
         Repetition.ADDS_OR_FAILS,
-        "a second execution inserts a second row or fails on the first one",
+        "a retry inserts a second row or fails on the first one",
         List.of());
   }
 
   public static Judgement undecided() {
     return new Judgement(
-        Repetition.UNDECIDED, "the sources do not say what a second execution does", List.of());
+        Repetition.UNDECIDED, "the sources do not say what a retry does", List.of());
   }
 
   public Judgement with(List<IdempotencyEvidence> carried) {

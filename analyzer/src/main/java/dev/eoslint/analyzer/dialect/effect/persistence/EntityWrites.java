@@ -4,16 +4,18 @@ import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
-import dev.eoslint.analyzer.dialect.effect.idempotency.DeduplicationStore;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.guard.Check;
+import dev.eoslint.analyzer.dialect.effect.guard.Checks;
+import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.model.EffectKind;
-import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Locale;
@@ -36,8 +38,16 @@ public final class EntityWrites implements LibrarySemantics {
   private final Catalogue catalogue;
   private final EffectReporter reporter;
   private final SpringDataQueries queries;
+  private final EntityMappings mappings;
+  private final LoadedEntities loaded;
 
-  public EntityWrites(Catalogue catalogue, EffectReporter reporter) {
+  public EntityWrites(
+      Catalogue catalogue,
+      EffectReporter reporter,
+      EntityMappings mappings,
+      LoadedEntities loaded) {
+    this.mappings = mappings;
+    this.loaded = loaded;
     this.catalogue = catalogue;
     this.reporter = reporter;
     this.queries = new SpringDataQueries(reporter);
@@ -55,9 +65,9 @@ public final class EntityWrites implements LibrarySemantics {
     } else if (invocation.receiver().isEmpty()) {
       return Optional.empty();
     } else if (catalogue.isMarked("entities", type.get().name())) {
-      return onManager(new Store(EffectKind.ENTITY, waits(type.get().name())), invocation);
+      return onManager(new Target(EffectKind.ENTITY, waits(type.get().name())), invocation);
     } else if (catalogue.isMarked("documents", type.get().name())) {
-      return onManager(new Store(EffectKind.DOCUMENT, waits(type.get().name())), invocation);
+      return onManager(new Target(EffectKind.DOCUMENT, waits(type.get().name())), invocation);
     }
     return RepositoryType.of(type.get(), catalogue)
         .flatMap(repository -> onRepository(repository, invocation));
@@ -75,7 +85,17 @@ public final class EntityWrites implements LibrarySemantics {
    * @param kind the kind of its effects
    * @param waits the library type whose calls happen when somebody asks for the result, if they do
    */
-  private record Store(EffectKind kind, Optional<String> waits) {}
+  private record Target(EffectKind kind, Optional<String> waits) {
+
+    Store storeOf(Optional<JavaType> entity) {
+      return EntityMappings.storeOf(entity, Optional.of(kind.domain()));
+    }
+
+    /** A read-modify-write corrupts data just as the equivalent statement does. */
+    Target asUpdate() {
+      return new Target(kind == EffectKind.DOCUMENT ? EffectKind.NOSQL : EffectKind.SQL, waits);
+    }
+  }
 
   private Optional<String> waits(String libraryType) {
     return Optional.of(libraryType).filter(name -> catalogue.isMarked("waits", name));
@@ -92,23 +112,25 @@ public final class EntityWrites implements LibrarySemantics {
 
   private Optional<AbstractValue> onActiveRecord(
       String superClass, JavaType type, Invocation invocation) {
-    Store store = new Store(EffectKind.ENTITY, waits(superClass));
+    Target target = new Target(EffectKind.ENTITY, waits(superClass));
     Optional<AbstractValue> entity = invocation.receiver();
     return switch (invocation.method()) {
       case "persist", "persistAndFlush" ->
-          entity.map(written -> save(store, written, true, AbstractValue.opaque(), invocation));
+          entity.map(
+              written ->
+                  save(target, written, Optional.empty(), AbstractValue.opaque(), invocation));
       case "delete", "deleteById", "deleteAll" ->
-          Optional.of(happens(store, Judgement.repeats(), AbstractValue.opaque(), invocation));
-      case "update" -> update(store, type.simpleName(), invocation);
+          Optional.of(delete(target, Optional.of(type), invocation));
+      case "update" -> update(target, type.simpleName(), invocation);
       default ->
           startsWith(invocation.method(), ASKING)
-              ? Optional.of(asked(store, type.simpleName(), invocation))
+              ? Optional.of(find(target, Optional.of(type), Optional.empty(), invocation))
               : Optional.empty();
     };
   }
 
   /** Panache takes the part of an update behind {@code SET}, or all of it. */
-  private Optional<AbstractValue> update(Store store, String entity, Invocation invocation) {
+  private Optional<AbstractValue> update(Target target, String entity, Invocation invocation) {
     return invocation
         .argument(0)
         .flatMap(AbstractValue::text)
@@ -116,9 +138,15 @@ public final class EntityWrites implements LibrarySemantics {
             text -> {
               Draft draft = Draft.empty();
               draft.sql(CallObjects.constant(statement(text.strip(), entity)));
-              Judgement judgement =
-                  SqlJudgement.of(draft, invocation.state()).judgement(invocation);
-              return happens(store, judgement, invocation.derivedResult(), invocation);
+              SqlJudgement sql = SqlJudgement.of(draft, invocation.state());
+              AbstractValue count =
+                  sql.access(
+                      target.kind().domain(),
+                      EffectReporter.callOf(invocation),
+                      invocation.derivedResult(),
+                      reporter,
+                      invocation);
+              return happens(target, sql.judgement(invocation), count, invocation);
             });
   }
 
@@ -131,40 +159,70 @@ public final class EntityWrites implements LibrarySemantics {
   }
 
   private AbstractValue save(
-      Store store,
+      Target target,
       AbstractValue entity,
-      boolean alwaysInserts,
+      Optional<JavaType> declared,
       AbstractValue result,
       Invocation invocation) {
-    WrittenEntity written = WrittenEntity.of(entity, Optional.empty(), catalogue, invocation);
-    AbstractValue returned = happens(store, written.judgement(alwaysInserts), result, invocation);
-    noteIfMemory(written, store.kind().domain(), invocation);
+    boolean tracked = loaded.isTracked(entity, invocation.state());
+    boolean persists = !tracked && startsWith(invocation.method(), "persist", "insert");
+    WrittenEntity written = new WrittenEntity(entity, declared, persists, mappings, invocation);
+    Store store = target.storeOf(declared.or(written::type));
+    Optional<Judgement> modified = loaded.saved(entity, store, invocation.state());
+    AbstractValue returned =
+        modified.isPresent()
+            ? happens(target.asUpdate(), modified.get(), result, invocation)
+            : happens(target, written.judgement(), result, invocation);
+    if (!tracked) {
+      Write.Kind kind =
+          modified.isEmpty() && written.rejectsDuplicate() ? Write.Kind.UNIQUE_ROW : Write.Kind.ROW;
+      reporter.writes(Write.of(store, kind), EffectReporter.callOf(invocation), invocation);
+    }
     return returned;
   }
 
-  private Optional<AbstractValue> onManager(Store store, Invocation invocation) {
+  private AbstractValue delete(Target target, Optional<JavaType> entity, Invocation invocation) {
+    reporter.writes(
+        Write.of(target.storeOf(entity), Write.Kind.DELETE),
+        EffectReporter.callOf(invocation),
+        invocation);
+    return happens(target, Judgement.repeats(), invocation.derivedResult(), invocation);
+  }
+
+  private Optional<AbstractValue> onManager(Target target, Invocation invocation) {
     AbstractValue entity = invocation.argument(0).orElseGet(AbstractValue::opaque);
     return switch (invocation.method()) {
-      case "persist" -> Optional.of(save(store, entity, true, AbstractValue.opaque(), invocation));
+      case "persist" ->
+          Optional.of(save(target, entity, Optional.empty(), AbstractValue.opaque(), invocation));
       case "merge", "save", "saveOrUpdate", "insert" ->
-          Optional.of(save(store, entity, false, entity, invocation));
+          Optional.of(save(target, entity, Optional.empty(), entity, invocation));
       case "remove", "delete", "upsert" ->
           invocation.arguments().size() > 1
               ? Optional.empty()
               : Optional.of(
-                  happens(store, Judgement.repeats(), AbstractValue.opaque(), invocation));
-      case "find", "get" ->
-          Optional.of(asked(store, simpleName(entity.text().orElse("")), invocation));
+                  invocation.method().equals("upsert")
+                      ? happens(target, Judgement.repeats(), AbstractValue.opaque(), invocation)
+                      : delete(target, entity.typeIfOpaque(), invocation));
+      case "find", "get" -> {
+        Optional<JavaType> type = entity.text().map(invocation.frame().type()::named);
+        yield Optional.of(find(target, type, type, invocation));
+      }
       default -> Optional.empty();
     };
   }
 
-  private static AbstractValue asked(Store store, String entity, Invocation invocation) {
-    return DeduplicationStore.asked(
-        invocation.derivedResult(),
-        EffectReporter.callOf(invocation) + " asks",
-        IdempotencyNames.isMemory(entity),
-        Optional.of(store.kind().domain()),
+  private static AbstractValue find(
+      Target target,
+      Optional<JavaType> entity,
+      Optional<JavaType> resultType,
+      Invocation invocation) {
+    return Checks.resultOf(
+        Check.of(
+            Check.Kind.LOOKUP,
+            EffectReporter.callOf(invocation),
+            target.storeOf(entity),
+            invocation),
+        new Opaque(resultType, invocation.derivedResult().sources()),
         invocation);
   }
 
@@ -176,15 +234,14 @@ public final class EntityWrites implements LibrarySemantics {
     } else if (SAVES.contains(method) && !invocation.arguments().isEmpty()) {
       return Optional.of(save(repository, invocation));
     } else if (startsWith(method, "delete", "remove")) {
-      return Optional.of(
-          happens(repository, Judgement.repeats(), invocation.derivedResult(), invocation));
+      return Optional.of(delete(targetOf(repository), repository.entity(), invocation));
     } else if (startsWith(method, ASKING)) {
       return Optional.of(queries.ask(repository, invocation));
     }
     boolean panache = repository.base().name().contains(".panache.");
     return panache && method.equals("update")
         ? update(
-            new Store(repository.kind(), waits(repository.base().name())),
+            targetOf(repository),
             repository.entity().map(JavaType::simpleName).orElse("entity"),
             invocation)
         : Optional.empty();
@@ -203,50 +260,25 @@ public final class EntityWrites implements LibrarySemantics {
     AbstractValue saved = invocation.arguments().get(0);
     boolean several = invocation.method().startsWith("saveAll");
     AbstractValue entity = several ? Sequences.element(saved, invocation.state()) : saved;
-    WrittenEntity written =
-        WrittenEntity.of(entity, Optional.of(repository), catalogue, invocation);
-    AbstractValue returned = happens(repository, written.judgement(false), saved, invocation);
-    noteIfMemory(written, repository.kind().domain(), invocation);
-    return returned;
+    return save(targetOf(repository), entity, repository.entity(), saved, invocation);
+  }
+
+  private Target targetOf(RepositoryType repository) {
+    return new Target(repository.kind(), waits(repository.base().name()));
   }
 
   private AbstractValue happens(
-      Store store, Judgement judgement, AbstractValue result, Invocation invocation) {
-    return happens(store, EffectReporter.callOf(invocation), judgement, result, invocation);
-  }
-
-  private AbstractValue happens(
-      RepositoryType repository, Judgement judgement, AbstractValue result, Invocation invocation) {
-    return happens(
-        new Store(repository.kind(), waits(repository.base().name())),
-        repository.name() + "." + invocation.method(),
-        judgement,
-        result,
-        invocation);
-  }
-
-  private AbstractValue happens(
-      Store store, String call, Judgement judgement, AbstractValue result, Invocation invocation) {
-    if (store.waits().isEmpty()) {
-      reporter.happens(store.kind(), call, judgement, invocation);
+      Target target, Judgement judgement, AbstractValue result, Invocation invocation) {
+    String call = EffectReporter.callOf(invocation);
+    if (target.waits().isEmpty()) {
+      reporter.happens(target.kind(), call, judgement, invocation);
       return result;
     }
     Draft draft = Draft.empty();
     draft.call(call);
-    draft.defer(store.kind(), judgement);
+    draft.defer(target.kind(), judgement);
     boolean mutiny =
-        store.waits().get().startsWith("io.quarkus.") || store.waits().get().contains(".mutiny.");
+        target.waits().get().startsWith("io.quarkus.") || target.waits().get().contains(".mutiny.");
     return new CallObjects(invocation).created(mutiny ? UNI : MONO, draft);
-  }
-
-  private static void noteIfMemory(
-      WrittenEntity written, FailureDomain domain, Invocation invocation) {
-    if (written.isMemory()) {
-      DeduplicationStore.noted("notes the record as handled", domain, invocation);
-    }
-  }
-
-  private static String simpleName(String type) {
-    return type.substring(type.lastIndexOf('.') + 1);
   }
 }

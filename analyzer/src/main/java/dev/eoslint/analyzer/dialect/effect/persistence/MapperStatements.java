@@ -3,8 +3,9 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
-import dev.eoslint.analyzer.dialect.effect.idempotency.DeduplicationStore;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.guard.Check;
+import dev.eoslint.analyzer.dialect.effect.guard.Checks;
+import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.mapper.MapperFiles;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
@@ -74,11 +75,13 @@ public final class MapperStatements implements LibrarySemantics {
             && OperationName.of(invocation.method()).asks();
     return asks
         ? Optional.of(
-            DeduplicationStore.asked(
+            Checks.resultOf(
+                Check.of(
+                    Check.Kind.UNTRACKED,
+                    mapper.displayName() + "." + invocation.method(),
+                    Store.of(FailureDomain.RELATIONAL_DATABASE, ""),
+                    invocation),
                 typed(method, invocation),
-                mapper.displayName() + "." + invocation.method() + " asks",
-                IdempotencyNames.isMemory(mapper.displayName() + "_" + invocation.method()),
-                Optional.of(FailureDomain.RELATIONAL_DATABASE),
                 invocation))
         : Optional.empty();
   }

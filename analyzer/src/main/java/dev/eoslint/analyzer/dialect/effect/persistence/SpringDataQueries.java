@@ -2,8 +2,10 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
-import dev.eoslint.analyzer.dialect.effect.idempotency.DeduplicationStore;
+import dev.eoslint.analyzer.dialect.effect.guard.Check;
+import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.sql.StatementShape;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Annotation;
@@ -46,44 +48,41 @@ final class SpringDataQueries {
         repository.name() + "." + invocation.method(),
         sql.judgement(invocation),
         invocation);
-    if (sql.notes(invocation)) {
-      DeduplicationStore.noted(
-          "notes the record in '%s'".formatted(sql.table()),
-          repository.kind().domain(),
-          invocation);
-    }
-    AbstractValue result = invocation.derivedResult();
     return Optional.of(
-        sql.notes(invocation) || sql.countsOnlyOnce()
-            ? DeduplicationStore.asked(
-                result,
-                repository.name() + "." + invocation.method(),
-                true,
-                repository.domain(),
-                invocation)
-            : typed(result, method, invocation));
+        sql.access(
+            repository.kind().domain(),
+            repository.name() + "." + invocation.method(),
+            typed(invocation.derivedResult(), method, invocation),
+            reporter,
+            invocation));
   }
 
   /** Returns the result of a method that reads. */
   AbstractValue ask(RepositoryType repository, Invocation invocation) {
-    boolean memory =
-        IdempotencyNames.isMemory(repository.name())
-            || IdempotencyNames.isMemory(invocation.method())
-            || repository
-                .entity()
-                .filter(entity -> IdempotencyNames.isMemory(entity.simpleName()))
-                .isPresent();
     AbstractValue result = invocation.derivedResult();
     Optional<MethodSymbol> method = declared(repository, invocation);
     AbstractValue typed =
         method.isPresent()
             ? typed(result, method, invocation)
             : ofLibraryMethod(result, repository, invocation);
-    return DeduplicationStore.asked(
+    String condition =
+        method
+            .flatMap(symbol -> annotation(symbol, "Query"))
+            .flatMap(query -> query.member("value"))
+            .flatMap(text -> evaluated(text, method.get(), invocation).text())
+            .map(text -> new StatementShape(text).condition())
+            .orElse("");
+    Check.Kind kind =
+        IdempotencyNames.isStatus(invocation.method() + " " + condition)
+            ? Check.Kind.STATE_LOOKUP
+            : Check.Kind.LOOKUP;
+    return Checks.resultOf(
+        Check.of(
+            kind,
+            repository.name() + "." + invocation.method(),
+            EntityMappings.storeOf(repository.entity(), repository.domain()),
+            invocation),
         typed,
-        "'%s.%s' asks".formatted(repository.name(), invocation.method()),
-        memory,
-        repository.domain(),
         invocation);
   }
 

@@ -1,99 +1,55 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.guard.Check;
+import dev.eoslint.analyzer.dialect.effect.guard.Checks;
+import dev.eoslint.analyzer.dialect.effect.guard.Computed;
+import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
+import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
 import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.dialect.effect.sql.Statement;
+import dev.eoslint.analyzer.dialect.effect.sql.StatementShape;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.model.Effect.Repetition;
+import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 
 /** Judges SQL statements by their text, their parameters and the handlers around them. */
-public final class SqlJudgement {
-
-  /** What is thrown when a unique constraint is violated. */
-  private static final Set<String> DUPLICATE =
-      Set.of(
-          "org.springframework.dao.DuplicateKeyException",
-          "org.springframework.dao.DataIntegrityViolationException",
-          "java.sql.SQLIntegrityConstraintViolationException",
-          "org.hibernate.exception.ConstraintViolationException",
-          "jakarta.persistence.EntityExistsException",
-          "javax.persistence.EntityExistsException",
-          "jakarta.persistence.PersistenceException",
-          "javax.persistence.PersistenceException",
-          "io.r2dbc.spi.R2dbcDataIntegrityViolationException",
-          "com.mongodb.DuplicateKeyException",
-          "com.mongodb.MongoWriteException",
-          "software.amazon.awssdk.services.dynamodb.model.ConditionalCheckFailedException",
-          "com.couchbase.client.core.error.DocumentExistsException",
-          "org.jooq.exception.IntegrityConstraintViolationException");
+final class SqlJudgement {
 
   private final Statement statement;
   private final Draft draft;
+  private final StatementShape shape;
 
-  private SqlJudgement(Statement statement, Draft draft) {
+  private SqlJudgement(Statement statement, StatementShape shape, Draft draft) {
+    this.shape = shape;
     this.statement = statement;
     this.draft = draft;
   }
 
   static SqlJudgement of(Draft draft, State state) {
     List<String> texts = draft.sql().map(sql -> texts(sql, state)).orElseGet(List::of);
-    return new SqlJudgement(SqlClassifier.classify(texts), draft);
-  }
-
-  /** Returns whether {@code qualifiedName} is thrown when a unique constraint is violated. */
-  public static boolean isDuplicateException(String qualifiedName) {
-    return DUPLICATE.contains(qualifiedName);
-  }
-
-  /** Returns the name of the table, if it is known. */
-  String table() {
-    return statement.table().orElse("");
-  }
-
-  boolean isMemory() {
-    return IdempotencyNames.isMemory(table()) || IdempotencyNames.holdsPositions(table());
-  }
-
-  boolean reads() {
-    return statement.repetition() == Repetition.READS_ONLY;
-  }
-
-  /** Returns whether the statement notes what is handled, or fails if it was noted before. */
-  boolean notes(Invocation invocation) {
-    return (!reads() && isMemory())
-        || (statement.insert().isPresent() && catchesDuplicate(invocation));
-  }
-
-  /** Returns whether the number of changed rows tells that this is the first execution. */
-  boolean countsOnlyOnce() {
-    boolean insert =
-        draft.sql().flatMap(AbstractValue::text).filter(SqlJudgement::isInsert).isPresent();
-    return statement.guard().isPresent()
-        || (insert && statement.repetition() == Repetition.SAME_END_STATE);
-  }
-
-  private static boolean isInsert(String text) {
-    return text.strip().toUpperCase(Locale.ROOT).startsWith("INSERT");
+    return new SqlJudgement(
+        SqlClassifier.classify(texts), new StatementShape(String.join(" ", texts)), draft);
   }
 
   Judgement judgement(Invocation invocation) {
-    Judgement judged = judged();
-    if (judged.repetition() != Repetition.SAME_END_STATE && !reads() && isMemory()) {
-      return Judgement.undecided();
-    }
+    Judgement judged =
+        writtenBack(invocation.state())
+            .map(column -> Judgement.readModifyWrite("'" + column + "'"))
+            .orElseGet(this::judged);
     List<IdempotencyEvidence> evidence = new ArrayList<>();
     statement
         .guard()
@@ -102,12 +58,86 @@ public final class SqlJudgement {
                 evidence.add(
                     new IdempotencyEvidence(
                         invocation.site(), "the condition on '%s'".formatted(guard), true)));
-    if (!reads() && statement.insert().isPresent() && catchesDuplicate(invocation)) {
-      evidence.add(
-          new IdempotencyEvidence(
-              invocation.site(), "the violated unique constraint is caught", true));
+    if (statement.insert().isPresent()) {
+      DuplicateKeys.evidence(invocation).ifPresent(evidence::add);
     }
     return judged.with(evidence);
+  }
+
+  /** Returns the column that is set to a value calculated from an earlier query of it. */
+  private Optional<String> writtenBack(State state) {
+    Store table = Store.of(FailureDomain.RELATIONAL_DATABASE, table());
+    return Computed.operandsOf(draft.attributes().values(), state)
+        .filter(read -> read.store().is(table))
+        .flatMap(read -> read.column().stream())
+        .filter(column -> shape.assigns(column) && !IdempotencyNames.isState(shape.condition()))
+        .findFirst();
+  }
+
+  /** Records what the statement reads or writes, and returns its labelled result. */
+  AbstractValue access(
+      FailureDomain domain,
+      String call,
+      AbstractValue result,
+      EffectReporter reporter,
+      Invocation invocation) {
+    if (statement.repetition() == Repetition.READS_ONLY) {
+      Check.Kind kind =
+          IdempotencyNames.isStatus(shape.condition())
+              ? Check.Kind.STATE_LOOKUP
+              : Check.Kind.LOOKUP;
+      Check row =
+          Check.of(
+              kind, call, Store.of(domain, shape.readsSeveralTables() ? "" : table()), invocation);
+      return Checks.resultOf(
+          shape.onlyColumn().map(column -> row.ofColumn(column, kind)).orElse(row),
+          result,
+          invocation);
+    }
+    Store store = Store.of(domain, table());
+    AbstractValue count =
+        claim()
+            .map(
+                kind ->
+                    Checks.resultOf(Check.of(kind, call, store, invocation), result, invocation))
+            .orElse(result);
+    writeKind(invocation)
+        .ifPresent(kind -> reporter.writes(Write.of(store, kind), call, invocation));
+    return count;
+  }
+
+  /** Returns in what way the update count tells the first attempt from a retry, if it does. */
+  private Optional<Check.Kind> claim() {
+    if (shape.inserts() && statement.repetition() == Repetition.SAME_END_STATE) {
+      return Optional.of(shape.updates() ? Check.Kind.UNTRACKED : Check.Kind.CLAIM);
+    }
+    boolean conditional =
+        statement.guard().isPresent()
+            || shape.deletes()
+            || IdempotencyNames.isState(shape.condition());
+    return conditional ? Optional.of(Check.Kind.UNTRACKED) : Optional.empty();
+  }
+
+  private Optional<Write.Kind> writeKind(Invocation invocation) {
+    Repetition repetition = judgement(invocation).repetition();
+    // The schema is not visible, so only its name suggests that a table is keyed by the record.
+    boolean keyed =
+        IdempotencyNames.holdsPositions(table())
+            || (repetition == Repetition.ADDS_OR_FAILS && IdempotencyNames.isInbox(table()));
+    if (shape.deletes()) {
+      return Optional.of(Write.Kind.DELETE);
+    } else if (keyed || (statement.insert().isPresent() && DuplicateKeys.areCaught(invocation))) {
+      return Optional.of(Write.Kind.UNIQUE_ROW);
+    }
+    // Changing an amount leaves no trace of the record that changed it.
+    boolean onlyAccumulates =
+        repetition == Repetition.ADDS_ANOTHER_EFFECT && shape.updatesOneColumn();
+    return onlyAccumulates ? Optional.empty() : Optional.of(Write.Kind.ROW);
+  }
+
+  private String table() {
+    String table = statement.table().orElse("");
+    return table.substring(table.lastIndexOf('.') + 1);
   }
 
   private Judgement judged() {
@@ -119,12 +149,10 @@ public final class SqlJudgement {
             .flatMap(draft::parameter)
             .flatMap(Randomness::of);
     if (insert && draft.hasGeneratedKey()) {
-      return Judgement.adds(
-          "a second execution inserts a second row because the database gives it a new key");
+      return Judgement.adds("a retry inserts a second row because the database generates its key");
     } else if (random.isPresent()) {
       return Judgement.adds(
-          "a second execution inserts a second row because '%s' gives it a new key"
-              .formatted(random.get()));
+          "a retry inserts a second row because '%s' generates its key".formatted(random.get()));
     }
     return switch (statement.repetition()) {
       case READS_ONLY -> Judgement.reads();
@@ -133,11 +161,6 @@ public final class SqlJudgement {
       case ADDS_OR_FAILS, UNDECIDED ->
           statement.insert().isPresent() ? Judgement.addsOrFails() : Judgement.undecided();
     };
-  }
-
-  /** Returns whether a handler around the call is for violated unique constraints. */
-  public static boolean catchesDuplicate(Invocation invocation) {
-    return invocation.frame().handled().stream().anyMatch(DUPLICATE::contains);
   }
 
   /** Returns the texts one of which {@code sql} is; unknown parts are holes. */

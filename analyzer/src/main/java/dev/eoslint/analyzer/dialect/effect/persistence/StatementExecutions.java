@@ -2,14 +2,12 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
-import dev.eoslint.analyzer.dialect.effect.idempotency.DeduplicationStore;
 import dev.eoslint.analyzer.dialect.effect.mapper.MappedStatement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Value;
-import java.util.Optional;
 
 /** What it means that a statement with a name is executed. */
 public final class StatementExecutions {
@@ -50,20 +48,6 @@ public final class StatementExecutions {
   AbstractValue execute(Draft draft, String call, AbstractValue result, Invocation invocation) {
     SqlJudgement sql = SqlJudgement.of(draft, invocation.state());
     reporter.happens(EffectKind.SQL, call, sql.judgement(invocation), invocation);
-    if (sql.notes(invocation)) {
-      DeduplicationStore.noted(
-          "notes the record in '%s'".formatted(sql.table()),
-          FailureDomain.RELATIONAL_DATABASE,
-          invocation);
-    }
-    boolean certain = sql.isMemory() || sql.notes(invocation) || sql.countsOnlyOnce();
-    return sql.reads() || certain
-        ? DeduplicationStore.asked(
-            result,
-            call + " asks",
-            certain,
-            Optional.of(FailureDomain.RELATIONAL_DATABASE),
-            invocation)
-        : result;
+    return sql.access(FailureDomain.RELATIONAL_DATABASE, call, result, reporter, invocation);
   }
 }

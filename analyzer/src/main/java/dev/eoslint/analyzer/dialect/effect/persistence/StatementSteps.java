@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.PendingWrites;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
-import dev.eoslint.analyzer.dialect.effect.idempotency.DeduplicationStore;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
@@ -124,18 +123,8 @@ public final class StatementSteps {
     Judgement judgement = sql.judgement(invocation);
     EffectKind kind = outcome.kind().orElse(EffectKind.SQL);
     outcome.report(kind, judgement);
-    if (sql.reads()) {
-      outcome.asks(kind.domain(), sql.isMemory());
-      return;
-    }
-    boolean notes = sql.notes(invocation);
-    if (notes) {
-      DeduplicationStore.noted(
-          "notes the record in '%s'".formatted(sql.table()), kind.domain(), invocation);
-    }
-    if (notes || sql.countsOnlyOnce()) {
-      outcome.asks(kind.domain(), true);
-    }
+    outcome.returns(
+        sql.access(kind.domain(), outcome.call(), outcome.result(), reporter, invocation));
   }
 
   private void inTransaction(Step step) {

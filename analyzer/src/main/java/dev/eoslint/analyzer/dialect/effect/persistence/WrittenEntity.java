@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
-import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -10,153 +9,155 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
-/** An entity that a call writes. */
+/** An entity that a call saves, and what saving it again would do. */
 final class WrittenEntity {
 
   private final AbstractValue entity;
   private final Optional<TypeSymbol> type;
   private final EntityMapping mapping;
-  private final Optional<RepositoryType> repository;
+  private final boolean persists;
   private final Invocation invocation;
+  private final List<Instance> instances;
 
-  private WrittenEntity(
+  /**
+   * Inspects {@code entity} as it is at the call.
+   *
+   * @param declared the entity type of the repository, if one saves it
+   * @param persists whether the call inserts it even if its row exists
+   */
+  WrittenEntity(
       AbstractValue entity,
-      Optional<TypeSymbol> type,
-      EntityMapping mapping,
-      Optional<RepositoryType> repository,
+      Optional<JavaType> declared,
+      boolean persists,
+      EntityMappings mappings,
       Invocation invocation) {
     this.entity = entity;
-    this.type = type;
-    this.mapping = mapping;
-    this.repository = repository;
+    this.persists = persists;
     this.invocation = invocation;
+    this.type =
+        invocation.state().objects(entity, Instance.class).stream()
+            .findFirst()
+            .map(Instance::type)
+            .or(() -> entity.typeIfOpaque().flatMap(JavaType::symbol))
+            .or(() -> declared.flatMap(JavaType::symbol));
+    this.mapping = type.map(mappings::of).orElseGet(EntityMapping::unknown);
+    this.instances = afterCallbacks().objects(entity, Instance.class);
   }
 
-  /**
-   * Returns the entity that {@code invocation} writes.
-   *
-   * @param repository the repository that writes it, if one does
-   */
-  static WrittenEntity of(
-      AbstractValue entity,
-      Optional<RepositoryType> repository,
-      Catalogue catalogue,
-      Invocation invocation) {
-    Optional<TypeSymbol> type = type(entity, repository, invocation.state());
-    EntityMapping mapping =
-        type.map(symbol -> EntityMapping.of(symbol, catalogue)).orElseGet(EntityMapping::unknown);
-    return new WrittenEntity(entity, type, mapping, repository, invocation);
+  Optional<JavaType> type() {
+    return type.map(JavaType::of);
   }
 
-  private static Optional<TypeSymbol> type(
-      AbstractValue entity, Optional<RepositoryType> repository, State state) {
-    List<Instance> instances = state.objects(entity, Instance.class);
-    if (!instances.isEmpty()) {
-      return Optional.of(instances.get(0).type());
-    } else if (entity instanceof AbstractValue.Opaque opaque
-        && opaque.type().flatMap(JavaType::symbol).isPresent()) {
-      return opaque.type().flatMap(JavaType::symbol);
-    }
-    return repository.flatMap(RepositoryType::entity).flatMap(JavaType::symbol);
-  }
-
-  /** Returns whether it seems to hold what was handled. */
-  boolean isMemory() {
-    return Stream.concat(
-            type.map(TypeSymbol::displayName).stream(),
-            repository.map(RepositoryType::name).stream())
-        .anyMatch(IdempotencyNames::isMemory);
-  }
-
-  /**
-   * Judges the writing of it.
-   *
-   * @param alwaysInserts whether it is inserted even when it may be there already
-   */
-  Judgement judgement(boolean alwaysInserts) {
-    if (isMemory()) {
-      return Judgement.undecided();
-    }
+  Judgement judgement() {
     return switch (mapping.identifier()) {
       case UNKNOWN -> Judgement.undecided();
       case GENERATED ->
-          alwaysInserts || isNew()
-              ? adds("inserts a second row because '%s' has a generated id")
+          persists || isNew() || randomIdentifier().isPresent()
+              ? adds("inserts a second row because '%s' has a generated id".formatted(name()))
               : Judgement.undecided();
       case GIVEN_IF_MISSING ->
           isNew()
-              ? adds("inserts a second object because '%s' gets a new id")
+              ? adds("inserts a second object because '%s' gets a new id".formatted(name()))
               : underAssignedIdentifier();
       case ASSIGNED -> underAssignedIdentifier();
     };
   }
 
-  private Judgement adds(String what) {
-    List<IdempotencyEvidence> evidence = new ArrayList<>();
-    if (mapping.hasUniqueColumn()) {
-      evidence.add(evidence("another column of the entity is unique"));
-    }
-    if (SqlJudgement.catchesDuplicate(invocation)) {
-      evidence.add(evidence("the violated unique constraint is caught"));
-    }
-    return Judgement.adds("a second execution " + what.formatted(displayName())).with(evidence);
+  /** Returns whether saving it again fails. Merging an entity with an assigned id never does. */
+  boolean rejectsDuplicate() {
+    return switch (judgement().repetition()) {
+      case ADDS_ANOTHER_EFFECT -> hasStableUniqueKey() || DuplicateKeys.areCaught(invocation);
+      case SAME_END_STATE -> isCreatedHere() && (persists || mapping.alwaysNew());
+      default -> DuplicateKeys.areCaught(invocation);
+    };
   }
 
-  private IdempotencyEvidence evidence(String description) {
-    return new IdempotencyEvidence(invocation.site(), description, true);
+  /** Runs the {@code @PrePersist} callbacks, which may assign the id or a unique column. */
+  private State afterCallbacks() {
+    Optional<Instance> created = invocation.state().object(entity, Instance.class);
+    if (mapping.prePersist().isEmpty() || created.isEmpty()) {
+      return invocation.state();
+    }
+    State state = invocation.state().fork();
+    // The heap leaves unassigned fields unknown, and callbacks test them for null.
+    Map<String, AbstractValue> fields = new LinkedHashMap<>(created.get().fields());
+    Stream.concat(
+            mapping.identifierField().stream(), mapping.uniqueKeys().stream().flatMap(List::stream))
+        .forEach(field -> fields.putIfAbsent(field, new AbstractValue.Null()));
+    state.update(
+        entity.references().get(0),
+        new Instance(created.get().type(), fields, created.get().creation()));
+    for (MethodSymbol callback : mapping.prePersist()) {
+      invocation
+          .engine()
+          .invoke(callback, entity, List.of(), state, invocation.frame(), invocation.site());
+    }
+    return state;
+  }
+
+  private Judgement adds(String what) {
+    List<IdempotencyEvidence> evidence = new ArrayList<>();
+    if (hasStableUniqueKey()) {
+      evidence.add(
+          new IdempotencyEvidence(
+              invocation.site(), "another column of the entity is unique", true));
+    }
+    DuplicateKeys.evidence(invocation).ifPresent(evidence::add);
+    return Judgement.adds("a retry " + what).with(evidence);
+  }
+
+  /** A retry gets past a constraint that includes a random value or a timestamp. */
+  private boolean hasStableUniqueKey() {
+    return mapping.uniqueKeys().stream()
+        .anyMatch(
+            key ->
+                key.stream()
+                    .flatMap(this::valuesOf)
+                    .noneMatch(value -> Randomness.of(value).isPresent()));
   }
 
   private Judgement underAssignedIdentifier() {
     return randomIdentifier()
         .map(
             random ->
-                Judgement.adds(
-                    "a second execution inserts a second row because the id of '%s' is '%s'"
-                        .formatted(displayName(), random)))
+                adds(
+                    "inserts a second row because the id of '%s' is '%s'"
+                        .formatted(name(), random)))
         .orElseGet(Judgement::repeats);
   }
 
-  private String displayName() {
-    return type.map(TypeSymbol::displayName).orElse("");
-  }
-
   private Optional<String> randomIdentifier() {
-    return mapping
-        .identifierField()
-        .flatMap(
-            field ->
-                invocation.state().objects(entity, Instance.class).stream()
-                    .flatMap(instance -> Optional.ofNullable(instance.fields().get(field)).stream())
-                    .findFirst())
-        .flatMap(Randomness::of);
+    return isCreatedHere() ? identifiers().findFirst().flatMap(Randomness::of) : Optional.empty();
   }
 
-  /** An entity is new when the code was seen to create it and not to set its identifier. */
   private boolean isNew() {
-    List<Instance> instances = invocation.state().objects(entity, Instance.class);
-    Set<Integer> references = new HashSet<>(entity.references());
-    boolean onlyInstances =
-        !instances.isEmpty()
-            && instances.size() == references.size()
-            && !(entity instanceof AbstractValue.Choice choice
-                && choice.alternatives().size() != references.size());
-    return onlyInstances && instances.stream().allMatch(this::isNew);
+    return isCreatedHere() && identifiers().allMatch(AbstractValue.Null.class::isInstance);
   }
 
-  private boolean isNew(Instance instance) {
-    return instance.creation().isPresent()
-        && mapping
-            .identifierField()
-            .map(field -> instance.fields().get(field))
-            .map(AbstractValue.Null.class::isInstance)
-            .orElse(true);
+  /** False for find-or-create, where a retry finds the row. */
+  private boolean isCreatedHere() {
+    return instances.size() == entity.alternatives().size()
+        && instances.stream().allMatch(instance -> instance.creation().isPresent());
+  }
+
+  private Stream<AbstractValue> identifiers() {
+    return mapping.identifierField().stream().flatMap(this::valuesOf);
+  }
+
+  private Stream<AbstractValue> valuesOf(String field) {
+    return instances.stream().flatMap(instance -> Stream.ofNullable(instance.fields().get(field)));
+  }
+
+  private String name() {
+    return type.map(TypeSymbol::displayName).orElse("");
   }
 }

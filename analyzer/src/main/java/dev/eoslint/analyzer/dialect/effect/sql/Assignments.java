@@ -92,10 +92,10 @@ final class Assignments {
 
   private static String described(String column, String operator) {
     return switch (operator) {
-      case "+" -> "a second execution adds to '%s' again".formatted(column);
-      case "-" -> "a second execution subtracts from '%s' again".formatted(column);
-      case "||" -> "a second execution appends to '%s' again".formatted(column);
-      default -> "a second execution changes '%s' once more".formatted(column);
+      case "+" -> "a retry adds to '%s' again".formatted(column);
+      case "-" -> "a retry subtracts from '%s' again".formatted(column);
+      case "||" -> "a retry appends to '%s' again".formatted(column);
+      default -> "a retry changes '%s' again".formatted(column);
     };
   }
 

@@ -40,7 +40,7 @@ public record Statement(
   static Statement repeats(Optional<String> table) {
     return new Statement(
         Repetition.SAME_END_STATE,
-        "a second execution leaves the same rows",
+        "a retry leaves the same rows",
         table,
         Optional.empty(),
         Optional.empty());
@@ -53,7 +53,7 @@ public record Statement(
   static Statement plainInsert(Optional<String> newKey, Optional<String> table, Insert insert) {
     return new Statement(
         newKey.isPresent() ? Repetition.ADDS_ANOTHER_EFFECT : Repetition.UNDECIDED,
-        newKey.map(key -> "a second execution inserts a second row because " + key).orElse(""),
+        newKey.map(key -> "a retry inserts a second row because " + key).orElse(""),
         table,
         Optional.empty(),
         Optional.of(insert));

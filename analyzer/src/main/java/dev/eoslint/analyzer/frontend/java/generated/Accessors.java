@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.frontend.java.generated;
 
 import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Annotations;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
@@ -51,17 +52,10 @@ final class Accessors {
         names
             .find(field.annotations(), "Accessors")
             .or(() -> names.find(type.annotations(), "Accessors"));
-    boolean fluent = accessors.filter(each -> isTrue(each, "fluent")).isPresent();
-    boolean chain = fluent || accessors.filter(each -> isTrue(each, "chain")).isPresent();
+    boolean fluent = accessors.filter(each -> Annotations.isTrue(each, "fluent")).isPresent();
+    boolean chain =
+        fluent || accessors.filter(each -> Annotations.isTrue(each, "chain")).isPresent();
     return new Style(fluent, chain);
-  }
-
-  private static boolean isTrue(Annotation annotation, String member) {
-    return annotation
-        .member(member)
-        .filter(Expression.Literal.class::isInstance)
-        .filter(value -> ((Expression.Literal) value).text().equals("true"))
-        .isPresent();
   }
 
   /** The annotation of the field itself decides; {@code AccessLevel.NONE} takes the method away. */

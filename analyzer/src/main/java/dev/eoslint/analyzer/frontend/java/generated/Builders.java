@@ -1,18 +1,31 @@
 package dev.eoslint.analyzer.frontend.java.generated;
 
 import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Annotations;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** The builders that Lombok generates for whole classes and records. */
+/**
+ * Lombok's {@code @Builder} on types, constructors and static methods, and {@code @SuperBuilder}.
+ */
 final class Builders {
+
+  /** Lets the builder of a subclass set the fields that the builder of its superclass holds. */
+  private static final String FILL = "$fill";
+
+  private static final String TARGET = "$target";
 
   private final LombokNames names;
 
@@ -23,100 +36,246 @@ final class Builders {
   /**
    * A generated builder.
    *
-   * @param type its class, a member of the class that it builds
-   * @param start the static method that makes one
+   * @param type its class, with the members that the source declares in it
+   * @param entryPoints {@code builder()} and, if requested, {@code toBuilder()}
    */
-  record Builder(TypeDeclaration type, Method start) {}
+  record Builder(TypeDeclaration type, List<Method> entryPoints) {}
 
-  /** Returns the builder of {@code type}; none where the source declares a part of it. */
-  Optional<Builder> of(TypeDeclaration type) {
-    String builderName = type.name() + "Builder";
-    boolean partlyWritten =
-        type.memberTypes().stream().anyMatch(member -> member.name().equals(builderName));
-    boolean inherits = type.kind() == TypeDeclaration.Kind.CLASS && !type.extended().isEmpty();
-    return asking(type, inherits)
-        .filter(annotation -> !partlyWritten)
-        .map(annotation -> builder(type, builderName, annotation));
+  /** An annotation, and the constructor or static method that it is on, if not on the type. */
+  private record Request(TypeDeclaration owner, Annotation annotation, Optional<Method> target) {
+
+    List<Variable> properties() {
+      return target.map(Method::parameters).orElseGet(() -> Constructors.all(owner));
+    }
+
+    boolean isSuperBuilder() {
+      return annotation.simpleName().equals("SuperBuilder");
+    }
+
+    Optional<TypeName> parent() {
+      return owner.extended().stream().filter(parent -> isSuperBuilder()).findFirst();
+    }
+
+    TypeName product() {
+      return target.map(Method::returnType).orElseGet(() -> code().type(owner.name()));
+    }
+
+    TypeName builder() {
+      return code().type(option("builderClassName", product().simpleName() + "Builder"));
+    }
+
+    String setter(String property) {
+      String prefix = option("setterPrefix", "");
+      return prefix.isEmpty()
+          ? property
+          : prefix + Character.toUpperCase(property.charAt(0)) + property.substring(1);
+    }
+
+    String option(String member, String otherwise) {
+      return Annotations.strings(annotation, member).stream()
+          .filter(text -> !text.isEmpty())
+          .findFirst()
+          .orElse(otherwise);
+    }
+
+    GeneratedCode code() {
+      return new GeneratedCode(annotation.site());
+    }
   }
 
-  /** The fields of a super class would be missing in what a {@code SuperBuilder} builds. */
-  private Optional<Annotation> asking(TypeDeclaration type, boolean inherits) {
-    return names
+  List<Builder> of(TypeDeclaration type) {
+    List<Request> requests = new ArrayList<>();
+    names
         .find(type.annotations(), "Builder")
-        .or(() -> names.find(type.annotations(), "SuperBuilder").filter(each -> !inherits));
+        .or(() -> names.find(type.annotations(), "SuperBuilder"))
+        .ifPresent(annotation -> requests.add(new Request(type, annotation, Optional.empty())));
+    for (Method method : type.methods()) {
+      if (method.isConstructor() || method.isStatic()) {
+        names
+            .find(method.annotations(), "Builder")
+            .ifPresent(
+                annotation -> requests.add(new Request(type, annotation, Optional.of(method))));
+      }
+    }
+    Map<String, Builder> byName = new LinkedHashMap<>();
+    requests.forEach(
+        request ->
+            byName.putIfAbsent(
+                request.builder().name(),
+                new Builder(builderClass(request), entryPoints(request))));
+    return List.copyOf(byName.values());
   }
 
-  private Builder builder(TypeDeclaration type, String name, Annotation annotation) {
-    GeneratedCode code = new GeneratedCode(annotation.site());
-    List<Variable> fields = Constructors.all(type);
+  private TypeDeclaration builderClass(Request request) {
+    GeneratedCode code = request.code();
+    String name = request.builder().name();
+    Optional<TypeDeclaration> written =
+        request.owner().memberTypes().stream()
+            .filter(member -> member.name().equals(name))
+            .findFirst();
+    List<Variable> fields = new ArrayList<>(written.map(TypeDeclaration::fields).orElse(List.of()));
+    List<Method> generated = new ArrayList<>();
+    for (Variable property : request.properties()) {
+      if (fields.stream().noneMatch(field -> field.name().equals(property.name()))) {
+        fields.add(collected(property));
+      }
+      generated.add(
+          code.method(
+              request.setter(property.name()),
+              List.of(code.parameter(property)),
+              request.builder(),
+              List.of(
+                  code.assign(property.name(), code.name(property.name())), code.giveBackThis())));
+      generated.addAll(adders(property, request));
+    }
+    generated.add(
+        code.method(
+            request.option("buildMethodName", "build"),
+            List.of(),
+            request.product(),
+            List.of(code.giveBack(product(request)))));
+    if (request.isSuperBuilder()) {
+      generated.add(fill(request));
+    }
+    List<Method> methods = new ArrayList<>(written.map(TypeDeclaration::methods).orElse(List.of()));
+    methods.addAll(written.map(type -> undeclared(generated, type)).orElse(generated));
+    return new TypeDeclaration(
+        written.map(TypeDeclaration::site).orElse(code.site()),
+        written.map(TypeDeclaration::nameSite).orElse(code.site()),
+        TypeDeclaration.Kind.CLASS,
+        name,
+        request.owner().typeParameters(),
+        request
+            .parent()
+            .map(parent -> code.type(parent.name() + "." + parent.simpleName() + "Builder"))
+            .stream()
+            .toList(),
+        List.of(),
+        fields,
+        methods,
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Set.of("public", "static"),
+        List.of());
+  }
+
+  private static List<Method> entryPoints(Request request) {
+    GeneratedCode code = request.code();
+    Expression builder = code.create(request.builder(), List.of());
     List<Method> methods = new ArrayList<>();
-    fields.forEach(field -> methods.add(part(field, code.type(name), code)));
-    methods.add(build(type, fields, text(annotation, "buildMethodName", "build"), code));
-    TypeDeclaration declaration =
-        new TypeDeclaration(
-            code.site(),
-            code.site(),
-            TypeDeclaration.Kind.CLASS,
-            name,
-            type.typeParameters(),
-            List.of(),
-            List.of(),
-            fields.stream().map(this::collected).toList(),
-            methods,
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            Set.of("public", "static"),
-            List.of());
-    return new Builder(
-        declaration,
+    methods.add(
         code.staticMethod(
-            text(annotation, "builderMethodName", "builder"),
+            request.option("builderMethodName", "builder"),
             List.of(),
-            code.type(name),
-            List.of(code.giveBack(code.create(code.type(name), List.of())))));
+            request.builder(),
+            List.of(code.giveBack(builder))));
+    // Inherited fields are in another file, and a copy without them would look like a new entity.
+    if (Annotations.isTrue(request.annotation(), "toBuilder") && !request.isSuperBuilder()) {
+      for (Variable property : request.properties()) {
+        builder =
+            code.call(
+                builder, request.setter(property.name()), List.of(code.ofThis(property.name())));
+      }
+      methods.add(
+          code.method("toBuilder", List.of(), request.builder(), List.of(code.giveBack(builder))));
+    }
+    return undeclared(methods, request.owner());
   }
 
-  private static String text(Annotation annotation, String member, String otherwise) {
-    return annotation
-        .member(member)
-        .filter(Expression.Literal.class::isInstance)
-        .map(literal -> ((Expression.Literal) literal).text())
-        .filter(text -> !text.isEmpty())
-        .orElse(otherwise);
+  private static List<Method> undeclared(List<Method> generated, TypeDeclaration type) {
+    return generated.stream()
+        .filter(method -> type.methods(method.name(), method.parameters().size()).isEmpty())
+        .toList();
   }
 
   /** What is not given stays {@code null}, unless {@code Builder.Default} keeps its value. */
   private Variable collected(Variable field) {
-    boolean keepsValue = names.has(field.annotations(), "Default");
+    Optional<Expression> initial =
+        names.has(field.annotations(), "Singular")
+            ? Optional.empty()
+            : field
+                .initialiser()
+                .filter(value -> names.has(field.annotations(), "Default"))
+                .or(
+                    () ->
+                        Optional.of(
+                            new Expression.Literal(
+                                field.site(), Expression.LiteralKind.NULL, "null")));
     return new Variable(
-        field.site(),
-        field.name(),
-        field.type(),
-        Optional.of(
-            keepsValue && field.initialiser().isPresent()
-                ? field.initialiser().get()
-                : new Expression.Literal(field.site(), Expression.LiteralKind.NULL, "null")),
-        Set.of("private"),
-        List.of());
+        field.site(), field.name(), field.type(), initial, Set.of("private"), List.of());
   }
 
-  private static Method part(Variable field, TypeName builder, GeneratedCode code) {
-    return code.method(
-        field.name(),
-        List.of(code.parameter(field)),
-        builder,
-        List.of(code.assign(field.name(), code.name(field.name())), code.giveBackThis()));
+  /** {@code @Singular}: the chain goes on, and the content of the collection becomes unknown. */
+  private List<Method> adders(Variable collection, Request request) {
+    GeneratedCode code = request.code();
+    String plural = collection.name();
+    List<Variable> element =
+        Collections.nCopies(
+            Math.max(1, collection.type().arguments().size()), code.parameter(collection));
+    return names.find(collection.annotations(), "Singular").stream()
+        .flatMap(
+            singular ->
+                Stream.concat(
+                        Annotations.strings(singular, "value").stream(),
+                        Stream.of(
+                            plural
+                                .replaceFirst("ies$", "y")
+                                .replaceFirst("(?<=ss|x|ch|sh|us)es$|s$", "")))
+                    .limit(1))
+        .map(
+            name ->
+                code.method(
+                    request.setter(name),
+                    element,
+                    request.builder(),
+                    List.of(
+                        code.assign(plural, new Expression.Unsupported(code.site())),
+                        code.giveBackThis())))
+        .toList();
   }
 
-  private static Method build(
-      TypeDeclaration type, List<Variable> fields, String name, GeneratedCode code) {
-    List<Expression> values = fields.stream().map(field -> code.ofThis(field.name())).toList();
-    return code.method(
-        name,
-        List.of(),
-        code.type(type.name()),
-        List.of(code.giveBack(code.create(code.type(type.name()), values))));
+  private static Expression product(Request request) {
+    GeneratedCode code = request.code();
+    if (request.isSuperBuilder()) {
+      return code.call(
+          new Expression.This(code.site(), Optional.empty()),
+          FILL,
+          List.of(code.create(request.product(), List.of())));
+    }
+    List<Expression> values =
+        request.properties().stream().map(each -> code.ofThis(each.name())).toList();
+    return request
+        .target()
+        .filter(Method::isStatic)
+        .map(factory -> code.call(code.name(request.owner().name()), factory.name(), values))
+        .orElseGet(() -> code.create(request.product(), values));
+  }
+
+  private static Method fill(Request request) {
+    GeneratedCode code = request.code();
+    Expression target = code.name(TARGET);
+    List<Expression> steps = new ArrayList<>();
+    request
+        .parent()
+        .ifPresent(
+            parent ->
+                steps.add(code.call(new Expression.Super(code.site()), FILL, List.of(target))));
+    for (Variable field : request.properties()) {
+      steps.add(
+          new Expression.Assignment(
+              code.site(),
+              new Expression.Select(code.site(), target, field.name()),
+              "=",
+              code.ofThis(field.name())));
+    }
+    List<Statement> body = new ArrayList<>();
+    steps.forEach(step -> body.add(new Statement.ExpressionStatement(code.site(), step)));
+    body.add(code.giveBack(target));
+    Variable parameter =
+        new Variable(
+            code.site(), TARGET, code.type("Object"), Optional.empty(), Set.of(), List.of());
+    return code.method(FILL, List.of(parameter), request.product(), body);
   }
 }

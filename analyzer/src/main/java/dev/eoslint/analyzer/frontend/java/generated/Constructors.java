@@ -57,10 +57,7 @@ final class Constructors {
   private Optional<Method> implied(TypeDeclaration type) {
     Optional<Annotation> data = names.find(type.annotations(), "Data");
     Optional<Annotation> everything =
-        names
-            .find(type.annotations(), "Value")
-            .or(() -> names.find(type.annotations(), "Builder"))
-            .or(() -> names.find(type.annotations(), "SuperBuilder"));
+        names.find(type.annotations(), "Value").or(() -> names.find(type.annotations(), "Builder"));
     return everything
         .map(asking -> constructor(all(type), type, asking))
         .or(() -> data.map(asking -> constructor(required(type), type, asking)));

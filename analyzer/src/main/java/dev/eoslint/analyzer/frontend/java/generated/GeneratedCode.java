@@ -93,4 +93,8 @@ record GeneratedCode(Site site) {
   Statement giveBackThis() {
     return giveBack(new Expression.This(site, Optional.empty()));
   }
+
+  Expression call(Expression scope, String method, List<Expression> arguments) {
+    return new Expression.Call(site, Optional.of(scope), method, arguments);
+  }
 }

@@ -42,13 +42,11 @@ public final class GeneratedMembers {
     methods.addAll(RecordAccessors.of(type));
     methods.addAll(constructors.of(type));
     methods.addAll(accessors.of(type));
-    builders
-        .of(type)
-        .ifPresent(
-            builder -> {
-              memberTypes.add(builder.type());
-              methods.add(builder.start());
-            });
+    for (Builders.Builder builder : builders.of(type)) {
+      memberTypes.removeIf(member -> member.name().equals(builder.type().name()));
+      memberTypes.add(builder.type());
+      methods.addAll(builder.entryPoints());
+    }
     return new TypeDeclaration(
         type.site(),
         type.nameSite(),

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -67,7 +68,7 @@ class SqlClassifierTest {
         "UPDATE a SET n = n + 1 WHERE id = ? AND active = 1 ~ adds to 'n' again",
         "UPDATE a SET notes = notes || ? WHERE id = ? ~ appends to 'notes' again",
         "UPDATE a SET tags = array_append(tags, ?) WHERE id = ? ~ appends to 'tags' again",
-        "UPDATE a SET price = price * 1.1 WHERE id = ? ~ changes 'price' once more",
+        "UPDATE a SET price = price * 1.1 WHERE id = ? ~ changes 'price' again",
         "update Account a set a.balance = a.balance + :x where a.id = :id ~ adds to 'balance'"
             + " again",
         "UPDATE stock SET pieces = GREATEST(pieces - ?, 0) WHERE sku = ? ~ subtracts from 'pieces'",

@@ -170,7 +170,7 @@ final class GeneratedMembersTest {
   }
 
   @Test
-  void aBuilderThatTheSourceStartsIsNotCompleted() {
+  void aBuilderThatTheSourceStartsIsCompleted() {
     assertThat(
             seen(
                 """
@@ -182,8 +182,8 @@ final class GeneratedMembersTest {
                   }
                 }
                 """,
-                "see(Settings.builder().name(\"a\").build().getName());"))
-        .containsExactly("?");
+                "see(Settings.builder().name(\"a\").named().build().getName());"))
+        .containsExactly("own");
   }
 
   @Test

@@ -1,0 +1,61 @@
+package dev.eoslint.analyzer.dialect.effect;
+
+import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.guard.Check;
+import dev.eoslint.analyzer.dialect.effect.guard.Checks;
+import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Duplicate checks whose source is not available, recognised by name. What they store is unknown,
+ * so an effect that depends on their result is not reported.
+ */
+final class ExternalInboxes implements LibrarySemantics {
+
+  private final Map<String, Boolean> judged = new HashMap<>();
+
+  @Override
+  public Optional<AbstractValue> call(Invocation invocation) {
+    boolean outside =
+        invocation
+            .type()
+            .filter(type -> !type.name().startsWith("java."))
+            .filter(ExternalInboxes::isOutside)
+            .isPresent();
+    if (!outside || invocation.receiver().isEmpty() || !isNamed(invocation)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Checks.resultOf(
+            Check.of(
+                Check.Kind.UNTRACKED,
+                EffectReporter.callOf(invocation),
+                Store.unknown(),
+                invocation),
+            invocation.derivedResult(),
+            invocation));
+  }
+
+  private static boolean isOutside(JavaType type) {
+    return type.symbol()
+        .map(symbol -> symbol.declaration().kind() == TypeDeclaration.Kind.INTERFACE)
+        .orElse(true);
+  }
+
+  private boolean isNamed(Invocation invocation) {
+    return invocation.type().filter(type -> isInbox(type.simpleName())).isPresent()
+        || isInbox(invocation.method());
+  }
+
+  private boolean isInbox(String name) {
+    return judged.computeIfAbsent(name, IdempotencyNames::isInbox);
+  }
+}

@@ -1,0 +1,44 @@
+package dev.eoslint.analyzer.dialect.effect.guard;
+
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A call whose result may show that a record was already processed.
+ *
+ * @param path the calls that lead to it, which tell the callers of a shared helper apart
+ * @param call class and method, for messages
+ * @param column the one column that is read, if it is not the row as a whole
+ */
+public record Check(
+    Site site, List<CallStep> path, String call, Store store, Kind kind, Optional<String> column) {
+
+  /** How the result of a second attempt comes to differ from the first. */
+  public enum Kind {
+    /** A read by key: it differs only if the processing writes the store. */
+    LOOKUP,
+    /** A read by status or version: an update can make the row appear or disappear. */
+    STATE_LOOKUP,
+    /** A write that succeeds only once, such as an insert-if-absent. */
+    CLAIM,
+    /** The writes cannot be followed, so they are assumed to happen. */
+    UNTRACKED
+  }
+
+  public static Check of(Kind kind, String call, Store store, Invocation invocation) {
+    return new Check(
+        invocation.site(), invocation.frame().path(), call, store, kind, Optional.empty());
+  }
+
+  /** Returns the check of one column of the row that this check loaded. */
+  public Check ofColumn(String name, Kind columnKind) {
+    return new Check(site, path, call, store, columnKind, Optional.of(name));
+  }
+
+  boolean readsSameRowAs(Check other) {
+    return site.equals(other.site) && path.equals(other.path);
+  }
+}

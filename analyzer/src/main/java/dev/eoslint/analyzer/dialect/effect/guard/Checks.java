@@ -1,0 +1,161 @@
+package dev.eoslint.analyzer.dialect.effect.guard;
+
+import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.Sources;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Answer;
+import dev.eoslint.analyzer.engine.typestate.Filtered;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The checks made on the current path, and the branches taken on their results. */
+public final class Checks {
+
+  private static final JavaType QUESTION = JavaType.library("result of a check");
+  private static final String PROGRESS = "progress";
+
+  /**
+   * Kept on an object of its own, because the engine owns the typestate of the question.
+   *
+   * @param marked whether the store was written after the check found nothing
+   */
+  private record Progress(int question, Check check, boolean marked) implements Typestate {}
+
+  private Checks() {}
+
+  /** Returns {@code result}, labelled so that branches on it are recorded. */
+  public static AbstractValue resultOf(Check check, AbstractValue result, Invocation invocation) {
+    if (invocation.argument(0).flatMap(Randomness::of).isPresent()) {
+      // A retry asks for another key.
+      return result;
+    }
+    int question = open(check, invocation.state());
+    return new Opaque(
+            result.typeIfOpaque(),
+            result.sources(),
+            Optional.of(new AbstractValue.Reply(question, false)))
+        .withSources(Set.of(question));
+  }
+
+  /** Returns the source that labels values of {@code check}, the same one for repeated reads. */
+  public static int label(Check check, State state) {
+    return progress(state)
+        .filter(each -> each.check.equals(check))
+        .map(Progress::question)
+        .findFirst()
+        .orElseGet(() -> open(check, state));
+  }
+
+  private static int open(Check check, State state) {
+    int progress = state.allocate(new LibraryObject(QUESTION, Optional.empty(), Map.of()));
+    int question =
+        state.allocate(
+            new LibraryObject(
+                QUESTION,
+                Optional.of(check.site()),
+                Map.of(PROGRESS, new AbstractValue.Reference(progress))));
+    state.setStatus(question, Answer.open());
+    state.setStatus(progress, new Progress(question, check, false));
+    return question;
+  }
+
+  /** Returns the checks whose results are among {@code sources}. */
+  public static List<Check> among(Set<Integer> sources, State state) {
+    return sources.stream()
+        .sorted()
+        .flatMap(source -> state.object(source, LibraryObject.class).stream())
+        .flatMap(
+            question -> question.attribute(PROGRESS).flatMap(AbstractValue::onlyObject).stream())
+        .flatMap(progress -> Typestates.of(progress, Progress.class, state))
+        .map(Progress::check)
+        .distinct()
+        .toList();
+  }
+
+  static List<Check> made(State state) {
+    return progress(state).map(Progress::check).distinct().toList();
+  }
+
+  static void mark(Check check, State state) {
+    state.changeAllStatuses(
+        status ->
+            status instanceof Progress progress && progress.check.equals(check)
+                ? new Progress(progress.question, check, true)
+                : status);
+  }
+
+  /** Returns whether the latest run of {@code check} was followed by a mark on every path. */
+  static boolean isMarked(Check check, State state) {
+    List<Progress> runs = progress(state).filter(each -> each.check.equals(check)).toList();
+    return !runs.isEmpty()
+        && runs.stream()
+            .filter(run -> run.question == runs.get(runs.size() - 1).question)
+            .allMatch(Progress::marked);
+  }
+
+  /** Returns the guards of a call: those of its path, and the filters that its data passed. */
+  static List<Guard> guardsOf(Invocation invocation) {
+    State state = invocation.state();
+    List<Progress> made = progress(state).toList();
+    if (made.isEmpty()) {
+      return List.of();
+    }
+    List<Guard> all =
+        Stream.concat(made.stream().flatMap(each -> branches(each, state)), filters(invocation))
+            .distinct()
+            .toList();
+    return all.stream().filter(guard -> !isRefinedByColumn(guard, all)).toList();
+  }
+
+  private static Stream<Guard> branches(Progress progress, State state) {
+    return Typestates.of(progress.question, Answer.class, state)
+        .flatMap(answer -> answer.decisions().entrySet().stream())
+        .sorted(Map.Entry.comparingByKey())
+        .map(
+            decision ->
+                new Guard(
+                    progress.check,
+                    decision.getKey(),
+                    decision.getValue().taken(),
+                    decision.getValue().yes()));
+  }
+
+  private static Stream<Guard> filters(Invocation invocation) {
+    State state = invocation.state();
+    Set<Integer> sources = new TreeSet<>(Sources.ofAll(invocation.arguments(), state));
+    invocation.receiver().ifPresent(receiver -> sources.addAll(Sources.of(receiver, state)));
+    invocation.frame().iterations().forEach(loop -> sources.addAll(loop.sources()));
+    return sources.stream()
+        .flatMap(source -> Typestates.of(source, Filtered.class, state))
+        .flatMap(
+            filtered ->
+                among(filtered.questions(), state).stream()
+                    .map(check -> new Guard(check, filtered.filter(), true, filtered.yes())));
+  }
+
+  /** A condition on a column depends on the row too, but only the column decides it. */
+  private static boolean isRefinedByColumn(Guard guard, List<Guard> all) {
+    return guard.check().column().isEmpty()
+        && guard.found().isEmpty()
+        && all.stream()
+            .anyMatch(
+                other ->
+                    other.check().column().isPresent()
+                        && other.condition().equals(guard.condition())
+                        && other.check().readsSameRowAs(guard.check()));
+  }
+
+  private static Stream<Progress> progress(State state) {
+    return Typestates.all(Progress.class, state);
+  }
+}

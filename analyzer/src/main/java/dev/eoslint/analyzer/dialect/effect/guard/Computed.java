@@ -1,0 +1,27 @@
+package dev.eoslint.analyzer.dialect.effect.guard;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.Sources;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Labels a value that is calculated from stored values, to recognise a read-modify-write. */
+public record Computed(List<Check> operands) implements Typestate {
+
+  /** Returns the label for the result of arithmetic; none if no stored value flows into it. */
+  public static Set<Integer> label(AbstractValue result, State state) {
+    List<Check> operands = Checks.among(result.sources(), state);
+    return operands.isEmpty() ? Set.of() : Set.of(Typestates.add(new Computed(operands), state));
+  }
+
+  /** Returns the reads from which any of {@code values} is calculated. */
+  public static Stream<Check> operandsOf(Collection<AbstractValue> values, State state) {
+    return Sources.ofAll(values, state).stream()
+        .flatMap(source -> Typestates.of(source, Computed.class, state))
+        .flatMap(computed -> computed.operands.stream());
+  }
+}

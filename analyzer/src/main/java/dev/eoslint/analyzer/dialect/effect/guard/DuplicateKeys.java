@@ -1,0 +1,65 @@
+package dev.eoslint.analyzer.dialect.effect.guard;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Engine;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import java.util.Optional;
+import java.util.Set;
+
+/** The exceptions by which stores reject a duplicate, and the handlers that catch them. */
+public final class DuplicateKeys {
+
+  private static final Set<String> EXCEPTIONS =
+      Set.of(
+          "org.springframework.dao.DuplicateKeyException",
+          "org.springframework.dao.DataIntegrityViolationException",
+          "java.sql.SQLIntegrityConstraintViolationException",
+          "org.hibernate.exception.ConstraintViolationException",
+          "jakarta.persistence.EntityExistsException",
+          "javax.persistence.EntityExistsException",
+          "jakarta.persistence.PersistenceException",
+          "javax.persistence.PersistenceException",
+          "io.r2dbc.spi.R2dbcDataIntegrityViolationException",
+          "com.mongodb.DuplicateKeyException",
+          "com.mongodb.MongoWriteException",
+          "software.amazon.awssdk.services.dynamodb.model.ConditionalCheckFailedException",
+          "com.couchbase.client.core.error.DocumentExistsException",
+          "org.jooq.exception.IntegrityConstraintViolationException");
+
+  private DuplicateKeys() {}
+
+  public static boolean isException(String qualifiedName) {
+    return EXCEPTIONS.contains(qualifiedName);
+  }
+
+  public static boolean areCaught(Invocation write) {
+    return caught(write).isPresent();
+  }
+
+  /** Returns the evidence that a handler around {@code write} expects a unique constraint. */
+  public static Optional<IdempotencyEvidence> evidence(Invocation write) {
+    return caught(write)
+        .map(
+            exception ->
+                new IdempotencyEvidence(
+                    write.site(), "the unique constraint violation is caught", true));
+  }
+
+  /**
+   * Treats an insert as a branch: a duplicate goes to the handler. Code that both ways reach is
+   * therefore not guarded.
+   */
+  static void branch(Check claim, Invocation insert) {
+    AbstractValue inserted = Checks.resultOf(claim, AbstractValue.opaque(), insert);
+    State rejected = insert.state().fork();
+    insert.engine().decided(insert.site(), inserted, false, rejected);
+    insert.engine().raise(new Engine.Raised(caught(insert).orElseThrow(), true, rejected));
+    insert.engine().decided(insert.site(), inserted, true, insert.state());
+  }
+
+  private static Optional<String> caught(Invocation write) {
+    return write.frame().handled().stream().filter(EXCEPTIONS::contains).min(String::compareTo);
+  }
+}

@@ -1,0 +1,141 @@
+package dev.eoslint.analyzer.dialect.effect.guard;
+
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.Site;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Decides which checks really stop a retry. A lookup does so only if the processing also writes
+ * what it reads. That write may follow the effect, so verdicts are suppliers, to be called once all
+ * code has run.
+ */
+public final class GuardLedger {
+
+  /** A write, and where it happened. */
+  record Entry(Write write, Position position) {}
+
+  /** An insert on this path that fails for a retry, and so stops all that follows. */
+  private record Barrier(IdempotencyEvidence evidence) implements Typestate {}
+
+  private final Map<Check, Set<Entry>> writesAfter = new HashMap<>();
+  private final Set<Store> written = new HashSet<>();
+  private final Map<UnitOfWork, IdempotencyEvidence> rolledBackBy = new HashMap<>();
+
+  /** Records a write, which {@code call} names for messages. */
+  public void add(Write write, String call, List<Site> kafkaTransactions, Invocation invocation) {
+    State state = invocation.state();
+    if (write.kind() == Write.Kind.UNIQUE_ROW) {
+      rejectsRetry(write.store(), call, invocation);
+    }
+    Entry entry = new Entry(write, Position.of(invocation, kafkaTransactions));
+    written.add(write.store());
+    for (Check check : Checks.made(state)) {
+      if (write.affects(check)) {
+        writesAfter.computeIfAbsent(check, key -> new LinkedHashSet<>()).add(entry);
+        if (marks(entry, check)) {
+          Checks.mark(check, state);
+        }
+      }
+    }
+  }
+
+  private void rejectsRetry(Store store, String call, Invocation insert) {
+    if (DuplicateKeys.areCaught(insert)) {
+      DuplicateKeys.branch(Check.of(Check.Kind.CLAIM, call, store, insert), insert);
+      return;
+    }
+    IdempotencyEvidence evidence =
+        new IdempotencyEvidence(
+            insert.site(), "'%s' rejects a duplicate".formatted(call), true, store.domain());
+    Typestates.add(new Barrier(evidence), insert.state());
+    if (store.isRelational()) {
+      UnitOfWork.around(insert.frame()).ifPresent(unit -> rolledBackBy.putIfAbsent(unit, evidence));
+    }
+  }
+
+  /** Returns whether the write creates the row that {@code check} did not find. */
+  static boolean marks(Entry entry, Check check) {
+    if (check.kind() == Check.Kind.CLAIM) {
+      return entry.position.site().equals(check.site());
+    }
+    Store store = entry.write.store();
+    boolean inserts =
+        entry.write.kind() == Write.Kind.ROW || entry.write.kind() == Write.Kind.UNIQUE_ROW;
+    return inserts
+        && store.is(check.store())
+        && entry.position.guards().stream()
+            .filter(guard -> guard.check().equals(check))
+            .anyMatch(
+                guard -> guard.found().map(found -> !found).orElseGet(store::isNamedLikeInbox));
+  }
+
+  /** Returns whether an insert into {@code domain} on this path fails for a retry. */
+  public static boolean hasBarrier(FailureDomain domain, State state) {
+    return Typestates.all(Barrier.class, state)
+        .anyMatch(barrier -> barrier.evidence.domain().equals(Optional.of(domain)));
+  }
+
+  /** Returns what keeps a retry from repeating {@code effect}, and what only seems to. */
+  public Supplier<List<IdempotencyEvidence>> evidence(FailureDomain domain, Invocation effect) {
+    List<Guard> guards = Checks.guardsOf(effect);
+    List<IdempotencyEvidence> barriers =
+        Typestates.all(Barrier.class, effect.state()).map(Barrier::evidence).toList();
+    Optional<UnitOfWork> unit =
+        domain == FailureDomain.RELATIONAL_DATABASE
+            ? UnitOfWork.around(effect.frame())
+            : Optional.empty();
+    return () -> {
+      Set<IdempotencyEvidence> evidence = new LinkedHashSet<>(barriers);
+      unit.map(rolledBackBy::get).ifPresent(evidence::add);
+      guards.forEach(guard -> evidence(guard).ifPresent(evidence::add));
+      return List.copyOf(evidence);
+    };
+  }
+
+  private Optional<IdempotencyEvidence> evidence(Guard guard) {
+    Check check = guard.check();
+    boolean holds = stopsRetry(guard);
+    if (!holds && guard.found().orElse(true)) {
+      return Optional.empty();
+    }
+    String description =
+        "'"
+            + check.call()
+            + (holds
+                ? "' checks for a duplicate"
+                : "' reads a store that the processing never writes");
+    return Optional.of(
+        new IdempotencyEvidence(check.site(), description, holds, check.store().domain()));
+  }
+
+  private boolean stopsRetry(Guard guard) {
+    Check check = guard.check();
+    if (check.kind() == Check.Kind.CLAIM || check.kind() == Check.Kind.UNTRACKED) {
+      return true;
+    } else if (guard.requiresRow()) {
+      return writesAfter(check).stream()
+          .anyMatch(
+              entry ->
+                  entry.write.kind() == Write.Kind.DELETE
+                      && entry.position.guards().contains(guard));
+    }
+    // An inbox may be filled by another entry point, such as a record interceptor.
+    return !writesAfter(check).isEmpty()
+        || (check.store().isNamedLikeInbox() && written.stream().anyMatch(check.store()::mayBe));
+  }
+
+  Set<Entry> writesAfter(Check check) {
+    return writesAfter.getOrDefault(check, Set.of());
+  }
+}

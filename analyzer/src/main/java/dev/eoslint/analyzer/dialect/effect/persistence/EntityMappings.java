@@ -1,0 +1,106 @@
+package dev.eoslint.analyzer.dialect.effect.persistence;
+
+import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
+import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.dialect.effect.persistence.EntityMapping.Identifier;
+import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Annotations;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads the mapping annotations of entity classes and their superclasses. */
+public final class EntityMappings {
+
+  private static final String PERSISTABLE = "org.springframework.data.domain.Persistable";
+
+  private final Catalogue catalogue;
+  private final Map<TypeSymbol, EntityMapping> known = new HashMap<>();
+
+  public EntityMappings(Catalogue catalogue) {
+    this.catalogue = catalogue;
+  }
+
+  EntityMapping of(TypeSymbol entity) {
+    return known.computeIfAbsent(entity, this::read);
+  }
+
+  boolean isEntity(TypeSymbol type) {
+    return of(type).identifier() != Identifier.UNKNOWN;
+  }
+
+  /** Returns the table of an entity, under the names that JPQL and SQL use for it. */
+  static Store storeOf(Optional<JavaType> entity, Optional<FailureDomain> domain) {
+    List<String> names = new ArrayList<>();
+    entity.ifPresent(type -> names.add(type.simpleName()));
+    entity.flatMap(JavaType::symbol).stream()
+        .flatMap(
+            symbol ->
+                Stream.of("Table", "Entity")
+                    .flatMap(name -> symbol.declaration().annotation(name).stream()))
+        .forEach(table -> names.addAll(Annotations.strings(table, "name", "value")));
+    return new Store(domain, List.copyOf(names));
+  }
+
+  private EntityMapping read(TypeSymbol entity) {
+    boolean inherited =
+        entity.superTypeNames().stream()
+            .anyMatch(name -> catalogue.isMarked("generated-by-super-class", name));
+    Identifier identifier = inherited ? Identifier.GENERATED : Identifier.UNKNOWN;
+    Optional<String> field = Optional.empty();
+    if (entity.declaration().annotation("Document").isPresent() && entity.field("id").isPresent()) {
+      identifier = Identifier.GIVEN_IF_MISSING;
+      field = Optional.of("id");
+    }
+    boolean alwaysNew = entity.superTypeNames().contains(PERSISTABLE);
+    List<MethodSymbol> prePersist = new ArrayList<>();
+    for (TypeSymbol owner : entity.lineage()) {
+      for (Variable variable : owner.declaration().fields()) {
+        alwaysNew |= isNullableVersion(variable);
+        if (isMarked("identifier", variable.annotations(), owner)) {
+          identifier = kind(variable.annotations(), owner);
+          field = Optional.of(variable.name());
+        }
+      }
+      for (Method method : owner.declaration().methods()) {
+        if (isMarked("identifier", method.annotations(), owner)) {
+          identifier = kind(method.annotations(), owner);
+        } else if (isMarked("pre-persist", method.annotations(), owner)) {
+          prePersist.add(new MethodSymbol(owner, method));
+        }
+      }
+    }
+    return new EntityMapping(
+        identifier, field, UniqueConstraints.of(entity, field), alwaysNew, prePersist);
+  }
+
+  /** Spring Data takes an entity whose version is {@code null} to be new. */
+  private static boolean isNullableVersion(Variable field) {
+    return field.annotations().stream().anyMatch(each -> each.simpleName().equals("Version"))
+        && Character.isUpperCase(field.type().simpleName().charAt(0));
+  }
+
+  private Identifier kind(List<Annotation> annotations, TypeSymbol owner) {
+    if (isMarked("generated", annotations, owner)) {
+      return Identifier.GENERATED;
+    }
+    return isMarked("given-if-missing", annotations, owner)
+        ? Identifier.GIVEN_IF_MISSING
+        : Identifier.ASSIGNED;
+  }
+
+  private boolean isMarked(String mark, List<Annotation> annotations, TypeSymbol owner) {
+    return annotations.stream()
+        .flatMap(annotation -> owner.resolveName(annotation.name()).stream())
+        .anyMatch(type -> catalogue.isMarked(mark, type.name()));
+  }
+}

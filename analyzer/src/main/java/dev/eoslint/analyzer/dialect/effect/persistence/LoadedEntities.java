@@ -1,0 +1,216 @@
+package dev.eoslint.analyzer.dialect.effect.persistence;
+
+import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.guard.Check;
+import dev.eoslint.analyzer.dialect.effect.guard.Checks;
+import dev.eoslint.analyzer.dialect.effect.guard.Computed;
+import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.dialect.effect.guard.Typestates;
+import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
+import dev.eoslint.analyzer.dialect.effect.guard.Write;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.spi.FlowTracker;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.model.EffectKind;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Follows the fields of entities that a query returned. A field that is overwritten can guard a
+ * retry; one that is calculated from its own value is the entity form of {@code SET x = x + ?}.
+ */
+public final class LoadedEntities implements LibrarySemantics, FlowTracker {
+
+  private static final Set<String> ARITHMETIC =
+      Set.of("add", "subtract", "multiply", "divide", "addExact", "subtractExact");
+  private static final Set<String> NUMBERS =
+      Set.of("java.math.BigDecimal", "java.math.BigInteger", "java.lang.Math");
+
+  /** A read-modify-write of a field that the database has yet to see. */
+  private record Modified(Check column) implements Typestate {}
+
+  private final EntityMappings mappings;
+  private final EffectReporter reporter;
+  private final Set<Check> savedExplicitly = new HashSet<>();
+
+  public LoadedEntities(EntityMappings mappings, EffectReporter reporter) {
+    this.mappings = mappings;
+    this.reporter = reporter;
+  }
+
+  @Override
+  public List<FlowTracker> trackers() {
+    return List.of(this);
+  }
+
+  /** Fields of opaque objects have no type, so {@code balance.add(x)} may have none either. */
+  @Override
+  public Optional<AbstractValue> call(Invocation invocation) {
+    boolean untyped =
+        invocation
+            .receiver()
+            .filter(receiver -> receiver instanceof Opaque && invocation.type().isEmpty())
+            .isPresent();
+    if (!ARITHMETIC.contains(invocation.method())
+        || !(untyped || NUMBERS.contains(invocation.typeName()))) {
+      return Optional.empty();
+    }
+    AbstractValue result = invocation.derivedResult();
+    Set<Integer> label = computed(result, invocation.state());
+    return label.isEmpty() ? Optional.empty() : Optional.of(result.withSources(label));
+  }
+
+  @Override
+  public Set<Integer> computed(AbstractValue result, State state) {
+    return Computed.label(result, state);
+  }
+
+  @Override
+  public Set<Integer> fieldRead(Opaque owner, String field, State state) {
+    return column(owner, field, state)
+        .map(column -> Set.of(Checks.label(column, state)))
+        .orElseGet(Set::of);
+  }
+
+  @Override
+  public void fieldWritten(Invocation assignment) {
+    column(assignment.receiver().orElseThrow(), assignment.method(), assignment.state())
+        .ifPresent(column -> written(column, assignment));
+  }
+
+  private void written(Check column, Invocation assignment) {
+    if (!accumulates(column, assignment.arguments().get(0), assignment.state())) {
+      reporter.writes(
+          new Write(column.store(), Write.Kind.COLUMN, column.column()),
+          EffectReporter.callOf(assignment),
+          assignment);
+      return;
+    }
+    Typestates.add(new Modified(column), assignment.state());
+    TypeSymbol entity = assignment.type().flatMap(JavaType::symbol).orElseThrow();
+    boolean dirtyChecked =
+        entity.declaration().annotation("Entity").isPresent()
+            && UnitOfWork.around(assignment.frame()).isPresent();
+    if (dirtyChecked) {
+      reporter.happensUnless(
+          () -> savedExplicitly.contains(column),
+          EffectKind.SQL,
+          EffectReporter.callOf(assignment),
+          judgement(column),
+          atCaller(assignment));
+    }
+  }
+
+  /** Incrementing a version or sequence number is bookkeeping, which a condition can rely on. */
+  private static boolean accumulates(Check column, AbstractValue value, State state) {
+    return Computed.operandsOf(List.of(value), state).anyMatch(column::equals)
+        && !IdempotencyNames.isState(column.column().orElseThrow());
+  }
+
+  /** Moves an assignment in a setter to the line that calls the entity. */
+  private static Invocation atCaller(Invocation assignment) {
+    Frame frame = assignment.frame();
+    List<TypeSymbol> entity = assignment.type().flatMap(JavaType::symbol).orElseThrow().lineage();
+    Site site = assignment.site();
+    for (int depth = 1;
+        depth <= frame.path().size()
+            && entity.contains(frame.entered().get(frame.entered().size() - depth).owner());
+        depth++) {
+      site = frame.path().get(frame.path().size() - depth).site();
+    }
+    return new Invocation(
+        site,
+        assignment.type(),
+        assignment.receiver(),
+        assignment.method(),
+        assignment.arguments(),
+        assignment.state(),
+        frame,
+        assignment.engine());
+  }
+
+  /** Returns the read-modify-write that saving {@code entity} completes, if there is one. */
+  Optional<Judgement> saved(AbstractValue entity, Store store, State state) {
+    List<Check> modified =
+        Typestates.all(Modified.class, state)
+            .map(Modified::column)
+            .filter(
+                column ->
+                    entity.alternatives().stream()
+                        .flatMap(
+                            each -> column(each, column.column().orElseThrow(), state).stream())
+                        .anyMatch(column::equals))
+            .toList();
+    savedExplicitly.addAll(modified);
+    Stream<Check> copied =
+        state.objects(entity, Instance.class).stream()
+            .flatMap(copy -> copy.fields().entrySet().stream())
+            .flatMap(
+                field ->
+                    Computed.operandsOf(List.of(field.getValue()), state)
+                        .filter(
+                            read ->
+                                read.store().is(store)
+                                    && read.column().equals(Optional.of(field.getKey()))
+                                    && accumulates(read, field.getValue(), state)));
+    return Stream.concat(modified.stream(), copied).findFirst().map(LoadedEntities::judgement);
+  }
+
+  /** Returns whether the assignments to {@code entity} were already recorded one by one. */
+  boolean isTracked(AbstractValue entity, State state) {
+    return query(entity, state).isPresent();
+  }
+
+  private static Judgement judgement(Check column) {
+    return Judgement.readModifyWrite("'" + column.column().orElseThrow() + "'");
+  }
+
+  /** Collections change in place, which no assignment shows. */
+  private Optional<Check> column(AbstractValue owner, String field, State state) {
+    return query(owner, state)
+        .map(
+            row ->
+                row.ofColumn(
+                    field, isCollection(owner, field) ? Check.Kind.UNTRACKED : Check.Kind.LOOKUP));
+  }
+
+  private static boolean isCollection(AbstractValue owner, String name) {
+    return owner
+        .typeIfOpaque()
+        .flatMap(JavaType::symbol)
+        .flatMap(type -> type.field(name))
+        .filter(field -> !field.declaration().type().arguments().isEmpty())
+        .isPresent();
+  }
+
+  /** Returns the query that loaded an entity: the last one, as earlier ones only gave its key. */
+  private Optional<Check> query(AbstractValue entity, State state) {
+    if (entity.typeIfOpaque().isEmpty()) {
+      return Optional.empty();
+    }
+    return Checks.among(entity.sources(), state).stream()
+        .filter(check -> check.column().isEmpty())
+        .reduce((earlier, later) -> later)
+        .filter(
+            query ->
+                entity
+                    .typeIfOpaque()
+                    .flatMap(JavaType::symbol)
+                    .filter(mappings::isEntity)
+                    .isPresent());
+  }
+}

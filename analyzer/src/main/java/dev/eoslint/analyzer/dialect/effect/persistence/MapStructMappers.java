@@ -1,0 +1,188 @@
+package dev.eoslint.analyzer.dialect.effect.persistence;
+
+import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
+import dev.eoslint.analyzer.engine.state.Sources;
+import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Annotations;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * MapStruct methods that create an entity. The generated code leaves a property unset if it is
+ * ignored or no source has a property of its name.
+ */
+public final class MapStructMappers implements LibrarySemantics {
+
+  private static final String MAPPER = "org.mapstruct.Mapper";
+
+  /** With any of these, the annotations of the method do not show all that sets the id. */
+  private static final Set<String> CUSTOMISED =
+      Set.of(
+          "AfterMapping",
+          "BeforeMapping",
+          "ObjectFactory",
+          "InheritConfiguration",
+          "InheritInverseConfiguration");
+
+  private final EntityMappings mappings;
+
+  public MapStructMappers(EntityMappings mappings) {
+    this.mappings = mappings;
+  }
+
+  @Override
+  public boolean knowsType(String qualifiedName) {
+    return qualifiedName.equals(MAPPER);
+  }
+
+  @Override
+  public Optional<AbstractValue> call(Invocation invocation) {
+    return invocation
+        .type()
+        .flatMap(JavaType::symbol)
+        .filter(MapStructMappers::isPlainMapper)
+        .flatMap(
+            mapper ->
+                only(
+                    mapper.methods(invocation.method(), invocation.arguments().size()), invocation))
+        .flatMap(method -> entity(method, invocation).or(() -> entities(method, invocation)));
+  }
+
+  private static boolean isPlainMapper(TypeSymbol type) {
+    return type.declaration()
+            .annotation("Mapper")
+            .flatMap(annotation -> type.resolveName(annotation.name()))
+            .filter(annotation -> annotation.is(MAPPER))
+            .isPresent()
+        && type.declaration().methods().stream()
+            .flatMap(method -> method.annotations().stream())
+            .noneMatch(annotation -> CUSTOMISED.contains(annotation.simpleName()));
+  }
+
+  private static Optional<MethodSymbol> only(List<MethodSymbol> overloads, Invocation invocation) {
+    Optional<String> given = invocation.argument(0).flatMap(new CallObjects(invocation)::typeOf);
+    return overloads.stream()
+        .filter(
+            method ->
+                overloads.size() == 1
+                    || sourceTypes(method).findFirst().map(JavaType::name).equals(given))
+        .findFirst();
+  }
+
+  /** A method for collections delegates to the method for their elements. */
+  private Optional<AbstractValue> entities(MethodSymbol method, Invocation invocation) {
+    Optional<JavaType> element = targetType(method).elementType();
+    Optional<JavaType> source = sourceTypes(method).findFirst().flatMap(JavaType::elementType);
+    return method.owner().declaration().methods().stream()
+        .map(each -> new MethodSymbol(method.owner(), each))
+        .filter(
+            each ->
+                element.equals(Optional.of(targetType(each)))
+                    && source.equals(sourceTypes(each).findFirst()))
+        .findFirst()
+        .flatMap(each -> entity(each, invocation))
+        .map(entity -> invocation.state().reference(new Sequence(List.of(entity), false, element)));
+  }
+
+  private Optional<AbstractValue> entity(MethodSymbol method, Invocation invocation) {
+    boolean updatesArgument = sourceTypes(method).anyMatch(targetType(method)::equals);
+    return targetType(method)
+        .symbol()
+        .filter(target -> !updatesArgument && mappings.isEntity(target))
+        .map(
+            target ->
+                invocation
+                    .state()
+                    .reference(
+                        new Instance(
+                            target,
+                            fields(target, method, invocation),
+                            Optional.of(invocation.site()))));
+  }
+
+  private static Map<String, AbstractValue> fields(
+      TypeSymbol target, MethodSymbol method, Invocation invocation) {
+    AbstractValue copied =
+        AbstractValue.derivedFrom(Sources.ofAll(invocation.arguments(), invocation.state()));
+    Map<String, AbstractValue> fields = new LinkedHashMap<>();
+    for (TypeSymbol owner : target.lineage()) {
+      for (Variable field : owner.declaration().fields()) {
+        Optional<Annotation> mapping = mappingOf(field.name(), method);
+        if (mapping
+            .map(each -> Annotations.isTrue(each, "ignore"))
+            .orElseGet(() -> !mayHaveSource(field.name(), method))) {
+          field
+              .initialiser()
+              .ifPresent(
+                  value ->
+                      fields.put(
+                          field.name(),
+                          invocation
+                              .engine()
+                              .evaluate(value, owner, invocation.state(), invocation.frame())));
+        } else {
+          fields.put(field.name(), mapping.flatMap(MapStructMappers::random).orElse(copied));
+        }
+      }
+    }
+    return fields;
+  }
+
+  private static Optional<Annotation> mappingOf(String property, MethodSymbol method) {
+    return method.declaration().annotations().stream()
+        .flatMap(
+            annotation ->
+                Stream.concat(
+                    Stream.of(annotation), Annotations.nested(annotation, "value").stream()))
+        .filter(mapping -> Annotations.strings(mapping, "target").contains(property))
+        .findFirst();
+  }
+
+  private static Optional<AbstractValue> random(Annotation mapping) {
+    return Annotations.strings(mapping, "expression").stream()
+        .filter(code -> code.contains("randomUUID()") && !code.contains("?"))
+        .findFirst()
+        .map(
+            code ->
+                AbstractValue.of(new Value.Random("UUID.randomUUID()", List.of(mapping.site()))));
+  }
+
+  private static boolean mayHaveSource(String property, MethodSymbol method) {
+    String getter = "get" + Character.toUpperCase(property.charAt(0)) + property.substring(1);
+    return mappingOf(".", method).isPresent()
+        || method.declaration().parameters().stream().anyMatch(each -> each.name().equals(property))
+        || sourceTypes(method)
+            .anyMatch(
+                source ->
+                    source
+                        .symbol()
+                        .map(
+                            type ->
+                                type.field(property).isPresent()
+                                    || !type.methods(getter, 0).isEmpty())
+                        .orElseGet(() -> !source.name().startsWith("java.lang.")));
+  }
+
+  private static Stream<JavaType> sourceTypes(MethodSymbol method) {
+    return method.declaration().parameters().stream()
+        .map(each -> method.owner().resolve(each.type()));
+  }
+
+  private static JavaType targetType(MethodSymbol method) {
+    return method.owner().resolve(method.declaration().returnType());
+  }
+}

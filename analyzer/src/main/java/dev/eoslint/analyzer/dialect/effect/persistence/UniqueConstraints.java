@@ -1,0 +1,75 @@
+package dev.eoslint.analyzer.dialect.effect.persistence;
+
+import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Annotations;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The unique constraints that JPA, Hibernate and Spring Data MongoDB annotations declare. */
+final class UniqueConstraints {
+
+  private static final Pattern SEPARATOR = Pattern.compile("\\W+");
+
+  private UniqueConstraints() {}
+
+  /** Returns the fields of each constraint that does not include the identifier. */
+  static List<List<String>> of(TypeSymbol entity, Optional<String> identifier) {
+    List<Variable> fields =
+        entity.lineage().stream().flatMap(owner -> owner.declaration().fields().stream()).toList();
+    Stream<List<String>> onFields =
+        fields.stream()
+            .filter(field -> field.annotations().stream().anyMatch(UniqueConstraints::isUnique))
+            .map(field -> List.of(field.name()));
+    Stream<List<String>> onClasses =
+        entity.lineage().stream()
+            .flatMap(owner -> owner.declaration().annotations().stream())
+            .flatMap(
+                annotation ->
+                    Stream.concat(
+                        Stream.of(annotation),
+                        Annotations.nested(annotation, "uniqueConstraints", "indexes", "value")
+                            .stream()))
+            .filter(UniqueConstraints::isUnique)
+            .map(constraint -> fieldsOf(constraint, fields));
+    return Stream.concat(onFields, onClasses)
+        .filter(key -> identifier.filter(key::contains).isEmpty())
+        .toList();
+  }
+
+  private static boolean isUnique(Annotation annotation) {
+    return annotation.simpleName().equals("NaturalId")
+        || annotation.simpleName().equals("UniqueConstraint")
+        || Annotations.isTrue(annotation, "unique");
+  }
+
+  private static List<String> fieldsOf(Annotation constraint, List<Variable> fields) {
+    Set<String> columns =
+        Annotations.strings(constraint, "columnNames", "columnList", "def").stream()
+            .flatMap(SEPARATOR::splitAsStream)
+            .map(UniqueConstraints::normalised)
+            .collect(Collectors.toSet());
+    return fields.stream()
+        .filter(
+            field -> namesOf(field).map(UniqueConstraints::normalised).anyMatch(columns::contains))
+        .map(Variable::name)
+        .toList();
+  }
+
+  private static Stream<String> namesOf(Variable field) {
+    return Stream.concat(
+        Stream.of(field.name()),
+        field.annotations().stream()
+            .flatMap(column -> Annotations.strings(column, "name").stream()));
+  }
+
+  private static String normalised(String column) {
+    return column.replace("_", "").toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,60 @@
+package dev.eoslint.analyzer.dialect.effect.sql;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The outline of an SQL statement, read from its tokens in any dialect. */
+public final class StatementShape {
+
+  private final List<String> words;
+
+  public StatementShape(String text) {
+    this.words =
+        Tokenizer.tokens(text).stream()
+            .map(token -> token.text().toLowerCase(Locale.ROOT))
+            .toList();
+  }
+
+  public boolean inserts() {
+    return words.indexOf("insert") == 0 || words.indexOf("merge") == 0;
+  }
+
+  /** Returns whether it is an update or an upsert. */
+  public boolean updates() {
+    return words.contains("update");
+  }
+
+  public boolean deletes() {
+    return words.indexOf("delete") == 0;
+  }
+
+  public boolean updatesOneColumn() {
+    return words.indexOf("update") == 0 && Collections.frequency(head(), "=") == 1;
+  }
+
+  public boolean assigns(String column) {
+    return updates() && Collections.indexOfSubList(head(), List.of(column, "=")) >= 0;
+  }
+
+  public boolean readsSeveralTables() {
+    return words.contains("join") || Collections.frequency(words, "from") > 1;
+  }
+
+  /** Returns the column of a query that selects exactly one. */
+  public Optional<String> onlyColumn() {
+    return words.indexOf("from") == 2 && !words.get(1).equals("*")
+        ? Optional.of(words.get(1))
+        : Optional.empty();
+  }
+
+  /** Returns the {@code WHERE} clause; the empty string if there is none. */
+  public String condition() {
+    return String.join(" ", words.subList(head().size(), words.size()));
+  }
+
+  private List<String> head() {
+    return words.contains("where") ? words.subList(0, words.indexOf("where")) : words;
+  }
+}

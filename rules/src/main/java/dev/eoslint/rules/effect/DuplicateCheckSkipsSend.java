@@ -1,0 +1,100 @@
+package dev.eoslint.rules.effect;
+
+import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.model.GuardedSend;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Pipeline;
+import dev.eoslint.analyzer.model.TransactionScope;
+import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Rule;
+import dev.eoslint.analyzer.rule.RuleInfo;
+import dev.eoslint.analyzer.rule.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Reports a send that a duplicate check skips although its first attempt may never have reached
+ * Kafka.
+ *
+ * <p>Source: Spring for Apache Kafka, "Examples of Kafka Transactions with Other Transaction
+ * Managers": the database commits first, and the record is redelivered if the Kafka commit fails.
+ */
+@RuleInfo(
+    name = "duplicate-check-skips-send",
+    title = "Duplicate check skips a Kafka send",
+    since = "0.1.0",
+    severity = Severity.WARNING,
+    confidence = Confidence.HIGH,
+    tags = {"transactions", "effects", "idempotency"})
+public final class DuplicateCheckSkipsSend implements Rule {
+
+  @Override
+  public List<Problem> judge(KafkaApplication application) {
+    List<Problem> problems = new ArrayList<>();
+    for (Pipeline pipeline : application.pipelines()) {
+      pipeline
+          .transaction()
+          .ifPresent(
+              transaction ->
+                  guardedSends(transaction.actions())
+                      .filter(send -> isMarkedFirst(send, transaction))
+                      .map(send -> inTransaction(send, transaction))
+                      .forEach(problems::add));
+      guardedSends(pipeline.actions())
+          .filter(send -> send.order() == GuardedSend.Order.BEFORE_SEND)
+          .map(DuplicateCheckSkipsSend::withoutTransaction)
+          .forEach(problems::add);
+    }
+    return problems;
+  }
+
+  private static Stream<GuardedSend> guardedSends(List<Action> actions) {
+    return actions.stream().filter(GuardedSend.class::isInstance).map(GuardedSend.class::cast);
+  }
+
+  private static boolean isMarkedFirst(GuardedSend send, TransactionScope transaction) {
+    boolean takesPart =
+        transaction.sends().stream().anyMatch(each -> each.site().equals(send.site()));
+    return switch (send.order()) {
+      case BEFORE_SEND -> true;
+      case BEFORE_KAFKA_COMMIT -> takesPart;
+      // Only a container's transaction is certain to end after those of the code that it calls.
+      case WITH_ENCLOSING_DATABASE_COMMIT ->
+          takesPart && transaction.kind() == TransactionScope.Kind.LISTENER_CONTAINER;
+    };
+  }
+
+  private static Problem inTransaction(GuardedSend send, TransactionScope transaction) {
+    return problem(send)
+        .withWhy(
+            "The record is marked as processed before Kafka commits. After an abort, the retry"
+                + " skips the send and the output is lost.")
+        .withFix(
+            "Guard only the writes outside Kafka, and send on every delivery: if (isNew) {"
+                + " save(...); } send(...);")
+        .withRelated(transaction.begin(), transaction.kind().phrase());
+  }
+
+  private static Problem withoutTransaction(GuardedSend send) {
+    return problem(send)
+        .withWhy(
+            "The record is marked as processed before the send. After a crash or a failed send, the"
+                + " retry skips it and the output is lost.")
+        .withFix(
+            "Guard only the writes outside Kafka, send on every delivery and wait for the result."
+                + " Deduplicate downstream by event id.")
+        .withConfidence(Confidence.MEDIUM);
+  }
+
+  private static Problem problem(GuardedSend send) {
+    return Problem.at(
+            send.site(),
+            "The duplicate check '%s' also skips this send when a record is redelivered."
+                .formatted(send.call()))
+        .withRelated(send.check(), "checks for a duplicate")
+        .withRelated(send.mark(), "marks the record as processed")
+        .withPath(send.path());
+  }
+}

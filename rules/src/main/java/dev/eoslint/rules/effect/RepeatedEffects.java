@@ -1,0 +1,83 @@
+package dev.eoslint.rules.effect;
+
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Severity;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Describes the effects that a retry repeats, for the rules that differ only in where they look.
+ *
+ * @param where completes "HTTP request ...": {@code "inside a Kafka transaction"}
+ * @param cause why the code runs again, as a sentence without its period
+ */
+public record RepeatedEffects(String where, String cause) {
+
+  /** Returns the problem of an effect that is unguarded, or guarded only in another system. */
+  public Optional<Problem> problem(Effect effect) {
+    return effect.isUnguarded() ? Optional.of(unguarded(effect)) : guardedElsewhere(effect);
+  }
+
+  private Problem unguarded(Effect effect) {
+    String fault =
+        !EffectFixes.takesKey(effect.kind())
+            ? "is not idempotent"
+            : effect.evidence().isEmpty()
+                ? "has no idempotency key"
+                : "has no usable idempotency key";
+    String why =
+        effect.evidence().stream()
+            .findFirst()
+            .map(flawed -> capitalised(flawed.description()) + ". ")
+            .orElse("");
+    // With a constant key the receiver drops new events instead of repeating old ones.
+    String harm =
+        why.isEmpty()
+            ? "%s, and %s.".formatted(cause, effect.reason())
+            : "%s, and nothing tells that retry from a new event.".formatted(cause);
+    return explained(
+        Problem.at(effect.site(), "%s %s %s.".formatted(subject(effect), where, fault))
+            .withWhy(why + harm),
+        effect,
+        effect.evidence());
+  }
+
+  private static Optional<Problem> guardedElsewhere(Effect effect) {
+    List<IdempotencyEvidence> guards = effect.guardsElsewhere();
+    return guards.stream()
+        .findFirst()
+        .flatMap(IdempotencyEvidence::domain)
+        .map(
+            store ->
+                Problem.at(
+                        effect.site(),
+                        "%s is deduplicated in another system, %s."
+                            .formatted(subject(effect), store.phrase()))
+                    .withWhy(
+                        "The two systems do not commit together, so a crash between them loses the"
+                            + " write or repeats it.")
+                    .withSeverity(Severity.INFO))
+        .map(problem -> explained(problem, effect, guards));
+  }
+
+  private static Problem explained(
+      Problem problem, Effect effect, List<IdempotencyEvidence> evidence) {
+    Problem explained = problem.withFix(EffectFixes.of(effect)).withPath(effect.path());
+    for (IdempotencyEvidence each : evidence) {
+      explained = explained.withRelated(each.site(), each.description());
+    }
+    return explained;
+  }
+
+  private static String subject(Effect effect) {
+    String withArticle = effect.kind().phrase();
+    return "%s '%s'"
+        .formatted(capitalised(withArticle.substring(withArticle.indexOf(' ') + 1)), effect.call());
+  }
+
+  private static String capitalised(String text) {
+    return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+  }
+}

@@ -1,0 +1,25 @@
+package com.harbour.ferry;
+
+import lombok.RequiredArgsConstructor;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Component;
+
+@Component
+@RequiredArgsConstructor
+public class TripListener {
+
+  private final KafkaTemplate<String, String> kafka;
+  private final FareRepository fares;
+
+  @KafkaListener(topics = "trips", groupId = "ferry")
+  public void onTrip(Trip trip) {
+    if (fares.existsById(trip.id())) {
+      return;
+    }
+    kafka.send("tickets", trip.id(), trip.rider()).join();
+    fares.save(new Fare(trip.id(), trip.cents()));
+  }
+
+  public record Trip(String id, String rider, long cents) {}
+}
