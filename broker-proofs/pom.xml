@@ -107,8 +107,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- A broker on a busy machine may fail once; Surefire then reports a flake. -->
-          <rerunFailingTestsCount>1</rerunFailingTestsCount>
           <systemPropertyVariables>
             <proofs.clients>${clients.libraries}</proofs.clients>
           </systemPropertyVariables>

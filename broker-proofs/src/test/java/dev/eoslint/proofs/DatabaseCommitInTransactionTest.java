@@ -23,31 +23,29 @@ final class DatabaseCommitInTransactionTest {
       runWrong(wrong, database, () -> {});
       doubled = database.query("select guest from stay");
     }
-    Stage repaired = Stage.of(broker, "database-commit-in-transaction.repaired", "g1");
     List<String> once;
-    List<String> outbox;
+    List<String> output;
     try (Database database =
-        new Database(
-            "repaired",
-            "create table stay (guest varchar primary key)",
-            "create table outbox (guest varchar primary key)")) {
-      assertThatThrownBy(
-              () -> runRepaired(repaired, database, DatabaseCommitInTransactionTest::crash))
-          .isInstanceOf(IllegalArgumentException.class);
-      runRepaired(repaired, database, () -> {});
-      once = database.query("select guest from stay");
-      outbox = database.query("select guest from outbox");
+        new Database("repaired", "create table stay (booking varchar primary key)")) {
+      output =
+          new CrashAtEveryStep(5)
+              .run(
+                  broker,
+                  "database-commit-in-transaction.repaired",
+                  new Repaired(database.source())::relay);
+      once = database.query("select booking from stay order by booking");
     }
 
     assertThat(wrong.output().committed()).containsExactly("g1");
     assertThat(doubled).containsExactly("g1", "g1");
-    assertThat(once).containsExactly("g1");
-    assertThat(outbox).containsExactly("g1");
+    assertThat(once).containsExactly("r1", "r2", "r3", "r4", "r5");
+    assertThat(output).isEqualTo(once);
     new Proof("database-commit-in-transaction", Wrong.class, Repaired.class)
         .observed(
             "the program ended between the commit of the database and that of the transaction and was started again; the topic held %s, and the table %s"
                 .formatted(Text.of(wrong.output().committed()), Text.of(doubled)),
-            "the table held %s, and the outbox %s".formatted(Text.of(once), Text.of(outbox)));
+            "after a crash at each of five steps, the table and the topic both held "
+                + Text.of(once));
   }
 
   private static void crash() {
@@ -58,14 +56,6 @@ final class DatabaseCommitInTransactionTest {
       throws SQLException {
     try (Wrong program = new Wrong(stage.brokers(), stage.group().name(), database.source())) {
       program.record(stage.input().name(), stage.output().name(), behindCommit, stage.before(1));
-    }
-  }
-
-  private static void runRepaired(Stage stage, Database database, Runnable behindCommit)
-      throws SQLException {
-    try (Repaired program =
-        new Repaired(stage.brokers(), stage.group().name(), database.source())) {
-      program.record(stage.input().name(), behindCommit, stage.before(1));
     }
   }
 }

@@ -29,27 +29,25 @@ final class ExternalEffectInTransactionTest {
 
       assertThat(doubled).containsExactly("o1", "o1", "o2");
       assertThat(results).containsExactly("o1", "o2");
-      assertThat(once).containsExactly("o1", "o2");
+      assertThat(once).containsExactly("r1", "r2", "r3", "r4", "r5");
       new Proof("external-effect-in-transaction", Wrong.class, Repaired.class)
           .observed(
               "o1 and o2 were read, and the transaction was aborted once and tried again; it wrote %s, but the HTTP server was called for %s"
                   .formatted(Text.of(results), Text.of(doubled)),
-              "the HTTP server was called for %s".formatted(Text.of(once)));
+              "after a crash at each of five steps, the server had executed %s once each, and the output was complete"
+                  .formatted(Text.of(once)));
     }
   }
 
-  private static List<String> repaired(Broker broker) throws IOException, InterruptedException {
+  private static List<String> repaired(Broker broker) {
     try (Gateway gateway = Gateway.start()) {
-      Stage stage = Stage.of(broker, "external-effect-in-transaction.repaired", "o1", "o2");
-      try (Repaired program = new Repaired(stage.brokers(), stage.group().name())) {
-        stage.run(program::relay, Conversion.failingOnceAt("o2"), stage.before(2));
-      }
-      Repaired.charge(
-          stage.brokers(),
-          stage.group().name(),
-          stage.output().name(),
-          gateway.address(),
-          Until.notYet("two charges", () -> gateway.effects().size() == 2));
+      CrashAtEveryStep crashes = new CrashAtEveryStep(5);
+      assertThat(
+              crashes.run(
+                  broker,
+                  "external-effect-in-transaction.repaired",
+                  new Repaired(gateway.address())::relay))
+          .isEqualTo(crashes.records());
       return gateway.effects();
     }
   }

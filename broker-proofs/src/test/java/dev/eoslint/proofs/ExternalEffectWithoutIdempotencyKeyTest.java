@@ -33,7 +33,9 @@ final class ExternalEffectWithoutIdempotencyKeyTest {
             broker,
             broker.group("external-effect-without-idempotency-key.repaired"),
             parcels,
-            carrier -> new Repaired(carrier)::follow);
+            carrier ->
+                (brokers, group, topic, running) ->
+                    new Repaired(carrier).follow(brokers, group, topic, value -> {}, running));
 
     assertThat(doubled).containsExactly("p1", "p1", "p2");
     assertThat(once).containsExactly("p1", "p2");
@@ -42,6 +44,21 @@ final class ExternalEffectWithoutIdempotencyKeyTest {
             "the HTTP server did what the first request asked for and answered with an error; the program was started again, and the server worked for %s"
                 .formatted(Text.of(doubled)),
             "it worked for %s".formatted(Text.of(once)));
+  }
+
+  @Test
+  void theKeySurvivesACrashAtEveryStep(Broker broker) {
+    try (Gateway carrier = Gateway.start()) {
+      CrashAtEveryStep crashes = new CrashAtEveryStep(3);
+      Repaired program = new Repaired(carrier.address());
+      crashes.run(
+          broker,
+          "external-effect-without-idempotency-key.crashes",
+          (brokers, group, from, to, step, running) ->
+              program.follow(brokers, group, from, step, running));
+
+      assertThat(carrier.effects()).isEqualTo(crashes.records());
+    }
   }
 
   /** The main method of both programs. */

@@ -29,24 +29,31 @@ final class StreamsExternalEffectTest {
       effects = gateway.effects();
     }
     Stage repaired = Stage.of(broker, "streams-external-effect.repaired", "p1", "p2");
-    Topic requests = broker.createTopic("streams-external-effect.repaired.requests");
-    Conversion conversion = Conversion.failingOnceAt("p1");
-    Application application =
-        new Application(
-            repaired,
-            folder,
-            (b, a, f, from, to) -> Repaired.of(b, a, f, from, to, requests.name(), conversion));
-    application.fail();
-    application.run(repaired.output().without("p2"));
+    List<String> once;
+    try (Gateway gateway = Gateway.start()) {
+      Conversion beforeCall = Conversion.failingOnceAt("p1");
+      Conversion afterCall = Conversion.failingOnceAt("p2");
+      Application application =
+          new Application(
+              repaired,
+              folder,
+              (b, a, f, from, to) ->
+                  Repaired.of(b, a, f, from, to, gateway.address(), beforeCall, afterCall));
+      application.fail();
+      application.fail();
+      application.run(repaired.output().without("p2"));
+      once = gateway.effects();
+    }
 
     assertThat(effects).containsExactly("p1", "p1", "p2");
     assertThat(wrong.output().committed()).containsExactly("p1", "p2");
-    assertThat(requests.committed()).containsExactly("p1", "p2");
+    assertThat(once).containsExactly("p1", "p2");
     assertThat(repaired.output().committed()).containsExactly("p1", "p2");
     new Proof("streams-external-effect", Wrong.class, Repaired.class)
         .observed(
             "the task failed once at p1; %s came out, but the HTTP server was called for %s"
                 .formatted(Text.of(wrong.output().committed()), Text.of(effects)),
-            "the topic with the requests held %s".formatted(Text.of(requests.committed())));
+            "after one failure before the call and one after it, the server had executed %s once each"
+                .formatted(Text.of(once)));
   }
 }

@@ -21,8 +21,7 @@ public final class EffectDialect implements Dialect {
   @Override
   public DialectSession open(ModuleContext module) {
     EffectPlacement placement = new EffectPlacement(module.facts());
-    LibrarySemantics effects =
-        EffectSemantics.of(placement, module.project(), catalogue.get());
+    LibrarySemantics effects = EffectSemantics.of(placement, module.project(), catalogue.get());
     // A reactive client sends its request on subscription, which only Reactor's semantics see.
     List<LibrarySemantics> semantics = List.of(new ReactiveSemantics(effects), effects);
     return new DialectSession() {

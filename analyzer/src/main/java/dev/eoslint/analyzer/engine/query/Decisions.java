@@ -45,8 +45,10 @@ public final class Decisions {
     }
     for (State state : states) {
       for (int object : state.protocol().idsOf(Answer.class::isInstance)) {
-        Optional<Answer> here = answer(object, state);
-        if (states.stream().anyMatch(other -> !answer(object, other).equals(here))) {
+        // A question that a path never asked is one on which it decided nothing.
+        Answer here = answer(object, state).orElseGet(Answer::open);
+        if (states.stream()
+            .anyMatch(other -> !answer(object, other).orElseGet(Answer::open).equals(here))) {
           found.add(object);
         }
       }

@@ -166,7 +166,7 @@ class HttpEffectsTest {
               assertThat(evidence.accepted()).isFalse();
               assertThat(evidence.description())
                   .startsWith("the header 'Idempotency-Key' comes from")
-                  .endsWith("which is new at each execution");
+                  .endsWith("and changes on every retry");
             });
   }
 

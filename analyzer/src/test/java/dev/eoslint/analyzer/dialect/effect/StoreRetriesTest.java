@@ -22,7 +22,7 @@ class StoreRetriesTest {
       import org.springframework.data.jpa.repository.JpaRepository;
       import org.springframework.data.mongodb.core.MongoTemplate;
       import org.springframework.data.mongodb.core.query.*;
-      import org.springframework.transaction.annotation.Transactional;
+      import org.springframework.transaction.support.TransactionTemplate;
       """;
 
   private static final String MEMBERS =
@@ -72,7 +72,8 @@ class StoreRetriesTest {
       long balance(String id) {
         return jdbc.queryForObject("select cents from wallet where id = ?", Long.class, id);
       }
-      @Transactional public void inTransaction(Runnable work) { work.run(); }
+      TransactionTemplate tx;
+      void inTransaction(Runnable work) { tx.executeWithoutResult(status -> work.run()); }
       """;
 
   @TempDir private Path folder;

@@ -7,58 +7,81 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Lets the database decide: a row, and what is to be sent, are inserted once. */
-public final class Repaired implements AutoCloseable {
+/** Commits an insert-if-absent first, and sends whether or not the row was new. */
+public final class Repaired {
 
   private final DataSource database;
-  private final Consumer<String, String> consumer;
 
-  public Repaired(String brokers, String group, DataSource database) {
+  public Repaired(DataSource database) {
     this.database = database;
-    Properties input = new Properties();
-    input.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
-    input.put(ConsumerConfig.GROUP_ID_CONFIG, group);
-    input.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
-    input.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-    input.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-    consumer = new KafkaConsumer<>(input, new StringDeserializer(), new StringDeserializer());
   }
 
-  public void record(String from, Runnable behindCommit, BooleanSupplier running)
+  /** Relays records, and passes the current value to {@code step} between any two steps. */
+  public void relay(
+      String brokers,
+      String group,
+      String from,
+      String to,
+      Consumer<String> step,
+      BooleanSupplier running)
       throws SQLException {
-    consumer.subscribe(List.of(from));
-    try (Connection connection = database.getConnection()) {
-      connection.setAutoCommit(false);
+    Properties input = new Properties();
+    input.put("bootstrap.servers", brokers);
+    input.put("group.id", group);
+    input.put("enable.auto.commit", "false");
+    input.put("isolation.level", "read_committed");
+    input.put("auto.offset.reset", "earliest");
+    input.put("max.poll.records", "1");
+    input.put("fetch.max.wait.ms", "10");
+    Properties output = new Properties();
+    output.put("bootstrap.servers", brokers);
+    output.put("transactional.id", group + "-" + System.getenv("HOSTNAME"));
+    try (var consumer =
+            new KafkaConsumer<>(input, new StringDeserializer(), new StringDeserializer());
+        var producer =
+            new KafkaProducer<>(output, new StringSerializer(), new StringSerializer())) {
+      producer.initTransactions();
+      consumer.subscribe(List.of(from));
       while (running.getAsBoolean()) {
-        ConsumerRecords<String, String> bookings = consumer.poll(Duration.ofMillis(100));
-        for (ConsumerRecord<String, String> booking : bookings) {
-          insert(connection, "insert into stay (guest) values (?)", booking.value());
-          insert(connection, "insert into outbox (guest) values (?)", booking.value());
+        ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(100));
+        if (records.isEmpty()) {
+          continue;
         }
-        connection.commit();
-        behindCommit.run();
-        consumer.commitSync();
+        producer.beginTransaction();
+        for (ConsumerRecord<String, String> record : records) {
+          store(record.value(), step);
+          step.accept(record.value());
+          producer.send(new ProducerRecord<>(to, record.key(), record.value()));
+          step.accept(record.value());
+        }
+        producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
+        records.forEach(record -> step.accept(record.value()));
+        producer.commitTransaction();
+        records.forEach(record -> step.accept(record.value()));
       }
     }
   }
 
-  private static void insert(Connection connection, String sql, String guest) throws SQLException {
-    try (PreparedStatement insert = connection.prepareStatement(sql + " on conflict do nothing")) {
-      insert.setString(1, guest);
+  private void store(String booking, Consumer<String> step) throws SQLException {
+    try (Connection connection = database.getConnection();
+        PreparedStatement insert =
+            connection.prepareStatement(
+                "insert into stay (booking) values (?) on conflict do nothing")) {
+      connection.setAutoCommit(false);
+      insert.setString(1, booking);
       insert.executeUpdate();
+      step.accept(booking);
+      connection.commit();
     }
-  }
-
-  @Override
-  public void close() {
-    consumer.close();
   }
 }

@@ -9,105 +9,80 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.function.BooleanSupplier;
-import java.util.function.UnaryOperator;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Writes commands in the transaction; what reads them calls the gateway. */
-public final class Repaired implements AutoCloseable {
+/** Calls the gateway in the transaction, with a key that identifies the record. */
+public final class Repaired {
 
-  private final Consumer<String, String> consumer;
-  private final Producer<String, String> producer;
+  private final HttpClient http = HttpClient.newHttpClient();
+  private final URI gateway;
 
-  public Repaired(String brokers, String group) {
-    Properties input = new Properties();
-    input.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
-    input.put(ConsumerConfig.GROUP_ID_CONFIG, group);
-    input.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
-    input.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-    input.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-    consumer = new KafkaConsumer<>(input, new StringDeserializer(), new StringDeserializer());
-
-    Properties output = new Properties();
-    output.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
-    output.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, group + "-" + System.getenv("HOSTNAME"));
-    producer = new KafkaProducer<>(output, new StringSerializer(), new StringSerializer());
+  public Repaired(URI gateway) {
+    this.gateway = gateway;
   }
 
+  /** Relays records, and passes the current value to {@code step} between any two steps. */
   public void relay(
-      String from, String to, UnaryOperator<String> conversion, BooleanSupplier running) {
-    producer.initTransactions();
-    consumer.subscribe(List.of(from));
-    while (running.getAsBoolean()) {
-      ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(100));
-      if (records.isEmpty()) {
-        continue;
-      }
-      producer.beginTransaction();
-      try {
-        for (ConsumerRecord<String, String> record : records) {
-          String order = conversion.apply(record.value());
-          producer.send(new ProducerRecord<>(to, record.key(), order));
-        }
-      } catch (IllegalArgumentException e) {
-        producer.abortTransaction();
-        rewind(records);
-        continue;
-      }
-      producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
-      producer.commitTransaction();
-    }
-  }
-
-  private void rewind(ConsumerRecords<String, String> records) {
-    for (TopicPartition partition : records.partitions()) {
-      if (consumer.assignment().contains(partition)) {
-        consumer.seek(partition, records.records(partition).get(0).offset());
-      }
-    }
-  }
-
-  /** Reads the commands and calls the gateway, with a key that is the same at each attempt. */
-  public static void charge(
-      String brokers, String group, String commands, URI gateway, BooleanSupplier running)
+      String brokers,
+      String group,
+      String from,
+      String to,
+      Consumer<String> step,
+      BooleanSupplier running)
       throws IOException, InterruptedException {
     Properties input = new Properties();
-    input.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
-    input.put(ConsumerConfig.GROUP_ID_CONFIG, group + "-charges");
-    input.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
-    input.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-    input.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-    HttpClient http = HttpClient.newHttpClient();
-    try (KafkaConsumer<String, String> consumer =
-        new KafkaConsumer<>(input, new StringDeserializer(), new StringDeserializer())) {
-      consumer.subscribe(List.of(commands));
+    input.put("bootstrap.servers", brokers);
+    input.put("group.id", group);
+    input.put("enable.auto.commit", "false");
+    input.put("isolation.level", "read_committed");
+    input.put("auto.offset.reset", "earliest");
+    input.put("max.poll.records", "1");
+    input.put("fetch.max.wait.ms", "10");
+    Properties output = new Properties();
+    output.put("bootstrap.servers", brokers);
+    output.put("transactional.id", group + "-" + System.getenv("HOSTNAME"));
+    try (var consumer =
+            new KafkaConsumer<>(input, new StringDeserializer(), new StringDeserializer());
+        var producer =
+            new KafkaProducer<>(output, new StringSerializer(), new StringSerializer())) {
+      producer.initTransactions();
+      consumer.subscribe(List.of(from));
       while (running.getAsBoolean()) {
-        for (ConsumerRecord<String, String> command : consumer.poll(Duration.ofMillis(100))) {
-          HttpRequest request =
-              HttpRequest.newBuilder(gateway)
-                  .header("Idempotency-Key", command.key())
-                  .POST(HttpRequest.BodyPublishers.ofString(command.value()))
-                  .build();
-          http.send(request, HttpResponse.BodyHandlers.discarding());
+        ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(100));
+        if (records.isEmpty()) {
+          continue;
         }
-        consumer.commitSync();
+        producer.beginTransaction();
+        for (ConsumerRecord<String, String> record : records) {
+          step.accept(record.value());
+          charge(record);
+          step.accept(record.value());
+          producer.send(new ProducerRecord<>(to, record.key(), record.value()));
+          step.accept(record.value());
+        }
+        producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
+        records.forEach(record -> step.accept(record.value()));
+        producer.commitTransaction();
+        records.forEach(record -> step.accept(record.value()));
       }
     }
   }
 
-  @Override
-  public void close() {
-    producer.close();
-    consumer.close();
+  private void charge(ConsumerRecord<String, String> order)
+      throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(gateway)
+            .header(
+                "Idempotency-Key", order.topic() + "-" + order.partition() + "-" + order.offset())
+            .POST(HttpRequest.BodyPublishers.ofString(order.value()))
+            .build();
+    http.send(request, HttpResponse.BodyHandlers.discarding());
   }
 }

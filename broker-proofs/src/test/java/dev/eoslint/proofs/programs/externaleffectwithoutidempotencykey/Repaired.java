@@ -9,7 +9,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
@@ -23,7 +25,8 @@ public final class Repaired {
     this.carrier = carrier;
   }
 
-  public void follow(String brokers, String group, String topic, BooleanSupplier running)
+  public void follow(
+      String brokers, String group, String topic, Consumer<String> step, BooleanSupplier running)
       throws IOException, InterruptedException {
     Map<String, Object> config =
         Map.of(
@@ -39,18 +42,24 @@ public final class Repaired {
         new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
       consumer.subscribe(List.of(topic));
       while (running.getAsBoolean()) {
-        for (ConsumerRecord<String, String> parcel : consumer.poll(Duration.ofMillis(100))) {
+        ConsumerRecords<String, String> parcels = consumer.poll(Duration.ofMillis(100));
+        for (ConsumerRecord<String, String> parcel : parcels) {
+          step.accept(parcel.value());
           HttpRequest request =
               HttpRequest.newBuilder(carrier)
-                  .header("Idempotency-Key", parcel.key())
+                  .header(
+                      "Idempotency-Key",
+                      parcel.topic() + "-" + parcel.partition() + "-" + parcel.offset())
                   .POST(HttpRequest.BodyPublishers.ofString(parcel.value()))
                   .build();
           HttpResponse<Void> response = http.send(request, HttpResponse.BodyHandlers.discarding());
           if (response.statusCode() != 200) {
             throw new IOException("The carrier answers " + response.statusCode());
           }
+          step.accept(parcel.value());
         }
         consumer.commitSync();
+        parcels.forEach(parcel -> step.accept(parcel.value()));
       }
     }
   }

@@ -1,44 +1,25 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.ir.Annotation;
-import dev.eoslint.analyzer.ir.Annotations;
-import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.facts.TransactionBoundary;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/**
- * A declared transaction: the relational writes inside it commit or roll back together.
- *
- * @param begin the {@code @Transactional} method or the call of a transaction template
- */
-public record UnitOfWork(Site begin) implements Frame.EnclosingScope {
+/** A declared transaction: the relational writes inside it commit or roll back together. */
+public record UnitOfWork(TransactionBoundary begin) {
 
-  private static final String ANNOTATION = "Transactional";
-
+  /** A transaction of an unknown manager counts as one of the database, or joins the open one. */
   public static Optional<UnitOfWork> around(Frame frame) {
-    Optional<UnitOfWork> open =
-        frame.scopes().stream()
-            .filter(UnitOfWork.class::isInstance)
-            .map(UnitOfWork.class::cast)
-            .findFirst();
-    for (MethodSymbol method : frame.entered()) {
-      Optional<Annotation> declared =
-          Stream.concat(
-                  method.declaration().annotations().stream(),
-                  method.owner().declaration().annotations().stream())
-              .filter(annotation -> annotation.simpleName().equals(ANNOTATION))
-              .findFirst()
-              .filter(annotation -> !Annotations.isTrue(annotation, "readOnly"));
-      if (declared.isPresent() && (open.isEmpty() || requiresNew(declared.get()))) {
-        open = Optional.of(new UnitOfWork(method.declaration().nameSite()));
+    Optional<TransactionBoundary> open = Optional.empty();
+    for (Frame.EnclosingScope scope : frame.scopes()) {
+      if (scope instanceof TransactionBoundary boundary) {
+        open =
+            switch (boundary.kind()) {
+              case DATABASE -> Optional.of(boundary);
+              case UNKNOWN -> Optional.of(open.orElse(boundary));
+              case SUSPENDED, COMPLETED -> Optional.empty();
+            };
       }
     }
-    return open;
-  }
-
-  private static boolean requiresNew(Annotation transactional) {
-    return Annotations.strings(transactional, "propagation", "value").contains("REQUIRES_NEW");
+    return open.map(UnitOfWork::new);
   }
 }

@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.persistence.EntityMapping.Identifier;
 import dev.eoslint.analyzer.ir.Annotation;
-import dev.eoslint.analyzer.ir.Annotations;
+import dev.eoslint.analyzer.ir.AnnotationMembers;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.FailureDomain;
@@ -47,7 +47,7 @@ public final class EntityMappings {
             symbol ->
                 Stream.of("Table", "Entity")
                     .flatMap(name -> symbol.declaration().annotation(name).stream()))
-        .forEach(table -> names.addAll(Annotations.strings(table, "name", "value")));
+        .forEach(table -> names.addAll(AnnotationMembers.strings(table, "name", "value")));
     return new Store(domain, List.copyOf(names));
   }
 

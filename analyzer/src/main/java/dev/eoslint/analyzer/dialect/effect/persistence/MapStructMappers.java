@@ -8,7 +8,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.ir.Annotation;
-import dev.eoslint.analyzer.ir.Annotations;
+import dev.eoslint.analyzer.ir.AnnotationMembers;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -123,7 +123,7 @@ public final class MapStructMappers implements LibrarySemantics {
       for (Variable field : owner.declaration().fields()) {
         Optional<Annotation> mapping = mappingOf(field.name(), method);
         if (mapping
-            .map(each -> Annotations.isTrue(each, "ignore"))
+            .map(each -> AnnotationMembers.isTrue(each, "ignore"))
             .orElseGet(() -> !mayHaveSource(field.name(), method))) {
           field
               .initialiser()
@@ -147,13 +147,13 @@ public final class MapStructMappers implements LibrarySemantics {
         .flatMap(
             annotation ->
                 Stream.concat(
-                    Stream.of(annotation), Annotations.nested(annotation, "value").stream()))
-        .filter(mapping -> Annotations.strings(mapping, "target").contains(property))
+                    Stream.of(annotation), AnnotationMembers.nested(annotation, "value").stream()))
+        .filter(mapping -> AnnotationMembers.strings(mapping, "target").contains(property))
         .findFirst();
   }
 
   private static Optional<AbstractValue> random(Annotation mapping) {
-    return Annotations.strings(mapping, "expression").stream()
+    return AnnotationMembers.strings(mapping, "expression").stream()
         .filter(code -> code.contains("randomUUID()") && !code.contains("?"))
         .findFirst()
         .map(

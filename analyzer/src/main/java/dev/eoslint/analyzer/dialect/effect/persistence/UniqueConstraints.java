@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.ir.Annotation;
-import dev.eoslint.analyzer.ir.Annotations;
+import dev.eoslint.analyzer.ir.AnnotationMembers;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
@@ -34,7 +34,8 @@ final class UniqueConstraints {
                 annotation ->
                     Stream.concat(
                         Stream.of(annotation),
-                        Annotations.nested(annotation, "uniqueConstraints", "indexes", "value")
+                        AnnotationMembers.nested(
+                            annotation, "uniqueConstraints", "indexes", "value")
                             .stream()))
             .filter(UniqueConstraints::isUnique)
             .map(constraint -> fieldsOf(constraint, fields));
@@ -46,12 +47,12 @@ final class UniqueConstraints {
   private static boolean isUnique(Annotation annotation) {
     return annotation.simpleName().equals("NaturalId")
         || annotation.simpleName().equals("UniqueConstraint")
-        || Annotations.isTrue(annotation, "unique");
+        || AnnotationMembers.isTrue(annotation, "unique");
   }
 
   private static List<String> fieldsOf(Annotation constraint, List<Variable> fields) {
     Set<String> columns =
-        Annotations.strings(constraint, "columnNames", "columnList", "def").stream()
+        AnnotationMembers.strings(constraint, "columnNames", "columnList", "def").stream()
             .flatMap(SEPARATOR::splitAsStream)
             .map(UniqueConstraints::normalised)
             .collect(Collectors.toSet());
@@ -66,7 +67,7 @@ final class UniqueConstraints {
     return Stream.concat(
         Stream.of(field.name()),
         field.annotations().stream()
-            .flatMap(column -> Annotations.strings(column, "name").stream()));
+            .flatMap(column -> AnnotationMembers.strings(column, "name").stream()));
   }
 
   private static String normalised(String column) {

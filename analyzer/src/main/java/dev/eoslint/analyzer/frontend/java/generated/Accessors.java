@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.frontend.java.generated;
 
 import dev.eoslint.analyzer.ir.Annotation;
-import dev.eoslint.analyzer.ir.Annotations;
+import dev.eoslint.analyzer.ir.AnnotationMembers;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
@@ -52,9 +52,9 @@ final class Accessors {
         names
             .find(field.annotations(), "Accessors")
             .or(() -> names.find(type.annotations(), "Accessors"));
-    boolean fluent = accessors.filter(each -> Annotations.isTrue(each, "fluent")).isPresent();
+    boolean fluent = accessors.filter(each -> AnnotationMembers.isTrue(each, "fluent")).isPresent();
     boolean chain =
-        fluent || accessors.filter(each -> Annotations.isTrue(each, "chain")).isPresent();
+        fluent || accessors.filter(each -> AnnotationMembers.isTrue(each, "chain")).isPresent();
     return new Style(fluent, chain);
   }
 

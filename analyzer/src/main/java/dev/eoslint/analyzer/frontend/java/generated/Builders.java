@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.frontend.java.generated;
 
 import dev.eoslint.analyzer.ir.Annotation;
-import dev.eoslint.analyzer.ir.Annotations;
+import dev.eoslint.analyzer.ir.AnnotationMembers;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
@@ -72,7 +72,7 @@ final class Builders {
     }
 
     String option(String member, String otherwise) {
-      return Annotations.strings(annotation, member).stream()
+      return AnnotationMembers.strings(annotation, member).stream()
           .filter(text -> !text.isEmpty())
           .findFirst()
           .orElse(otherwise);
@@ -172,7 +172,7 @@ final class Builders {
             request.builder(),
             List.of(code.giveBack(builder))));
     // Inherited fields are in another file, and a copy without them would look like a new entity.
-    if (Annotations.isTrue(request.annotation(), "toBuilder") && !request.isSuperBuilder()) {
+    if (AnnotationMembers.isTrue(request.annotation(), "toBuilder") && !request.isSuperBuilder()) {
       for (Variable property : request.properties()) {
         builder =
             code.call(
@@ -218,7 +218,7 @@ final class Builders {
         .flatMap(
             singular ->
                 Stream.concat(
-                        Annotations.strings(singular, "value").stream(),
+                        AnnotationMembers.strings(singular, "value").stream(),
                         Stream.of(
                             plural
                                 .replaceFirst("ies$", "y")

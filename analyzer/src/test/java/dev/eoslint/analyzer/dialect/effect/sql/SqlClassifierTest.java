@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.effect.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import java.util.List;
 import org.junit.jupiter.api.Test;

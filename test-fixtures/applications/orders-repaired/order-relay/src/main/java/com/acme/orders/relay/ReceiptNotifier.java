@@ -48,7 +48,7 @@ final class ReceiptNotifier implements Runnable {
     HttpRequest message =
         HttpRequest.newBuilder(messages)
             .header("Content-Type", "application/json")
-            .header("Idempotency-Key", payment.key())
+            .header("Idempotency-Key", payment.topic() + "-" + payment.partition() + "-" + payment.offset())
             .POST(BodyPublishers.ofString(payment.value()))
             .build();
     http.send(message, BodyHandlers.discarding());

@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** What is to be sent stands in the outbox; a relay publishes it. */
+/** Both rows are keyed by the order, so a retry adds neither. */
 final class OutboxWriter {
 
   private final DataSource database;
@@ -52,8 +52,8 @@ final class OutboxWriter {
         producer.beginTransaction();
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (ConsumerRecord<String, String> order : records) {
-          insert(connection, "insert into mill_order (number, flour) values (?, ?)", order);
-          insert(connection, "insert into outbox (aggregate, payload) values (?, ?)", order);
+          insert(connection, "insert into mill_order (number, flour) values (?, ?) on conflict do nothing", order);
+          insert(connection, "insert into outbox (aggregate, payload) values (?, ?) on conflict do nothing", order);
           producer.send(new ProducerRecord<>("seen-orders", order.key(), ""));
           offsets.put(
               new TopicPartition(order.topic(), order.partition()),

@@ -19,7 +19,7 @@ public class OfferListener {
     @KafkaListener(topics = "offers")
     public void on(String event) {
         outbox.with().uniqueRequestId(event).schedule(OfferMail.class).send(event);
-        jdbc.update("INSERT INTO mail_outbox (id, text) VALUES (nextval('outbox_seq'), ?)", event);
+        jdbc.update("INSERT INTO mail_outbox (id, text) VALUES (?, ?) ON CONFLICT DO NOTHING", event, event);
         rows.save(new OutboxRow(event));
         kafka.send("offers-accepted", event);
     }

@@ -2,4 +2,4 @@ package com.brookfield.offers;
 
 import org.springframework.data.jpa.repository.JpaRepository;
 
-public interface OutboxRepository extends JpaRepository<OutboxRow, Long> {}
+public interface OutboxRepository extends JpaRepository<OutboxRow, String> {}

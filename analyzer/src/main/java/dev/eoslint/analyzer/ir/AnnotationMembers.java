@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Reads the members of annotations as they are written, without resolving constants. */
-public final class Annotations {
+public final class AnnotationMembers {
 
-  private Annotations() {}
+  private AnnotationMembers() {}
 
   public static boolean isTrue(Annotation annotation, String member) {
     return strings(annotation, member).contains("true");
@@ -16,7 +16,7 @@ public final class Annotations {
 
   /** Returns the literals of the members; a constant is given by its simple name. */
   public static List<String> strings(Annotation annotation, String... members) {
-    return elements(annotation, members).flatMap(Annotations::string).toList();
+    return elements(annotation, members).flatMap(AnnotationMembers::string).toList();
   }
 
   /** Returns the annotations that the members hold. */

@@ -1,0 +1,68 @@
+package dev.eoslint.proofs;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+
+/** Crashes a program at step n of record n, and restarts it, so that every step fails once. */
+final class CrashAtEveryStep {
+
+  /** A program that passes the current value to {@code step} between any two of its steps. */
+  @FunctionalInterface
+  interface Program {
+    void run(
+        String brokers,
+        String group,
+        String from,
+        String to,
+        Consumer<String> step,
+        BooleanSupplier running)
+        throws Exception;
+  }
+
+  private static final String CRASH = "injected crash";
+
+  private final List<String> records;
+  private final Map<String, Integer> stepsTaken = new HashMap<>();
+
+  CrashAtEveryStep(int steps) {
+    records = IntStream.rangeClosed(1, steps).mapToObj(number -> "r" + number).toList();
+  }
+
+  List<String> records() {
+    return records;
+  }
+
+  /** Runs {@code program} until it has consumed all records, and returns its committed output. */
+  List<String> run(Broker broker, String name, Program program) {
+    stepsTaken.clear();
+    Stage stage = Stage.of(broker, name, records.toArray(String[]::new));
+    ThrowingCallable start =
+        () ->
+            program.run(
+                stage.brokers(),
+                stage.group().name(),
+                stage.input().name(),
+                stage.output().name(),
+                this::step,
+                stage.before(records.size()));
+    for (String record : records) {
+      assertThatThrownBy(start).hasMessage(CRASH + " at " + record);
+    }
+    assertThatCode(start).doesNotThrowAnyException();
+    return stage.output().committed();
+  }
+
+  private void step(String record) {
+    if (stepsTaken.merge(record, 1, Integer::sum) == records.indexOf(record) + 1) {
+      throw new IllegalStateException(CRASH + " at " + record);
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package dev.eoslint.proofs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.proofs.programs.duplicatecheckskipssend.Repaired;
+import dev.eoslint.proofs.programs.duplicatecheckskipssend.Wrong;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(BrokerExtension.class)
+final class DuplicateCheckSkipsSendTest {
+
+  @Test
+  void aCrashBetweenTheTwoCommitsLosesTheOutput(Broker broker) throws SQLException {
+    CrashAtEveryStep crashes = new CrashAtEveryStep(6);
+    try (Database wrong = till("skipping");
+        Database repaired = till("sending")) {
+      List<String> incomplete =
+          crashes.run(broker, "duplicate-check-skips-send.wrong", new Wrong(wrong.source())::relay);
+      List<String> complete =
+          crashes.run(
+              broker,
+              "duplicate-check-skips-send.repaired",
+              new Repaired(repaired.source())::relay);
+
+      assertThat(incomplete).containsExactly("r1", "r2", "r6");
+      assertThat(wrong.query("select fares from till")).containsExactly("6");
+      assertThat(complete).isEqualTo(crashes.records());
+      assertThat(repaired.query("select fares from till")).containsExactly("6");
+      new Proof("duplicate-check-skips-send", Wrong.class, Repaired.class)
+          .observed(
+              "six records each met a crash at a different step; all were booked once, but the"
+                  + " output held only "
+                  + Text.of(incomplete),
+              "all were booked once, and the output held " + Text.of(complete));
+    }
+  }
+
+  private static Database till(String name) throws SQLException {
+    return new Database(
+        name,
+        "create table trip (id varchar primary key)",
+        "create table till (fares int)",
+        "insert into till values (0)");
+  }
+}

@@ -1,0 +1,95 @@
+package dev.eoslint.proofs.programs.duplicatecheckskipssend;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Properties;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** Skips a trip that is already booked, and with it the send. */
+public final class Wrong {
+
+  private final DataSource database;
+
+  public Wrong(DataSource database) {
+    this.database = database;
+  }
+
+  /** Relays records, and passes the current value to {@code step} between any two steps. */
+  public void relay(
+      String brokers,
+      String group,
+      String from,
+      String to,
+      Consumer<String> step,
+      BooleanSupplier running)
+      throws SQLException {
+    Properties input = new Properties();
+    input.put("bootstrap.servers", brokers);
+    input.put("group.id", group);
+    input.put("enable.auto.commit", "false");
+    input.put("isolation.level", "read_committed");
+    input.put("auto.offset.reset", "earliest");
+    input.put("max.poll.records", "1");
+    input.put("fetch.max.wait.ms", "10");
+    Properties output = new Properties();
+    output.put("bootstrap.servers", brokers);
+    output.put("transactional.id", group + "-" + System.getenv("HOSTNAME"));
+    try (var consumer =
+            new KafkaConsumer<>(input, new StringDeserializer(), new StringDeserializer());
+        var producer =
+            new KafkaProducer<>(output, new StringSerializer(), new StringSerializer())) {
+      producer.initTransactions();
+      consumer.subscribe(List.of(from));
+      while (running.getAsBoolean()) {
+        ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(100));
+        if (records.isEmpty()) {
+          continue;
+        }
+        producer.beginTransaction();
+        for (ConsumerRecord<String, String> record : records) {
+          if (!bookOnce(record.value(), step)) {
+            continue;
+          }
+          step.accept(record.value());
+          producer.send(new ProducerRecord<>(to, record.key(), record.value()));
+          step.accept(record.value());
+        }
+        producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
+        records.forEach(record -> step.accept(record.value()));
+        producer.commitTransaction();
+        records.forEach(record -> step.accept(record.value()));
+      }
+    }
+  }
+
+  /** Returns whether the trip was new. */
+  private boolean bookOnce(String trip, Consumer<String> step) throws SQLException {
+    try (Connection connection = database.getConnection();
+        PreparedStatement mark =
+            connection.prepareStatement("insert into trip (id) values (?) on conflict do nothing");
+        PreparedStatement book = connection.prepareStatement("update till set fares = fares + 1")) {
+      connection.setAutoCommit(false);
+      mark.setString(1, trip);
+      if (mark.executeUpdate() == 0) {
+        return false;
+      }
+      step.accept(trip);
+      book.executeUpdate();
+      step.accept(trip);
+      connection.commit();
+      return true;
+    }
+  }
+}
