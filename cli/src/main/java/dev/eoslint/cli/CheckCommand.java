@@ -122,7 +122,9 @@ final class CheckCommand implements Command {
         return given.toRealPath();
       }
     } catch (IOException | InvalidPathException unusable) {
-      throw new UsageException("The path '%s' cannot be read.".formatted(path));
+      // The JVM has already replaced the characters that the locale cannot express.
+      String hint = path.contains("\uFFFD") ? " Use a UTF-8 locale, such as LC_ALL=C.UTF-8." : "";
+      throw new UsageException("The path '%s' cannot be read.%s".formatted(path, hint));
     }
     throw new UsageException("There is no file or folder '%s'.%s".formatted(path, command(path)));
   }

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -97,6 +98,6 @@ final class BuildAnalysis {
   private Optional<BuildModule> reporterOf(Site site) {
     return site.file().equals(".")
         ? reactor.firstReporter()
-        : reactor.reporterOf(result.root().resolve(site.file()).normalize());
+        : reactor.reporterOf(FileNames.resolve(result.root(), site.file()).normalize());
   }
 }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.source.Notice;
+import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -179,9 +180,13 @@ public final class ConsoleReport implements Report {
     }
 
     private String position(Site site) {
-      Path file = result.root().resolve(site.file()).toAbsolutePath().normalize();
+      Path file = FileNames.resolve(result.root(), site.file()).toAbsolutePath().normalize();
       Path shown = file.startsWith(workingFolder) ? workingFolder.relativize(file) : file;
-      return Printable.path(shown.toString()) + ":" + site.startLine() + ":" + site.startColumn();
+      return Printable.path(FileNames.toString(shown))
+          + ":"
+          + site.startLine()
+          + ":"
+          + site.startColumn();
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.source.Notice;
+import dev.eoslint.analyzer.source.path.FileNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +71,9 @@ public final class MavenConsoleLines {
   }
 
   private String position(Site site) {
-    String file = result.root().resolve(site.file()).toAbsolutePath().normalize().toString();
+    String file =
+        FileNames.toString(
+            FileNames.resolve(result.root(), site.file()).toAbsolutePath().normalize());
     return Printable.oneLine(file) + ":[" + site.startLine() + "," + site.startColumn() + "]";
   }
 }

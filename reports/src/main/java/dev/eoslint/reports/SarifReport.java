@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RuleDescription;
+import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -146,7 +147,9 @@ public final class SarifReport implements Report {
     }
     StringBuilder prefix = new StringBuilder();
     if (!root.equals(repository)) {
-      repository.relativize(root).forEach(folder -> prefix.append(folder).append('/'));
+      repository
+          .relativize(root)
+          .forEach(folder -> prefix.append(FileNames.toString(folder)).append('/'));
     }
     return prefix.toString();
   }
