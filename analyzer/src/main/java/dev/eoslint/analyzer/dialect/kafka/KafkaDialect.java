@@ -26,6 +26,7 @@ public final class KafkaDialect implements Dialect {
             "min.insync.replicas"),
         /* source= */ List.of(
             "org.apache.kafka.clients",
+            "module kafka.clients",
             "beginTransaction",
             "sendOffsetsToTransaction",
             "transactional.id",

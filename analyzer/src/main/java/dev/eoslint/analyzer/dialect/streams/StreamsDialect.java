@@ -13,7 +13,8 @@ public final class StreamsDialect implements Dialect {
   public Triggers triggers() {
     return new Triggers(
         /* configuration= */ List.of("processing.guarantee", "application.id"),
-        /* source= */ List.of("org.apache.kafka.streams", "processing.guarantee"),
+        /* source= */ List.of(
+            "org.apache.kafka.streams", "module kafka.streams", "processing.guarantee"),
         /* clients= */ List.of(
             "KafkaStreams", "StreamsConfig", "StreamsBuilder", "Topology", "KStream", "KTable"),
         /* hints= */ List.of("processing.guarantee", "PROCESSING_GUARANTEE_CONFIG"));

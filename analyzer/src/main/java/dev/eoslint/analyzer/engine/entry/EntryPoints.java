@@ -120,6 +120,9 @@ public final class EntryPoints {
 
   /** Returns whether a program starts with {@code method}. */
   public static boolean isMain(MethodSymbol method) {
-    return method.declaration().name().equals("main") && method.declaration().isStatic();
+    // The launcher prefers main(String[]) to main().
+    return method.declaration().isMain()
+        && (!method.declaration().parameters().isEmpty()
+            || method.owner().declaration().methods("main", 1).stream().noneMatch(Method::isMain));
   }
 }

@@ -1,0 +1,24 @@
+package com.acme;
+
+import module java.base;
+import module kafka.clients;
+
+public final class Feed {
+  private final Producer<String, String> producer;
+
+  public Feed() {
+    Map<String, Object> config = new HashMap<>();
+    config.put("bootstrap.servers", "kafka:9092");
+    config.put("enable.idempotence", "true");
+    config.put(ProducerConfig.ACKS_CONFIG, "1"); // expect: idempotence-config-conflict
+    this(config);
+  }
+
+  private Feed(Map<String, Object> config) {
+    producer = new KafkaProducer<>(config);
+  }
+
+  public void close() {
+    producer.close();
+  }
+}
