@@ -36,6 +36,14 @@ final class HostileConfigurationTest {
     project.assertProblemBesideIsFound();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {4 << 20, 9 << 20})
+  void largeYaml(int size) throws IOException {
+    project.write("src/main/resources/application.yml", "spring.kafka.a: " + "b".repeat(size));
+
+    project.assertIncomplete("src/main/resources/application.yml", "larger than 3 MiB");
+  }
+
   @Test
   void yamlThatContainsItself() throws IOException {
     project.write(

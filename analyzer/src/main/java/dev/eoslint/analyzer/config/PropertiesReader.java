@@ -28,6 +28,10 @@ final class PropertiesReader implements ConfigReader {
 
   @Override
   public ConfigFile read(SourceText text) {
+    return ReadBudget.read(text, budget -> read(text, budget));
+  }
+
+  private ConfigFile read(SourceText text, ReadBudget budget) {
     PropertiesScanner scanner = new PropertiesScanner(text.content());
     DocumentCollector documents = new DocumentCollector(text.path());
     List<Notice> notices = new ArrayList<>();
@@ -38,6 +42,7 @@ final class PropertiesReader implements ConfigReader {
         }
         continue;
       }
+      budget.addNodes(2);
       PropertiesScanner.Token key = scanner.key();
       PropertiesScanner.Token value = scanner.value();
       noteMalformedEscape(key, text, notices);

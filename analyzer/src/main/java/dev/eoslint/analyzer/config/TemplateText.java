@@ -60,11 +60,15 @@ final class TemplateText {
   private static List<Expression> expressions(String content) {
     List<Expression> expressions = new ArrayList<>();
     Matcher filteredName = FILTERED_NAME.matcher(content).useTransparentBounds(true);
+    int commentEnd = content.indexOf("*/");
     int index = 0;
     while (index < content.length()) {
+      if (commentEnd >= 0 && commentEnd < index) {
+        commentEnd = content.indexOf("*/", index);
+      }
       int end = index;
       if (content.charAt(index) == '{') {
-        end = endOfExpression(content, index);
+        end = endOfExpression(content, index, commentEnd);
       } else if (content.charAt(index) == '@'
           && filteredName.region(index, content.length()).lookingAt()) {
         end = filteredName.end();
@@ -78,10 +82,17 @@ final class TemplateText {
     return expressions;
   }
 
-  /** Returns the offset after the expression that starts here; {@code start} if none does. */
-  private static int endOfExpression(String content, int start) {
+  /**
+   * Returns the offset after the expression that starts here; {@code start} if none does.
+   *
+   * @param commentEnd offset of the next end of a comment, negative if there is none
+   */
+  private static int endOfExpression(String content, int start, int commentEnd) {
     if (content.startsWith("{{", start)) {
-      int from = endOfComment(content, start);
+      int from =
+          COMMENT_START.matcher(content).region(start, content.length()).lookingAt()
+              ? commentEnd
+              : start;
       int end = endOf(content, start, Math.max(from, start + 2), "}}");
       return end > start && content.startsWith("{{{", start) && content.startsWith("}", end)
           ? end + 1
@@ -94,21 +105,17 @@ final class TemplateText {
     return startsLine ? endOf(content, start, start + 2, "#}") : start;
   }
 
-  /**
-   * Returns the offset of the end of the comment that an expression consists of, else its start.
-   */
-  private static int endOfComment(String content, int start) {
-    if (!COMMENT_START.matcher(content).region(start, content.length()).lookingAt()) {
-      return start;
-    }
-    return Math.max(start, content.indexOf("*/", start));
-  }
-
   private static int endOf(String content, int start, int from, String closing) {
-    String reach = content.substring(start, Math.min(from + MAXIMUM_LENGTH, content.length()));
-    int end = reach.indexOf(closing, from - start);
-    int nested = reach.indexOf(reach.substring(0, 2), from - start + 1);
-    return end < 0 || (nested >= 0 && nested < end) ? start : start + end + closing.length();
+    int limit = Math.min(from + MAXIMUM_LENGTH, content.length());
+    for (int index = from; index < limit; index++) {
+      if (content.startsWith(closing, index)) {
+        return index + closing.length();
+      }
+      if (index > from && content.regionMatches(index, content, start, 2)) {
+        return start;
+      }
+    }
+    return start;
   }
 
   private static boolean isBlankBefore(String content, int offset) {

@@ -35,6 +35,7 @@ final class YamlComposer {
 
   private final String chunk;
   private final int chunkStart;
+  private final ReadBudget budget;
   private final int[] offsetsOfCodePoints;
   private final Iterator<Event> events;
   private final Map<String, Optional<YamlNode>> anchors = new HashMap<>();
@@ -45,7 +46,8 @@ final class YamlComposer {
    * @param chunk one or more whole documents
    * @param chunkStart offset of the chunk in the text, added to all offsets
    */
-  YamlComposer(String chunk, int chunkStart) {
+  YamlComposer(String chunk, int chunkStart, ReadBudget budget) {
+    this.budget = budget;
     this.chunk = chunk;
     this.chunkStart = chunkStart;
     this.offsetsOfCodePoints = offsetsOfCodePoints(chunk);
@@ -95,6 +97,7 @@ final class YamlComposer {
   }
 
   private YamlNode node(Event event, int depth) throws UnreadableYamlException {
+    budget.addNodes(1);
     int start = offset(event.getStartMark());
     if (depth > MAXIMUM_DEPTH) {
       throw new UnreadableYamlException(

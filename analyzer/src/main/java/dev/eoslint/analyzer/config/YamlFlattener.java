@@ -24,11 +24,13 @@ final class YamlFlattener {
 
   private final SourceText text;
   private final TemplateText template;
+  private final ReadBudget budget;
   private final List<ConfigEntry> entries = new ArrayList<>();
   private int aliasDepth;
   private int aliasedNodes;
 
-  YamlFlattener(SourceText text, TemplateText template) {
+  YamlFlattener(SourceText text, TemplateText template, ReadBudget budget) {
+    this.budget = budget;
     this.text = text;
     this.template = template;
   }
@@ -47,6 +49,8 @@ final class YamlFlattener {
 
   private void flatten(String path, Optional<YamlNode> key, YamlNode node, YamlNode shown)
       throws UnreadableYamlException {
+    budget.addFlatText(path);
+    budget.addNodes(aliasDepth > 0 ? 1 : 0);
     if (aliasDepth > 0 && ++aliasedNodes > MAXIMUM_ALIASED_NODES) {
       throw new UnreadableYamlException(
           shown.start(), "aliases expand to more than %d nodes".formatted(MAXIMUM_ALIASED_NODES));
@@ -149,6 +153,7 @@ final class YamlFlattener {
 
   private void add(
       String path, Optional<YamlNode> key, String value, ValueStyle style, YamlNode shown) {
+    budget.addFlatText(value);
     Site valueSite = text.site(shown.start(), shown.end());
     Site keySite = key.map(node -> text.site(node.start(), node.end())).orElse(valueSite);
     entries.add(new ConfigEntry(path, value, keySite, valueSite, style));

@@ -32,12 +32,16 @@ final class YamlReader implements ConfigReader {
 
   @Override
   public ConfigFile read(SourceText text) {
+    return ReadBudget.read(text, budget -> read(text, budget));
+  }
+
+  private ConfigFile read(SourceText text, ReadBudget budget) {
     String content = json ? text.content().replace('\t', ' ') : text.content();
     TemplateText template = TemplateText.of(content);
     List<ConfigDocument> documents = new ArrayList<>();
     List<Notice> notices = new ArrayList<>();
-    for (Chunk chunk : chunks(template.masked())) {
-      readChunk(chunk, text, template, documents, notices);
+    for (Chunk chunk : chunks(template.masked(), budget)) {
+      readChunk(chunk, text, template, budget, documents, notices);
     }
     return new ConfigFile(documents, notices);
   }
@@ -46,13 +50,14 @@ final class YamlReader implements ConfigReader {
       Chunk chunk,
       SourceText text,
       TemplateText template,
+      ReadBudget budget,
       List<ConfigDocument> documents,
       List<Notice> notices) {
     String content = chunk.content();
     for (int attempt = 0; attempt <= MAXIMUM_SPOILT_LINES; attempt++) {
       int before = documents.size();
       Optional<UnreadableYamlException> failure =
-          readDocuments(content, chunk.start(), text, template, documents);
+          readDocuments(content, chunk.start(), text, template, budget, documents);
       if (failure.isEmpty()) {
         return;
       }
@@ -75,12 +80,13 @@ final class YamlReader implements ConfigReader {
       int start,
       SourceText text,
       TemplateText template,
+      ReadBudget budget,
       List<ConfigDocument> documents) {
-    YamlComposer composer = new YamlComposer(content, start);
+    YamlComposer composer = new YamlComposer(content, start, budget);
     try {
       Optional<YamlNode> root = composer.next();
       while (root.isPresent()) {
-        List<ConfigEntry> entries = new YamlFlattener(text, template).flatten(root.get());
+        List<ConfigEntry> entries = new YamlFlattener(text, template, budget).flatten(root.get());
         if (!entries.isEmpty()) {
           documents.add(new ConfigDocument(text.path(), documents.size(), entries));
         }
@@ -109,7 +115,7 @@ final class YamlReader implements ConfigReader {
   }
 
   /** Splits a text at its document markers, which YAML knows in the first column only. */
-  private static List<Chunk> chunks(String content) {
+  private static List<Chunk> chunks(String content, ReadBudget budget) {
     List<Chunk> chunks = new ArrayList<>();
     int chunkStart = 0;
     boolean onlyDirectives = true;
@@ -121,6 +127,7 @@ final class YamlReader implements ConfigReader {
       }
       String line = content.substring(lineStart, lineEnd);
       if (isDocumentMarker(line)) {
+        budget.addNodes(1);
         if (!onlyDirectives) {
           chunks.add(new Chunk(content.substring(chunkStart, lineStart), chunkStart));
           chunkStart = lineStart;

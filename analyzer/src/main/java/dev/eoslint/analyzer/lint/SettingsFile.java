@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.source.SourceText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +15,8 @@ import java.util.Optional;
 public final class SettingsFile {
 
   /** What the file can be called; of several in one folder the first counts. */
-  public static final List<String> NAMES = List.of(".eoslint.yml", "eoslint.yml");
+  public static final List<String> NAMES =
+      List.of(".eoslint.yml", "eoslint.yml", ".eoslint.yaml", "eoslint.yaml");
 
   private SettingsFile() {}
 
@@ -43,7 +43,7 @@ public final class SettingsFile {
    * @throws SettingsException when the file cannot be read or says something unknown
    */
   public static LintSettings read(Path file, RuleCatalogue catalogue) throws SettingsException {
-    SourceText text = new SourceText(file.toString(), content(file));
+    SourceText text = text(file);
     ConfigFile parsed = ConfigReaders.yaml().read(text);
     if (!parsed.notices().isEmpty()) {
       throw new SettingsException(
@@ -56,12 +56,11 @@ public final class SettingsFile {
     return new SettingsReader(text, catalogue).read(entries);
   }
 
-  private static String content(Path file) throws SettingsException {
+  private static SourceText text(Path file) throws SettingsException {
     try {
-      return Files.readString(file, StandardCharsets.UTF_8);
+      return SourceText.read(file);
     } catch (IOException unreadable) {
-      throw new SettingsException(
-          List.of(file + ": The settings file cannot be read as UTF-8 text."));
+      throw new SettingsException(List.of(file + ": The settings file cannot be read."));
     }
   }
 }

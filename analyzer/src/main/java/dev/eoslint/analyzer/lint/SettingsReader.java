@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -194,7 +195,8 @@ final class SettingsReader {
     return question.isEmpty() ? " Allowed: %s.".formatted(String.join(", ", words)) : question;
   }
 
-  private static Optional<Boolean> truth(String word) {
+  private static Optional<Boolean> truth(String written) {
+    String word = written.toLowerCase(Locale.ROOT);
     return TRUTH_VALUES.contains(word) ? Optional.of(word.equals("true")) : Optional.empty();
   }
 

@@ -17,11 +17,13 @@ final class Notices {
   static final String FILE_UNREADABLE = "The file could not be read.";
   static final String IGNORE_FILE_UNREADABLE =
       "The file could not be read: what it ignores was analysed too.";
-  static final String TOO_LARGE =
-      "The file is larger than " + (SourceTree.MAXIMAL_SIZE >> 20) + " MiB and was not analysed.";
   static final String GUESSED_ENCODING = "The file is not valid UTF-8 and was read as ISO-8859-1.";
 
   private final NavigableSet<Notice> notices = new ConcurrentSkipListSet<>();
+
+  static String tooLarge(int limit) {
+    return "The file is larger than " + (limit >> 20) + " MiB and was not analysed.";
+  }
 
   /** Tells that something that may matter is not analysed. */
   void incomplete(String path, String message) {

@@ -1,6 +1,12 @@
 package dev.eoslint.analyzer.source;
 
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.index.FileBuffer;
+import dev.eoslint.analyzer.source.index.FileBytes;
+import dev.eoslint.analyzer.source.path.FileNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +32,12 @@ public final class SourceText {
   public SourceText(String path, String content) {
     this.path = path;
     this.content = content;
+  }
+
+  /** Reads a file outside a {@link SourceTree}, with the same encodings and size limit. */
+  public static SourceText read(Path file) throws IOException {
+    FileBytes bytes = new FileBuffer().read(file, Files.size(file), SourceTree.MAXIMAL_SIZE);
+    return new SourceText(FileNames.toString(file), DecodedText.of(bytes).content());
   }
 
   /** Returns the path relative to the root of the tree. */

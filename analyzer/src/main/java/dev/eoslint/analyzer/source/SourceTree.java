@@ -198,6 +198,11 @@ public final class SourceTree {
     return wordIndex.filesPerhapsContaining(word);
   }
 
+  /** Records that a reader refused a file, with a full sentence that says why. */
+  public void refuse(SourceFile file, String reason) {
+    notices.incomplete(file.path(), reason);
+  }
+
   /** Returns what reading has to tell so far, in the natural order of notices. */
   public List<Notice> notices() {
     return notices.sorted();

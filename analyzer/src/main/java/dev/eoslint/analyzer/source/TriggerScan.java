@@ -14,6 +14,9 @@ import java.util.Optional;
 /** Reads found files once and tells which of them can matter, and the words of Java files. */
 final class TriggerScan {
 
+  static final int MAX_JAVA_SIZE = 4 << 20;
+  private static final int MAX_SCRIPT_SIZE = 1 << 20;
+  private static final int SIGNATURE_LENGTH = 4;
   private static final int CHUNK = 1 << 20;
 
   /** How much of a file that is too large to be analysed is searched: what is larger is data. */
@@ -37,20 +40,17 @@ final class TriggerScan {
 
   private Optional<ScannedFile> read(FoundFile found, FileBuffer buffer) {
     try {
-      if (found.size() > SourceTree.MAXIMAL_SIZE) {
-        rejectLarge(found);
-        return Optional.empty();
+      if (found.size() > maxSize(found.kind())) {
+        return rejectLarge(found);
       }
       FileBytes content = buffer.read(found.location(), found.size(), SourceTree.MAXIMAL_SIZE);
-      if (content.binary()) {
+      if (isBinary(content, found.kind())) {
         return Optional.empty();
       }
       FileBytes searched = content.withAsciiBytes();
       boolean matters =
           triggerWords.matcher(found.kind()).matches(searched.bytes(), searched.length());
-      SourceFile file =
-          new SourceFile(
-              found.path().toString(), found.location(), found.kind(), found.test(), matters);
+      SourceFile file = sourceFile(found, matters);
       boolean askedForWords = found.kind() == FileKind.JAVA;
       return Optional.of(
           new ScannedFile(
@@ -61,10 +61,43 @@ final class TriggerScan {
     }
   }
 
-  private void rejectLarge(FoundFile found) throws IOException {
-    if (largeFileMatters(found)) {
-      notices.incomplete(found.path().toString(), Notices.TOO_LARGE);
+  private static int maxSize(FileKind kind) {
+    return switch (kind) {
+      case JAVA -> MAX_JAVA_SIZE;
+      case SHELL -> MAX_SCRIPT_SIZE;
+      default -> SourceTree.MAXIMAL_SIZE;
+    };
+  }
+
+  /**
+   * Java and properties allow NUL in comments and values, so only their first bytes are telling.
+   */
+  private static boolean isBinary(FileBytes content, FileKind kind) {
+    boolean allowsNul = kind == FileKind.JAVA || kind == FileKind.PROPERTIES;
+    return (allowsNul
+            ? new FileBytes(content.bytes(), Math.min(content.length(), SIGNATURE_LENGTH))
+            : content)
+        .binary();
+  }
+
+  /**
+   * A configuration file stays in the tree for its reader to refuse: without it, its settings would
+   * be reported as missing.
+   */
+  private Optional<ScannedFile> rejectLarge(FoundFile found) throws IOException {
+    boolean matters = largeFileMatters(found);
+    if (found.kind() == FileKind.YAML || found.kind() == FileKind.PROPERTIES) {
+      return Optional.of(new ScannedFile(sourceFile(found, matters), WordFilter.EMPTY));
     }
+    if (matters) {
+      notices.incomplete(found.path().toString(), Notices.tooLarge(maxSize(found.kind())));
+    }
+    return Optional.empty();
+  }
+
+  private static SourceFile sourceFile(FoundFile found, boolean matters) {
+    return new SourceFile(
+        found.path().toString(), found.location(), found.kind(), found.test(), matters);
   }
 
   private boolean largeFileMatters(FoundFile found) throws IOException {
@@ -76,7 +109,7 @@ final class TriggerScan {
       for (long searched = 0; searched < LARGEST_SEARCHED; searched += CHUNK) {
         int count = stream.readNBytes(chunk, kept, CHUNK);
         int length = kept + count;
-        boolean binary = searched == 0 && new FileBytes(chunk, length).binary();
+        boolean binary = searched == 0 && isBinary(new FileBytes(chunk, length), found.kind());
         if (count == 0 || binary) {
           return false;
         }

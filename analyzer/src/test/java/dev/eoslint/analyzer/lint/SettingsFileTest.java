@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Severity;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -273,14 +272,32 @@ final class SettingsFileTest {
         .hasMessageContaining("eoslint.yml:3:1: The document could not be read");
   }
 
-  @Test
-  void refusesWhatIsNoText() throws Exception {
-    Path file = folder.resolve("eoslint.yml");
-    Files.write(file, "failOn: \u00e9rror".getBytes(StandardCharsets.ISO_8859_1));
+  @ParameterizedTest
+  @ValueSource(strings = {"ISO-8859-1", "UTF-16", "x-UTF-16LE-BOM"})
+  void readsTheEncodingsOfWindowsEditors(String encoding) throws Exception {
+    Files.write(folder.resolve("eoslint.yml"), "# Größe\nfailOn: never".getBytes(encoding));
 
-    assertThatThrownBy(() -> SettingsFile.read(file, catalogue()))
-        .isInstanceOf(SettingsException.class)
-        .hasMessage(file + ": The settings file cannot be read as UTF-8 text.");
+    assertThat(SettingsFile.readIn(folder, catalogue()).failOn()).isEqualTo(FailingLevel.NEVER);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".eoslint.yaml", "eoslint.yaml"})
+  void findsTheLongExtension(String name) throws Exception {
+    Files.writeString(folder.resolve(name), "failOn: never");
+
+    assertThat(SettingsFile.readIn(folder, catalogue()).failOn()).isEqualTo(FailingLevel.NEVER);
+  }
+
+  @Test
+  void readsBooleansInAnyCase() throws Exception {
+    assertThat(read("includeTests: True").includeTests()).isTrue();
+  }
+
+  @Test
+  void refusesWhatIsNoText() {
+    assertComplaint(
+        "failOn: \0",
+        "eoslint.yml:1:9: The document could not be read: the character U+0000 is not allowed.");
   }
 
   @Test

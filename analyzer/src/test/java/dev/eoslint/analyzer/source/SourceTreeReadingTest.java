@@ -68,7 +68,7 @@ final class SourceTreeReadingTest {
     }
 
     @Test
-    void withNamesThatCannotBeExpressedIsNoticed() throws InterruptedException {
+    void withNamesInAnotherEncodingIsRead() throws InterruptedException {
       String create =
           "touch \"$0/$(printf 'L\\344t')\" \"$0/$(printf 'L\\344t.java')\" \"$0/$(printf"
               + " 'L\\344t.docx')\"";
@@ -76,11 +76,8 @@ final class SourceTreeReadingTest {
 
       SourceTree tree = read(root);
 
-      assertThat(tree.files()).isEmpty();
-      assertThat(tree.notices())
-          .extracting(Notice::level)
-          .containsExactlyInAnyOrder(
-              Notice.Level.INCOMPLETE, Notice.Level.INCOMPLETE, Notice.Level.NOTE);
+      assertThat(paths(tree.files())).containsExactly("L\uFFFDt.java");
+      assertThat(tree.notices()).isEmpty();
     }
 
     @Test
@@ -100,18 +97,19 @@ final class SourceTreeReadingTest {
 
     @Test
     void withFilesThatAreTooLargeIsNoticedWhenTheyMatter() throws IOException {
-      String filling = " ".repeat(SourceTree.MAXIMAL_SIZE);
+      String filling = " ".repeat(TriggerScan.MAX_JAVA_SIZE);
       write(root, "A.java", filling + "KafkaProducer");
       write(root, "B.java", filling + "nothing");
       write(root, "c.json", "\0" + filling + "kafka");
-      write(root, "D.java", "KafkaProducer" + " ".repeat(SourceTree.MAXIMAL_SIZE - 13));
+      write(root, "D.java", "KafkaProducer" + " ".repeat(TriggerScan.MAX_JAVA_SIZE - 13));
 
       SourceTree tree = read(root);
 
       assertThat(paths(tree.files())).containsExactly("D.java");
-      assertThat(tree.text(tree.files().get(0)).content()).hasSize(SourceTree.MAXIMAL_SIZE);
-      assertThat(tree.notices()).containsExactly(incomplete("A.java", Notices.TOO_LARGE));
-      assertThat(Notices.TOO_LARGE).contains("8 MiB");
+      assertThat(tree.text(tree.files().get(0)).content()).hasSize(TriggerScan.MAX_JAVA_SIZE);
+      assertThat(tree.notices())
+          .containsExactly(
+              incomplete("A.java", "The file is larger than 4 MiB and was not analysed."));
     }
 
     @ParameterizedTest

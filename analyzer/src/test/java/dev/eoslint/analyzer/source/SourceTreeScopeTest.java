@@ -151,6 +151,14 @@ final class SourceTreeScopeTest {
   }
 
   @Test
+  void readsJavaAndPropertiesWithNulInAComment() throws IOException {
+    write(root, "A.java", "// a \0 b\nclass A {}");
+    write(root, "b.properties", "# a b \0\nkafka=1");
+
+    assertThat(paths(read(root).files())).containsExactly("A.java", "b.properties");
+  }
+
+  @Test
   void leavesOutBinaryFiles() throws IOException {
     write(root, "A.java", "\0GITCRYPT\0 KafkaProducer");
     write(root, "b.yml", "kafka: " + "x".repeat(900) + "\0");

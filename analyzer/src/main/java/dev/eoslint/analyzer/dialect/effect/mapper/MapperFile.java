@@ -21,6 +21,8 @@ import javax.xml.stream.XMLStreamReader;
  */
 record MapperFile(String namespace, Map<String, MappedStatement> statements) {
 
+  private static final int MAX_LENGTH = 1 << 20;
+  private static final int MAX_DEPTH = 50;
   private static final Set<String> STATEMENTS = Set.of("insert", "update", "delete", "select");
 
   /** Copies the statements. */
@@ -28,13 +30,20 @@ record MapperFile(String namespace, Map<String, MappedStatement> statements) {
     statements = Map.copyOf(statements);
   }
 
-  /** Reads a file; returns nothing when the text is no mapper. */
+  /**
+   * Reads a file; returns nothing when the text is no mapper.
+   *
+   * @throws MapperLimitException if it is too large or nested too deeply
+   */
   static Optional<MapperFile> parse(String content) {
+    if (content.length() > MAX_LENGTH) {
+      throw new MapperLimitException("is larger than " + (MAX_LENGTH >> 20) + " MiB");
+    }
     try {
       XMLStreamReader reader = factory().createXMLStreamReader(new StringReader(content));
       while (reader.hasNext()) {
         if (reader.next() == XMLStreamConstants.START_ELEMENT) {
-          return mapper(element(reader));
+          return mapper(element(reader, 1));
         }
       }
     } catch (XMLStreamException notXml) {
@@ -52,7 +61,10 @@ record MapperFile(String namespace, Map<String, MappedStatement> statements) {
   }
 
   /** Reads the element that {@code reader} has just entered. */
-  private static Element element(XMLStreamReader reader) throws XMLStreamException {
+  private static Element element(XMLStreamReader reader, int depth) throws XMLStreamException {
+    if (depth > MAX_DEPTH) {
+      throw new MapperLimitException("is nested more than " + MAX_DEPTH + " deep");
+    }
     String name = reader.getLocalName();
     Map<String, String> attributes = new HashMap<>();
     for (int index = 0; index < reader.getAttributeCount(); index++) {
@@ -62,7 +74,7 @@ record MapperFile(String namespace, Map<String, MappedStatement> statements) {
     int event = reader.next();
     while (event != XMLStreamConstants.END_ELEMENT) {
       if (event == XMLStreamConstants.START_ELEMENT) {
-        children.add(element(reader));
+        children.add(element(reader, depth + 1));
       } else if (event == XMLStreamConstants.CHARACTERS || event == XMLStreamConstants.CDATA) {
         children.add(new SqlPart.Text(reader.getText()));
       }
@@ -76,10 +88,11 @@ record MapperFile(String namespace, Map<String, MappedStatement> statements) {
     if (!root.name().equals("mapper") || namespace.isEmpty()) {
       return Optional.empty();
     }
-    Map<String, Element> fragments = new HashMap<>();
+    Map<String, Element> byId = new HashMap<>();
     elements(root).stream()
         .filter(element -> element.name().equals("sql"))
-        .forEach(element -> element.attribute("id").ifPresent(id -> fragments.put(id, element)));
+        .forEach(element -> element.attribute("id").ifPresent(id -> byId.put(id, element)));
+    Fragments fragments = new Fragments(byId);
     Map<String, MappedStatement> statements = new HashMap<>();
     elements(root).stream()
         .filter(element -> STATEMENTS.contains(element.name()))
@@ -101,7 +114,7 @@ record MapperFile(String namespace, Map<String, MappedStatement> statements) {
         .toList();
   }
 
-  private static MappedStatement statement(Element element, Map<String, Element> fragments) {
+  private static MappedStatement statement(Element element, Fragments fragments) {
     boolean generatesKey =
         element.attribute("useGeneratedKeys").filter("true"::equals).isPresent()
             || elements(element).stream().anyMatch(child -> child.name().equals("selectKey"));

@@ -45,7 +45,11 @@ public final class MapperFiles {
     for (SourceFile file : project.sources().files(FileKind.XML)) {
       String content = project.sources().text(file).content();
       if (content.contains("<mapper")) {
-        MapperFile.parse(content).ifPresent(mapper -> add(mapper, all));
+        try {
+          MapperFile.parse(content).ifPresent(mapper -> add(mapper, all));
+        } catch (MapperLimitException exceeded) {
+          project.sources().refuse(file, String.valueOf(exceeded.getMessage()));
+        }
       }
     }
     return all;

@@ -25,12 +25,12 @@ sealed interface SqlPart {
    * @param fragments what can be included, by name
    * @param depth how many fragments can still be inside of one another
    */
-  String text(boolean optional, Map<String, Element> fragments, int depth);
+  String text(boolean optional, Fragments fragments, int depth);
 
   /** Text as it stands. */
   record Text(String content) implements SqlPart {
     @Override
-    public String text(boolean optional, Map<String, Element> fragments, int depth) {
+    public String text(boolean optional, Fragments fragments, int depth) {
       return content;
     }
   }
@@ -55,14 +55,15 @@ sealed interface SqlPart {
     }
 
     /** Returns what is in it. */
-    String inner(boolean optional, Map<String, Element> fragments, int depth) {
+    String inner(boolean optional, Fragments fragments, int depth) {
       StringBuilder inner = new StringBuilder();
-      children.forEach(child -> inner.append(child.text(optional, fragments, depth)));
+      children.forEach(
+          child -> inner.append(fragments.counted(child.text(optional, fragments, depth))));
       return inner.toString();
     }
 
     @Override
-    public String text(boolean optional, Map<String, Element> fragments, int depth) {
+    public String text(boolean optional, Fragments fragments, int depth) {
       return switch (name) {
         case "if" -> optional ? inner(true, fragments, depth) : "";
         case "where" -> trimmed("WHERE", "", "AND |OR ", "", inner(optional, fragments, depth));
@@ -84,8 +85,8 @@ sealed interface SqlPart {
       };
     }
 
-    private String included(boolean optional, Map<String, Element> fragments, int depth) {
-      Optional<Element> fragment = attribute("refid").map(fragments::get);
+    private String included(boolean optional, Fragments fragments, int depth) {
+      Optional<Element> fragment = attribute("refid").flatMap(fragments::find);
       return fragment.isPresent() && depth > 0
           ? fragment.get().inner(optional, fragments, depth - 1)
           : UNKNOWN;

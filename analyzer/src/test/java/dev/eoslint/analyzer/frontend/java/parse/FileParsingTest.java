@@ -77,7 +77,7 @@ final class FileParsingTest {
   }
 
   @Test
-  void aBrokenBodyIsToldOfOnceAndWhenItIsLookedAt() {
+  void eachBrokenBodyIsReportedWhenItIsRead() {
     ParsedJava parsed = parse(BROKEN, true);
     List<Method> methods = parsed.file().types().get(0).methods();
     assertThat(methods.get(0).body().orElseThrow().statements()).hasSize(1);
