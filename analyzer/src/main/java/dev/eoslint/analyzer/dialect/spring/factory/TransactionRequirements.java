@@ -148,9 +148,9 @@ public final class TransactionRequirements implements LibrarySemantics {
         .map(
             prefix ->
                 new DeliveryHazard.FactoryWithoutPrefix(
-                    factory.creation(),
+                    /* site= */ factory.creation(),
                     "Spring Boot's KafkaTransactionManager",
-                    prefix.site(),
+                    /* configuration= */ prefix.site(),
                     "Pass %s to setTransactionIdPrefix(): Spring Boot applies it only to its own factory."
                         .formatted(BootSettings.PREFIX)));
   }
