@@ -18,7 +18,7 @@ public final class Feed {
     producer = new KafkaProducer<>(config);
   }
 
-  public void close() {
-    producer.close();
+  static void main() {
+    new Feed().producer.close();
   }
 }
