@@ -4,7 +4,7 @@ services:
     environment:
       ZOOKEEPER_CLIENT_PORT: 2181
   kafka:
-    image: confluentinc/cp-kafka:7.4.0
+    image: confluentinc/cp-kafka:7.4.0 # expect: broker-transaction-log-durability
     depends_on:
       - zookeeper
     environment:

@@ -14,6 +14,8 @@ public sealed interface Operation {
     /** Any other lasting work, such as a request or a mail. */
     OTHER_EFFECT,
     ACKNOWLEDGE,
+    /** Acknowledges a message of a broker other than Kafka. */
+    ACKNOWLEDGE_OTHER_BROKER,
     /** The listener manages its position itself: it rejects the record, seeks or commits. */
     REPOSITION,
     /** Waits for a future or for other threads. */

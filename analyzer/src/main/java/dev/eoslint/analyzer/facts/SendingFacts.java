@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.facts;
 
 import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.DeliveryDependency;
 import dev.eoslint.analyzer.model.RedundantWait;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -8,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Collects what is seen of the results of sends over all executions. */
 public final class SendingFacts {
@@ -17,6 +19,8 @@ public final class SendingFacts {
   private final Set<Abandoned> abandoned = new LinkedHashSet<>();
   private final Set<RedundantWait> redundantWaits = new LinkedHashSet<>();
   private final Set<OffsetRead> offsetReads = new LinkedHashSet<>();
+  private final Set<DeliveryDependency> dependencies = new LinkedHashSet<>();
+  private final Set<Unchecked> passedIn = new LinkedHashSet<>();
 
   /** A send whose result nobody looks at. */
   public record Unchecked(
@@ -57,8 +61,33 @@ public final class SendingFacts {
     offsetReads.add(read);
   }
 
+  /** Records a step that depends on a send. */
+  public void add(DeliveryDependency dependency) {
+    dependencies.add(dependency);
+  }
+
+  /**
+   * Records an unchecked send of a producer that is passed in. It counts only if a consumer's own
+   * commit follows, which shows that the caller holds no transaction open.
+   */
+  public void addPassedIn(Unchecked send) {
+    passedIn.add(send);
+  }
+
+  public List<DeliveryDependency> dependencies() {
+    return List.copyOf(dependencies);
+  }
+
   public List<Unchecked> unchecked() {
-    return List.copyOf(unchecked);
+    return Stream.concat(unchecked.stream(), passedIn.stream().filter(this::isCommitted)).toList();
+  }
+
+  private boolean isCommitted(Unchecked send) {
+    return dependencies.stream()
+        .anyMatch(
+            step ->
+                step.send().equals(send.site())
+                    && step.kind() == DeliveryDependency.Kind.OFFSET_COMMIT);
   }
 
   public List<Repeated> repeated() {

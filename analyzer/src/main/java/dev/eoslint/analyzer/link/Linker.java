@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.model.ConsumerCommit;
 import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.ConsumerProtocol;
 import dev.eoslint.analyzer.model.CreatedTopic;
+import dev.eoslint.analyzer.model.DeliveryDependency;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.DroppingHandler;
@@ -130,7 +131,8 @@ public final class Linker {
         parts.merge(Sending::repeated, RepeatedSend::site),
         parts.merge(Sending::abandoned, AbandonedProducer::send),
         parts.merge(Sending::redundantWaits, RedundantWait::site),
-        parts.merge(Sending::offsetReads, OffsetRead::site));
+        parts.merge(Sending::offsetReads, OffsetRead::site),
+        parts.merge(Sending::dependencies, DeliveryDependency::send));
   }
 
   private static StreamsUse streams(Parts<StreamsUse> parts) {

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.link;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.SendingFacts;
 import dev.eoslint.analyzer.model.AbandonedProducer;
+import dev.eoslint.analyzer.model.DeliveryDependency;
 import dev.eoslint.analyzer.model.OffsetRead;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.RedundantWait;
@@ -28,7 +29,8 @@ record SendingAssembly(SendingFacts seen, Function<ClientFact, Producer> produce
         sorted(seen.repeated(), this::repeated, RepeatedSend::site),
         sorted(seen.abandoned(), this::abandoned, AbandonedProducer::send),
         sorted(seen.redundantWaits(), Function.identity(), RedundantWait::site),
-        sorted(seen.offsetReads(), this::offsetRead, OffsetRead::site));
+        sorted(seen.offsetReads(), this::offsetRead, OffsetRead::site),
+        sorted(seen.dependencies(), Function.identity(), DeliveryDependency::send));
   }
 
   private static <T, R> List<R> sorted(List<T> facts, Function<T, R> form, Function<R, Site> site) {

@@ -10,13 +10,15 @@ import java.util.List;
  * @param abandoned producers that go out of reach with records in their buffer
  * @param redundantWaits waits that the commit of the transaction around them makes unnecessary
  * @param offsetReads reads of the offsets of records whose producer may ask for no answer
+ * @param dependencies the steps that treat a sent record as delivered
  */
 public record Sending(
     List<UnobservedSend> unchecked,
     List<RepeatedSend> repeated,
     List<AbandonedProducer> abandoned,
     List<RedundantWait> redundantWaits,
-    List<OffsetRead> offsetReads) {
+    List<OffsetRead> offsetReads,
+    List<DeliveryDependency> dependencies) {
 
   /** Copies the lists. */
   public Sending {
@@ -25,5 +27,16 @@ public record Sending(
     abandoned = List.copyOf(abandoned);
     redundantWaits = List.copyOf(redundantWaits);
     offsetReads = List.copyOf(offsetReads);
+    dependencies = List.copyOf(dependencies);
+  }
+
+  /** Creates sends that nothing depends on. */
+  public Sending(
+      List<UnobservedSend> unchecked,
+      List<RepeatedSend> repeated,
+      List<AbandonedProducer> abandoned,
+      List<RedundantWait> redundantWaits,
+      List<OffsetRead> offsetReads) {
+    this(unchecked, repeated, abandoned, redundantWaits, offsetReads, List.of());
   }
 }

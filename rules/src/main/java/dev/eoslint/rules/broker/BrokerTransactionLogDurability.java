@@ -39,6 +39,7 @@ public final class BrokerTransactionLogDurability implements Rule {
   public List<Problem> judge(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
     for (BrokerCluster cluster : application.clusters()) {
+      DefaultReplication.tooHigh(cluster, application).ifPresent(problems::add);
       Facts facts = Facts.of(cluster);
       if (cluster.size().isSeveral() && cluster.development().isEmpty()) {
         problems.addAll(ofSeveralBrokers(facts));
@@ -49,7 +50,7 @@ public final class BrokerTransactionLogDurability implements Rule {
     return problems;
   }
 
-  /** What fails at once, however small the cluster, or else one hint for those who replica it. */
+  /** What fails at once, however small the cluster, or else one hint for those who copy it. */
   private static Optional<Problem> mostImportant(Facts facts) {
     return broken(facts)
         .or(
@@ -179,12 +180,14 @@ public final class BrokerTransactionLogDurability implements Rule {
             .withSeverity(severity(replicas)));
   }
 
+  /** On two brokers, a minimum of two would stop transactions whenever one of them restarts. */
   private static Problem tooFewInSync(SharedValue inSync, Facts facts) {
     return facts.withCount(
         inSync
             .problem("%s, although %s.".formatted(inSync.phrase(), facts.size().evidence()))
             .withWhy(
                 "The outcome of a transaction can be stored on a single replica and lost with it.")
+            .withSeverity(facts.size().number() > IN_SYNC ? Severity.WARNING : Severity.INFO)
             .withFix(InSync.requireTwo(inSync)));
   }
 

@@ -19,12 +19,14 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "acks-not-all",
-    title = "Records that count as sent before they are replicated",
+    title = "Producer does not wait for replication",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
     tags = {"producer", "durability", "configuration"})
 public final class AcksNotAll implements Rule {
+  private static final String SILENT_LOSS =
+      "A record that never reaches the broker is lost without an error.";
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -39,26 +41,22 @@ public final class AcksNotAll implements Rule {
     if (weakness.producer().isOfStreams()) {
       return ofStreams(weakness);
     }
-    return weakness.culprit().is("0")
-        ? withoutAnswer(weakness, application)
-        : withoutCopies(weakness);
+    return weakness.culprit().is("0") ? withoutAnswer(weakness, application) : leaderOnly(weakness);
   }
 
   private static Problem ofStreams(Weakness weakness) {
     return problem(
         weakness,
         Severity.WARNING,
-        ", so that what this Kafka Streams application writes counts as written before any follower"
-            + " has a copy. Results and the changelogs of its state are lost when a leader fails,"
-            + " although the offsets of their input are committed; set it to 'all'.");
+        "Output and changelog records are lost if the leader fails before replicating them,"
+            + " although their input offsets are committed.");
   }
 
-  private static Problem withoutCopies(Weakness weakness) {
+  private static Problem leaderOnly(Weakness weakness) {
     return problem(
         weakness,
         Severity.WARNING,
-        ", so that a record counts as sent before any follower has a copy. It is lost when the"
-            + " leader fails before it is replicated; set 'acks' to 'all'.");
+        "An acknowledged record is lost if the leader fails before replicating it.");
   }
 
   private static Problem withoutAnswer(Weakness weakness, KafkaApplication application) {
@@ -68,13 +66,7 @@ public final class AcksNotAll implements Rule {
             () ->
                 ExactlyOnceClaim.of(weakness.producer().client().module(), application)
                     .map(claim -> againstClaim(weakness, claim)))
-        .orElseGet(
-            () ->
-                problem(
-                    weakness,
-                    Severity.WARNING,
-                    ", so that the producer does not wait for any answer of a broker. A record that"
-                        + " never arrives is lost without an error; set 'acks' to 'all'."));
+        .orElseGet(() -> problem(weakness, Severity.WARNING, SILENT_LOSS));
   }
 
   private static Optional<OffsetRead> offsetRead(Weakness weakness, KafkaApplication application) {
@@ -87,25 +79,27 @@ public final class AcksNotAll implements Rule {
     return problem(
             weakness,
             Severity.ERROR,
-            ", so that no broker answers with the offset of a record, and the offset that the code"
-                + " reads from the result of 'send' is always -1. A record that never arrives is"
-                + " lost without an error; set 'acks' to 'all'.")
+            SILENT_LOSS + " The offset that the code reads from RecordMetadata is always -1.")
         .withRelated(read.site(), "the offset is read here");
   }
 
   private static Problem againstClaim(Weakness weakness, ExactlyOnceClaim claim) {
     return problem(
             weakness,
-            Severity.ERROR,
-            ", so that the producer does not wait for any answer of a broker, in an application"
-                + " that means to process exactly once. A record that never arrives is lost"
-                + " without an error; set 'acks' to 'all'.")
+            Severity.WARNING,
+            SILENT_LOSS + " The rest of the module uses exactly-once processing.")
         .withRelated(claim.site(), claim.label());
   }
 
   private static Problem problem(Weakness weakness, Severity severity, String consequence) {
     ConfiguredClient producer = weakness.producer();
-    return producer.problem(
-        weakness.culprit(), severity, producer.phrase(weakness.culprit()) + consequence);
+    return producer
+        .problem(
+            weakness.culprit(),
+            severity,
+            producer.phrase(weakness.culprit())
+                + ", so the producer does not wait for replication.")
+        .withWhy(consequence)
+        .withFix(weakness.fix());
   }
 }

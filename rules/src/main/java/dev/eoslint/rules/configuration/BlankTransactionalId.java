@@ -41,13 +41,17 @@ public final class BlankTransactionalId implements Rule {
         .filter(id -> id.text().isEmpty())
         .map(
             id ->
-                producer.problem(
-                    id,
-                    Severity.ERROR,
-                    ("'%s' is empty%s, and Kafka accepts no empty id. Creating the producer fails"
-                            + " with a ConfigException; give the id a value or do not set it.")
-                        .formatted(
-                            id.setting().spelling(),
-                            id.variable().map(" unless '%s' is set"::formatted).orElse(""))));
+                producer
+                    .problem(
+                        id,
+                        Severity.ERROR,
+                        "%s is empty%s."
+                            .formatted(
+                                id.setting().spelling(),
+                                id.variable().map(" unless %s is set"::formatted).orElse("")))
+                    .withWhy("Creating the producer fails with a ConfigException.")
+                    .withFix(
+                        "Use an id that is unique to each instance, or omit the key if the producer"
+                            + " uses no transactions."));
   }
 }

@@ -4,11 +4,9 @@ import dev.eoslint.analyzer.kafka.AllowedValues;
 import dev.eoslint.analyzer.kafka.KeyDefinition;
 import dev.eoslint.analyzer.kafka.ValueType;
 import dev.eoslint.rules.setting.ConfiguredClient;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * What Kafka accepts as the value of a key: first its type, then its validator.
@@ -74,27 +72,16 @@ record Domain(KeyDefinition definition, List<KeyDefinition> possible, String ver
     }
   }
 
-  /** Returns what is accepted, in words that follow "it has to be". */
-  String words() {
-    return accepted() + version;
-  }
-
-  private String accepted() {
+  /** Describes the accepted values. */
+  String accepted() {
     if (definition.allowedValues() instanceof AllowedValues.OneOf oneOf) {
-      return quoted(oneOf.values());
+      return String.join(" or ", oneOf.values());
     } else if (definition.type() == ValueType.BOOLEAN) {
-      return quoted(List.of("true", "false"));
+      return "true or false";
     } else if (definition.allowedValues() instanceof AllowedValues.InRange range) {
-      return "a whole number" + range.min().map(Domain::from).orElse("");
+      return "an integer"
+          + range.min().map(min -> " of at least " + min.toPlainString()).orElse("");
     }
-    return "a whole number that an int can hold";
-  }
-
-  private static String from(BigDecimal min) {
-    return " from '%s' on".formatted(min.toPlainString());
-  }
-
-  private static String quoted(List<String> values) {
-    return values.stream().map("'%s'"::formatted).collect(Collectors.joining(" or "));
+    return "a 32-bit integer";
   }
 }

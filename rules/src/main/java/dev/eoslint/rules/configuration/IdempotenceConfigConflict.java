@@ -10,7 +10,6 @@ import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
 import dev.eoslint.rules.setting.Stated;
 import java.util.List;
-import java.util.Map;
 
 /**
  * A rule that reports settings that Kafka does not accept beside an explicit {@code
@@ -21,15 +20,12 @@ import java.util.Map;
  */
 @RuleInfo(
     name = "idempotence-config-conflict",
-    title = "Setting that contradicts explicit idempotence",
+    title = "Setting conflicts with enable.idempotence",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
     tags = {"producer", "idempotence", "configuration"})
 public final class IdempotenceConfigConflict implements Rule {
-
-  private static final Map<String, String> REASONS =
-      Map.of(Keys.ACKS, "needs 'acks=all'", Keys.RETRIES, "needs retries");
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -42,17 +38,16 @@ public final class IdempotenceConfigConflict implements Rule {
     ConfiguredClient producer = weakness.producer();
     Stated culprit = weakness.culprit();
     Problem problem =
-        producer.problem(
-            culprit,
-            Severity.ERROR,
-            ("%s, but 'enable.idempotence' is 'true', which %s. Kafka rejects the two together with"
-                    + " a ConfigException when the producer is created; remove one of them.")
-                .formatted(
-                    producer.phrase(culprit),
-                    REASONS.getOrDefault(culprit.setting().key(), "excludes that")));
+        producer
+            .problem(
+                culprit,
+                Severity.ERROR,
+                producer.phrase(culprit) + ", which conflicts with enable.idempotence=true.")
+            .withWhy("Creating the producer fails with a ConfigException.")
+            .withFix(weakness.fix());
     return producer
         .stated(Keys.IDEMPOTENCE)
-        .map(on -> problem.withRelated(on.setting().site(), "sets 'enable.idempotence' to 'true'"))
+        .map(on -> problem.withRelated(on.setting().site(), "enables idempotence"))
         .orElse(problem);
   }
 }

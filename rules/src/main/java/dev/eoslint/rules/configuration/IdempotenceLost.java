@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingFix;
 import dev.eoslint.rules.setting.Stated;
 import java.util.List;
 
@@ -18,7 +19,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "idempotence-lost",
-    title = "Producer that is not idempotent",
+    title = "Idempotence is disabled",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -37,31 +38,35 @@ public final class IdempotenceLost implements Rule {
   private static Problem problem(Weakness weakness) {
     ConfiguredClient producer = weakness.producer();
     Stated culprit = weakness.culprit();
-    return culprit.setting().key().equals(Keys.RETRIES)
-        ? producer.problem(
-            culprit,
-            Severity.WARNING,
-            producer.phrase(culprit)
-                + ", which turns off the idempotence that producers have by default since version"
-                + " 3.0; the client only writes a line to its log. A record whose first attempt"
-                + " fails is not sent again; remove the setting and bound the time with"
-                + " 'delivery.timeout.ms'.")
-        : openly(producer, culprit);
+    Problem problem =
+        culprit.setting().key().equals(Keys.RETRIES)
+            ? producer
+                .problem(
+                    culprit,
+                    Severity.WARNING,
+                    producer.phrase(culprit) + ", which also disables idempotence.")
+                .withWhy("A transient error, such as a leader change, fails the send for good.")
+            : disabled(producer, culprit);
+    // Idempotence with too many requests in flight would keep the producer from starting.
+    String first =
+        Weakness.inFlight(producer)
+            .map(
+                limit ->
+                    SettingFix.change(limit.setting(), Weakness.MOST_IN_FLIGHT).text(" first. "))
+            .orElse("");
+    return problem.withFix(first + weakness.fix());
   }
 
-  private static Problem openly(ConfiguredClient producer, Stated culprit) {
+  private static Problem disabled(ConfiguredClient producer, Stated culprit) {
     boolean ordered =
         producer
             .stated(Keys.IN_FLIGHT)
             .filter(each -> each.number().orElse(0) == ONE_IN_FLIGHT)
             .isPresent();
-    return producer.problem(
-        culprit,
-        Severity.INFO,
-        producer.phrase(culprit)
-            + ", so that the broker cannot tell a retry from a new record. After a lost answer the"
-            + " record is written twice"
-            + (ordered ? "" : ", and with several requests in flight the order can change")
-            + "; remove the setting unless the cluster forbids idempotence.");
+    return producer
+        .problem(culprit, Severity.INFO, producer.phrase(culprit) + ".")
+        .withWhy(
+            "A retry after a lost acknowledgment writes the record twice"
+                + (ordered ? "." : " and can reorder records."));
   }
 }

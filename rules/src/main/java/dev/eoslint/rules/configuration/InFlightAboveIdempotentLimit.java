@@ -21,7 +21,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "in-flight-above-idempotent-limit",
-    title = "More requests in flight than idempotence allows",
+    title = "Too many in-flight requests for idempotence",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -39,48 +39,22 @@ public final class InFlightAboveIdempotentLimit implements Rule {
   private static Problem problem(Weakness weakness) {
     ConfiguredClient producer = weakness.producer();
     Stated culprit = weakness.culprit();
-    if (producer.isTransactional()) {
-      return producer.withIdentity(
-          producer.problem(
-              culprit,
-              Severity.ERROR,
-              (producer.phrase(culprit)
-                  + " on a producer with a transactional id, but it may be 5 at most. Kafka rejects"
-                  + " it with a ConfigException when the producer is created; lower it to 5 or"
-                  + " remove it.")));
-    } else if (producer.config().mentions(Keys.IDEMPOTENCE)) {
-      return producer.problem(
-          culprit,
-          Severity.ERROR,
-          producer.phrase(culprit)
-              + ", but 'enable.idempotence' is 'true', which allows 5 at most. Kafka rejects the"
-              + " two together with a ConfigException when the producer is created; lower it to 5"
-              + " or remove it.");
-    }
-    return byDefault(producer, culprit);
-  }
-
-  private static Problem byDefault(ConfiguredClient producer, Stated culprit) {
-    boolean refused = producer.version().isMinorOrLater(KafkaVersion.of(4, 0));
-    return producer.problem(
-        culprit,
-        refused && producer.knowsVersion() ? Severity.ERROR : Severity.WARNING,
-        producer.phrase(culprit)
-            + ", but a producer is idempotent by default, which allows 5 at most. "
-            + consequence(producer, refused)
-            + "; lower it to 5 or remove it.");
-  }
-
-  private static String consequence(ConfiguredClient producer, boolean refused) {
-    if (!producer.knowsVersion()) {
-      return "Clients from version 4.0 on reject it with a ConfigException when the producer is"
-          + " created, and those of version 3 turn idempotence off and only log a warning";
-    }
-    return (refused
-            ? "Clients from version 4.0 on (here %s) reject it with a ConfigException when the"
-                + " producer is created"
-            : "Clients before version 4.0 (here %s) turn idempotence off and only log a warning, so"
-                + " that retries can write records twice and in another order")
-        .formatted(producer.version());
+    boolean rejected =
+        producer.isTransactional()
+            || producer.config().mentions(Keys.IDEMPOTENCE)
+            || (producer.knowsVersion()
+                && producer.version().isMinorOrLater(KafkaVersion.of(4, 0)));
+    return producer.withIdentity(
+        producer
+            .problem(
+                culprit,
+                rejected ? Severity.ERROR : Severity.WARNING,
+                producer.phrase(culprit) + ", but idempotence allows at most 5.")
+            .withWhy(
+                rejected
+                    ? "Creating the producer fails with a ConfigException."
+                    : "Clients 3.x disable idempotence, so retries can duplicate and reorder"
+                        + " records. Since 4.0, creating the producer fails.")
+            .withFix(weakness.fix()));
   }
 }

@@ -9,10 +9,12 @@ import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.ExactlyOnce;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingFix;
 import dev.eoslint.rules.setting.Stated;
 import dev.eoslint.rules.setting.StreamsClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,7 +26,7 @@ import java.util.stream.Stream;
  */
 @RuleInfo(
     name = "invalid-guarantee-value",
-    title = "Value that Kafka does not accept",
+    title = "Invalid configuration value",
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
@@ -63,22 +65,29 @@ public final class InvalidGuaranteeValue implements Rule {
     Optional<Domain> known = Domain.of(client, stated.setting().key());
     if (stated.setting().isLong() && known.filter(Domain::isInt).isPresent()) {
       return Optional.of(
-          client.problem(
-              stated,
-              Severity.ERROR,
-              ("%s and is given as a 'Long', but it has to be an 'Integer' or a text. Kafka rejects"
-                      + " it with a ConfigException when the %s is created.")
-                  .formatted(client.phrase(stated), client.noun())));
+          rejected(client, stated, ", given as a Long.").withFix("Pass an Integer or a String."));
     }
     return known
         .filter(domain -> !domain.permits(stated.text()))
         .map(
             domain ->
-                client.problem(
-                    stated,
-                    Severity.ERROR,
-                    ("%s, but it has to be %s. Kafka rejects it with a ConfigException when the %s"
-                            + " is created.")
-                        .formatted(client.phrase(stated), domain.words(), client.noun())));
+                rejected(
+                        client,
+                        stated,
+                        ", which is not a valid value%s.".formatted(domain.version()))
+                    .withFix(fix(stated, domain)));
+  }
+
+  private static Problem rejected(ConfiguredClient client, Stated stated, String reason) {
+    return client
+        .problem(stated, Severity.ERROR, client.phrase(stated) + reason)
+        .withWhy("Creating the %s fails with a ConfigException.".formatted(client.noun()));
+  }
+
+  private static String fix(Stated stated, Domain domain) {
+    String respelled = stated.text().toLowerCase(Locale.ROOT).replace('-', '_');
+    return domain.permits(respelled)
+        ? SettingFix.change(stated.setting(), respelled).text()
+        : "Set %s to %s.".formatted(stated.setting().spelling(), domain.accepted());
   }
 }

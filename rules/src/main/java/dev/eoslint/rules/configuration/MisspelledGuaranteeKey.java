@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  */
 @RuleInfo(
     name = "misspelled-guarantee-key",
-    title = "Key that Kafka does not know",
+    title = "Misspelled configuration key",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
@@ -65,16 +65,22 @@ public final class MisspelledGuaranteeKey implements Rule {
   private static Problem problem(ConfiguredClient client, Setting setting, String meant) {
     return Problem.at(
             setting.site(),
-            ("'%s' is no key of a Kafka %s; '%s' is probably meant. Kafka only logs keys that it"
-                    + " does"
-                    + " not know, so that %s.")
-                .formatted(setting.spelling(), client.noun(), meant, consequence(client, meant)))
+            "'%s' is not a %s configuration key.".formatted(setting.key(), client.noun()))
+        .withWhy("Kafka ignores unknown keys, so %s.".formatted(consequence(client, meant)))
+        .withFix("Rename the key to %s.".formatted(respelled(setting, meant)))
         .withRelated(client.creation(), client.label());
+  }
+
+  /** Keeps the prefix that a framework or Kafka Streams needs. */
+  private static String respelled(Setting setting, String meant) {
+    return setting.spelling().contains(setting.key())
+        ? setting.spelling().replace(setting.key(), meant)
+        : meant;
   }
 
   private static String consequence(ConfiguredClient client, String meant) {
     if (client.isOfStreams() && client.config().role() != ClientRole.STREAMS) {
-      return "'%s' stays what Kafka Streams makes it".formatted(meant);
+      return "%s keeps the Kafka Streams default".formatted(meant);
     }
     List<Optional<String>> defaults =
         client.application().keys().find(client.config().role(), meant).stream()
@@ -85,10 +91,10 @@ public final class MisspelledGuaranteeKey implements Rule {
     if (defaults.size() == 1) {
       return defaults
           .get(0)
-          .map(value -> "'%s' keeps its default '%s'".formatted(meant, value))
-          .orElseGet(() -> "'%s' stays unset".formatted(meant));
+          .map(value -> "%s keeps its default, %s".formatted(meant, value))
+          .orElseGet(() -> "%s stays unset".formatted(meant));
     }
-    return "'%s' keeps its default".formatted(meant) + byVersion(client, meant);
+    return "%s keeps its default".formatted(meant) + byVersion(client, meant);
   }
 
   /** A default that differs between versions is named only with the version. */
@@ -98,7 +104,7 @@ public final class MisspelledGuaranteeKey implements Rule {
         .keys()
         .defaultOf(client.config().role(), key, client.version())
         .filter(value -> client.knowsVersion())
-        .map(value -> ", which is '%s'%s".formatted(value, client.inShownVersion()))
+        .map(value -> ", %s%s".formatted(value, client.inShownVersion()))
         .orElse("");
   }
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "two-phase-commit-flag-without-effect",
-    title = "Two-phase commit that no client performs",
+    title = "Two-phase commit flag has no effect",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
@@ -66,21 +66,20 @@ public final class TwoPhaseCommitFlagWithoutEffect implements Rule {
         .problem(
             flag,
             Severity.ERROR,
-            producer.phrase(flag)
-                + " beside '"
-                + timeout.spelling()
-                + "', which Kafka rejects with a ConfigException when the producer is created."
-                + " Remove the flag: no client up to version 4.4 performs a two-phase commit.")
-        .withRelated(timeout.site(), "sets '%s'".formatted(timeout.spelling()));
+            producer.phrase(flag) + ", which conflicts with transaction.timeout.ms.")
+        .withWhy("Creating the producer fails with a ConfigException.")
+        .withFix(
+            "Remove %s: no client up to 4.4 implements it.".formatted(flag.setting().spelling()))
+        .withRelated(timeout.site(), "sets %s".formatted(timeout.spelling()));
   }
 
   private static Problem withoutEffect(ConfiguredClient producer, Stated flag) {
-    return producer.problem(
-        flag,
-        Severity.WARNING,
-        producer.phrase(flag)
-            + ", but no client up to version 4.4 performs a two-phase commit. The transaction still"
-            + " times out and is not atomic with a database; use an outbox table or make the write"
-            + " to the database idempotent.");
+    return producer
+        .problem(
+            flag,
+            Severity.WARNING,
+            producer.phrase(flag) + ", but no client up to 4.4 implements it.")
+        .withWhy("The transaction still times out and is not atomic with a database transaction.")
+        .withFix("Remove the setting, and use an outbox table or idempotent database writes.");
   }
 }

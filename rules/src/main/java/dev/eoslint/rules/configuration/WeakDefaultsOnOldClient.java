@@ -1,6 +1,9 @@
 package dev.eoslint.rules.configuration;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.DeliveryDependency;
+import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
@@ -9,7 +12,11 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A rule that reports producers that leave their durability to the defaults of clients that had
@@ -19,7 +26,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "weak-defaults-on-old-client",
-    title = "Defaults of an old client that can lose records",
+    title = "Old client has unsafe producer defaults",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -31,33 +38,76 @@ public final class WeakDefaultsOnOldClient implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return ConfiguredClient.producers(application).stream()
-        .filter(ConfiguredClient::knowsVersion)
-        .filter(producer -> !Weakness.isIdempotentByDefault(producer.version()))
-        .filter(producer -> producer.lacks(Keys.IDEMPOTENCE))
-        .filter(producer -> producer.lacks(Keys.ACKS))
-        .filter(producer -> !producer.mayBeTransactional())
-        .filter(producer -> !Importance.isLittle(producer))
-        .map(WeakDefaultsOnOldClient::problem)
-        .toList();
+    Map<ApplicationModule, List<ConfiguredClient>> byModule =
+        ConfiguredClient.producers(application).stream()
+            .filter(ConfiguredClient::knowsVersion)
+            .filter(producer -> !Weakness.isIdempotentByDefault(producer.version()))
+            .filter(producer -> producer.lacks(Keys.IDEMPOTENCE))
+            .filter(producer -> producer.lacks(Keys.ACKS))
+            .filter(producer -> !producer.mayBeTransactional())
+            .filter(producer -> !Importance.isLittle(producer))
+            .collect(
+                Collectors.groupingBy(
+                    producer -> producer.client().module(),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
+    return byModule.values().stream().map(WeakDefaultsOnOldClient::problem).toList();
+  }
+
+  /** The producers of a module share one cause, its client version. */
+  private static Problem problem(List<ConfiguredClient> producers) {
+    Problem problem =
+        producers.stream()
+            .flatMap(
+                producer ->
+                    dependency(producer)
+                        .map(
+                            step ->
+                                problem(producer).withRelated(step.site(), step.kind().clause()))
+                        .stream())
+            .findFirst()
+            .orElseGet(() -> problem(producers.get(0)).withSeverity(Severity.INFO));
+    for (ConfiguredClient producer : producers) {
+      problem = problem.withRelated(producer.creation(), "a producer with these defaults");
+    }
+    return problem;
   }
 
   private static Problem problem(ConfiguredClient producer) {
     boolean weakAcks = !producer.version().isMinorOrLater(STRONG_ACKS);
     return Problem.at(
             producer.config().siteOfMissing(producer.creation()),
-            (weakAcks
-                    ? "The producer sets neither 'acks' nor 'enable.idempotence', and clients before"
-                        + " version 3.0 (here %s) then use 'acks=1' without idempotence. Records are"
-                        + " lost"
-                        + " when the leader fails before they are replicated, and retries can write"
-                        + " them"
-                        + " twice; set both, or use a newer client."
-                    : "The producer does not set 'enable.idempotence', and version %s of the clients"
-                        + " does not apply its own default 'true'. Retries can write records twice; set"
-                        + " it, or"
-                        + " use a newer client.")
-                .formatted(producer.version()))
-        .withRelated(producer.creation(), "the producer");
+            "The producer uses the defaults of kafka-clients %s: %sno idempotence."
+                .formatted(producer.version(), weakAcks ? "acks=1 and " : ""))
+        .withWhy(
+            (weakAcks ? "A leader failure can lose acknowledged records. " : "")
+                + "Retries can write records twice.")
+        .withFix(fix(producer));
+  }
+
+  private static String fix(ConfiguredClient producer) {
+    boolean conflicts =
+        Weakness.inFlight(producer).isPresent() || Weakness.noRetries(producer).isPresent();
+    return conflicts
+        ? producer.set(Keys.ACKS, "all").text()
+        : producer
+            .set(Keys.IDEMPOTENCE, true)
+            .text(", which implies acks=all, or upgrade kafka-clients to 3.2 or later.");
+  }
+
+  private static Optional<DeliveryDependency> dependency(ConfiguredClient producer) {
+    return producer.application().sending().dependencies().stream()
+        .filter(step -> isOf(producer, step))
+        .findFirst();
+  }
+
+  /** An injected producer is the one that the framework makes for the module. */
+  private static boolean isOf(ConfiguredClient producer, DeliveryDependency step) {
+    return step.producer()
+        .map(producer.creation()::equals)
+        .orElseGet(
+            () ->
+                producer.client().framework() != Framework.KAFKA_CLIENTS
+                    && producer.client().module().contains(step.send().file()));
   }
 }

@@ -2,10 +2,12 @@ package dev.eoslint.rules.configuration;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
 import dev.eoslint.rules.setting.ProcessingGuarantee;
+import dev.eoslint.rules.setting.SettingFix;
 import dev.eoslint.rules.setting.Stated;
 import dev.eoslint.rules.setting.StreamsClient;
 import java.util.ArrayList;
@@ -42,7 +44,7 @@ record Weakness(Kind kind, ConfiguredClient producer, Stated culprit) {
     IDEMPOTENCE_LOST
   }
 
-  private static final int MOST_IN_FLIGHT = 5;
+  static final int MOST_IN_FLIGHT = 5;
   private static final KafkaVersion FIRST_IDEMPOTENT = new KafkaVersion(3, 0, 1);
   private static final KafkaVersion WITHOUT_THE_DEFAULT = new KafkaVersion(3, 1, 0);
 
@@ -74,6 +76,19 @@ record Weakness(Kind kind, ConfiguredClient producer, Stated culprit) {
     return producer.isOfStreams()
         && (kind == Kind.ACKS || kind == Kind.IDEMPOTENCE_LOST)
         && StreamsClient.isShared(culprit.setting());
+  }
+
+  /** Returns the fix: the value that an idempotent producer needs. */
+  String fix() {
+    Setting setting = culprit.setting();
+    return switch (setting.key()) {
+      case Keys.ACKS -> SettingFix.change(setting, "all").text();
+      case Keys.IDEMPOTENCE -> SettingFix.change(setting, true).text();
+      case Keys.IN_FLIGHT -> SettingFix.change(setting, MOST_IN_FLIGHT).text();
+      default ->
+          "Remove %s, and limit retrying with delivery.timeout.ms instead."
+              .formatted(setting.spelling());
+    };
   }
 
   private Site site() {
@@ -152,7 +167,7 @@ record Weakness(Kind kind, ConfiguredClient producer, Stated culprit) {
     return producer.stated(Keys.ACKS).filter(acks -> acks.is("0", "1"));
   }
 
-  private static Optional<Stated> noRetries(ConfiguredClient producer) {
+  static Optional<Stated> noRetries(ConfiguredClient producer) {
     return producer.stated(Keys.RETRIES).filter(retries -> retries.is("0"));
   }
 
@@ -160,7 +175,7 @@ record Weakness(Kind kind, ConfiguredClient producer, Stated culprit) {
     return producer.stated(Keys.IDEMPOTENCE).filter(idempotence -> idempotence.is(on));
   }
 
-  private static Optional<Stated> inFlight(ConfiguredClient producer) {
+  static Optional<Stated> inFlight(ConfiguredClient producer) {
     return producer
         .stated(Keys.IN_FLIGHT)
         .filter(each -> each.number().orElse(MOST_IN_FLIGHT) > MOST_IN_FLIGHT);

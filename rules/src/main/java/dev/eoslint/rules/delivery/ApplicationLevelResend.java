@@ -17,7 +17,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "application-level-resend",
-    title = "Record that is sent again after a failure",
+    title = "Application resends a failed record",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -34,17 +34,18 @@ public final class ApplicationLevelResend implements Rule {
 
   private static Problem problem(RepeatedSend send) {
     Problem problem =
-        Problem.at(
-            send.site(),
-            "The same record is sent again after a send of it failed. The first attempt may have"
-                + " been written all the same, and idempotence does not recognise the second one, so"
-                + " that the record can appear twice and out of order; raise 'delivery.timeout.ms'"
-                + " and leave repetitions to the client.");
+        Problem.at(send.site(), "The application sends the same record again after a failed send.")
+            .withWhy(
+                "The first attempt may have been written. Idempotence only covers the producer's"
+                    + " own retries, so the record can be duplicated and reordered.")
+            .withFix(
+                "Remove the retry, and raise delivery.timeout.ms if the producer should keep trying"
+                    + " for longer.");
     if (!send.first().equals(send.site())) {
       problem = problem.withRelated(send.first(), "the send that failed");
     }
     if (!send.failure().equals(send.site())) {
-      problem = problem.withRelated(send.failure(), "the failure shows here");
+      problem = problem.withRelated(send.failure(), "detects the failure");
     }
     return problem.withPath(send.path());
   }

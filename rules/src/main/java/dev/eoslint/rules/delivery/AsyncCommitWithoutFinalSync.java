@@ -23,7 +23,7 @@ import java.util.Map;
  */
 @RuleInfo(
     name = "async-commit-without-final-sync",
-    title = "Asynchronous commits without a last synchronous one",
+    title = "No commitSync() after asynchronous commits",
     since = "0.1.0",
     severity = Severity.INFO,
     confidence = Confidence.MEDIUM,
@@ -63,12 +63,13 @@ public final class AsyncCommitWithoutFinalSync implements Rule {
   }
 
   private static Problem problem(ConsumerCommit commit, Consumer consumer) {
-    return Problem.at(
-            commit.site(),
-            "The offsets of this consumer are committed with 'commitAsync' only. Commits that fail"
-                + " or are on their way when the loop ends are not repeated, so that records are"
-                + " read again after a restart or rebalance; call 'commitSync' when the loop ends"
-                + " and when partitions are revoked.")
+    return Problem.at(commit.site(), "Offsets are committed only with commitAsync().")
+        .withWhy(
+            "A failed asynchronous commit is not retried, so records are processed again after a"
+                + " restart or rebalance.")
+        .withFix(
+            "Call commitSync(offsets) with the offsets of the processed records before close() and"
+                + " in onPartitionsRevoked().")
         .withRelated(consumer.creation(), "the consumer")
         .withPath(commit.path());
   }

@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "auto-and-manual-commit",
-    title = "Commits of the application beside auto-commit",
+    title = "Manual commits with auto-commit enabled",
     since = "0.1.0",
     severity = Severity.INFO,
     confidence = Confidence.HIGH,
@@ -49,12 +49,12 @@ public final class AutoAndManualCommit implements Rule {
             auto ->
                 Problem.at(
                         auto.site(),
-                        ("The loop of this consumer commits offsets itself, but %s. The consumer"
-                                + " also commits in 'poll' and 'close', so that the commits of the"
-                                + " loop do not decide what counts as processed; set it to"
-                                + " 'false'.")
-                            .formatted(auto.phrase()))
-                    .withRelated(commit.site(), "the commit of the loop")
+                        "Offsets are committed manually, but %s.".formatted(auto.phrase()))
+                    .withWhy(
+                        "The consumer also commits in poll() and close(), even records whose"
+                            + " processing failed.")
+                    .withFix(auto.disable().text())
+                    .withRelated(commit.site(), "the manual commit")
                     .withRelated(consumer.creation(), "the consumer"));
   }
 }

@@ -3,6 +3,7 @@ package dev.eoslint.rules.delivery;
 import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.ConsumerLoop.HandOver;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
@@ -36,6 +37,9 @@ public final class AutoCommitWithAsyncProcessing implements Rule {
       Optional<AutoCommit> auto = AutoCommit.of(loop.consumer(), application);
       for (HandOver handOver : Consumers.oncePerSite(loop.handOvers(), HandOver::call)) {
         auto.ifPresent(on -> problems.add(problem(handOver, loop, on)));
+        application.protocol().pollingFaults(PollingFault.Kind.COMMITS_BEFORE_TASKS_END).stream()
+            .filter(commit -> commit.other().equals(handOver.call()))
+            .forEach(commit -> problems.add(unawaited(handOver, commit)));
       }
     }
     ListenerProblems.handedOff(application).forEach(problems::add);
@@ -56,6 +60,17 @@ public final class AutoCommitWithAsyncProcessing implements Rule {
     return auto.setting()
         .map(setting -> problem.withRelated(setting.site(), "turns auto-commit on"))
         .orElseGet(() -> problem.withRelated(loop.consumer().creation(), "the consumer"))
+        .withPath(handOver.path());
+  }
+
+  private static Problem unawaited(HandOver handOver, PollingFault commit) {
+    return Problem.at(
+            handOver.call(),
+            "Another thread processes the records, and the commit does not wait for it.")
+        .withWhy("A crash or a failed task loses records whose offsets are already committed.")
+        .withFix("Keep the futures of a batch, and call get() on each before committing.")
+        .withRelated(handOver.processing(), "processes a record")
+        .withRelated(commit.site(), "commits the whole batch")
         .withPath(handOver.path());
   }
 }

@@ -3,6 +3,7 @@ package dev.eoslint.rules.delivery;
 import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.ConsumerLoop.EarlyCommit;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
@@ -38,6 +39,10 @@ public final class CommitBeforeProcessing implements Rule {
         }
       }
     }
+    application
+        .protocol()
+        .pollingFaults(PollingFault.Kind.COMMITS_DISCARDED_RECORDS)
+        .forEach(fault -> problems.add(discarded(fault)));
     ListenerProblems.acknowledgedEarly(application).forEach(problems::add);
     return Consumers.oncePerSite(problems, Problem::site);
   }
@@ -53,5 +58,18 @@ public final class CommitBeforeProcessing implements Rule {
         .withRelated(loop.poll(), "polls the records")
         .withRelated(commit.processing(), "processes a record after the commit")
         .withPath(commit.path());
+  }
+
+  private static Problem discarded(PollingFault fault) {
+    return Problem.at(
+            fault.site(), "This commit covers the records of a poll() whose result is discarded.")
+        .withWhy(
+            "A poll that only waits for the assignment can return records too, and the group never"
+                + " reads them again.")
+        .withFix(
+            "Process the records of that poll, or remove it and set the start position in"
+                + " onPartitionsAssigned().")
+        .withRelated(fault.other(), "discards its records")
+        .withPath(fault.path());
   }
 }

@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "idempotence-mistaken-for-dedup",
-    title = "Record that is sent again with a new idempotent producer",
+    title = "Record is resent with a new producer",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -69,11 +69,13 @@ public final class IdempotenceMistakenForDedup implements Rule {
   private static Problem problem(Resend resend, Setting setting) {
     return Problem.at(
             resend.again(),
-            ("This sends a record again with a new producer, although the first send may have"
-                    + " succeeded. '%s' only recognises the retries of one producer, so that the"
-                    + " record can be written twice; let the first producer retry, or give records"
-                    + " a key that their readers recognise.")
-                .formatted(setting.spelling()))
+            "A record that may already be written is sent again with a new producer.")
+        .withWhy(
+            "Idempotence only deduplicates retries within one producer, so the record can be"
+                + " written twice.")
+        .withFix(
+            "Let the first producer retry by raising delivery.timeout.ms, or give records an id"
+                + " that consumers deduplicate on.")
         .withRelated(resend.first(), "sends the record first")
         .withRelated(resend.handler(), "handles the failure")
         .withRelated(setting.site(), "turns idempotence on")

@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.AutoCommit;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingFix;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ import java.util.Optional;
  */
 @RuleInfo(
     name = "offset-reset-skips-records",
-    title = "Consumer that starts behind existing records when it has no offset",
+    title = "Offset reset skips existing records",
     since = "0.1.0",
     severity = Severity.INFO,
     confidence = Confidence.MEDIUM,
@@ -87,11 +88,14 @@ public final class OffsetResetSkipsRecords implements Rule {
       return Optional.of(
           Problem.at(
                   set.setting().site(),
-                  ("'%s' is 'latest' on a consumer that takes care to lose no record. Where the"
-                          + " group has no offset, as at its first start, after its offsets expired,"
-                          + " or on a new partition, it skips the records that are already there; set"
-                          + " it to 'earliest' or 'none'.")
+                  "%s is latest on a consumer that commits its own offsets."
                       .formatted(set.setting().spelling()))
+              .withWhy(
+                  "Without a committed offset (first start, expired offsets, new partition), it"
+                      + " skips the existing records.")
+              .withFix(
+                  SettingFix.change(set.setting(), "earliest")
+                      .text(" if reprocessing is safe, or to none to fail instead."))
               .withRelated(consumer.creation(), "the consumer"));
     }
     return Optional.empty();

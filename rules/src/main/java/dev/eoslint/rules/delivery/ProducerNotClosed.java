@@ -18,7 +18,7 @@ import java.util.List;
  */
 @RuleInfo(
     name = "producer-not-closed",
-    title = "Producer that is given up with records in its buffer",
+    title = "Producer is not closed or flushed",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -38,22 +38,18 @@ public final class ProducerNotClosed implements Rule {
         .closedAtOnce()
         .map(ProducerNotClosed::closedAtOnce)
         .orElseGet(() -> outOfReach(abandoned.producer().creation()))
-        .withRelated(abandoned.send(), "nothing waits for the record that is sent here");
+        .withRelated(abandoned.send(), "this record may still be buffered");
   }
 
   private static Problem outOfReach(Site creation) {
-    return Problem.at(
-        creation,
-        "The producer that is created here goes out of reach without 'close' or 'flush' after"
-            + " its last send. Records that are still in its buffer are lost when the process"
-            + " ends; create it in a 'try' statement that closes it.");
+    return Problem.at(creation, "The producer is neither closed nor flushed after its last send.")
+        .withWhy("Buffered records are lost when the process exits.")
+        .withFix("Create the producer in a try-with-resources statement.");
   }
 
   private static Problem closedAtOnce(Site close) {
-    return Problem.at(
-        close,
-        "'close' does not wait here, and neither did the code after its last send. Records that are"
-            + " still in the buffer of the producer are given up and never sent; give 'close' time,"
-            + " or call 'flush' before.");
+    return Problem.at(close, "The producer is closed with a zero timeout while sends are pending.")
+        .withWhy("Buffered records are discarded.")
+        .withFix("Call flush() first, or call close() without a timeout.");
   }
 }

@@ -1,6 +1,9 @@
 package dev.eoslint.rules.delivery;
 
+import dev.eoslint.analyzer.model.DeliveryDependency;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Producer;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnobservedSend;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
@@ -8,55 +11,89 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.SendProblems;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A rule that reports sends whose failure nobody learns of.
+ * A rule that reports sends whose failure is ignored.
  *
  * <p>Source: {@code KafkaProducer.send} and {@code flush}: a record that cannot be delivered
  * completes its future and its callback with an exception, and nothing else.
  */
 @RuleInfo(
     name = "unchecked-send",
-    title = "Send whose failure nobody learns of",
+    title = "Send failure is ignored",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
     tags = {"producer", "durability"})
 public final class UncheckedSend implements Rule {
 
+  /** One finding covers the sends of a producer in a file that matter equally. */
+  private record Cause(Site producer, String file, boolean reliedOn) {}
+
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    Stream<Problem> ofClients =
-        application.sending().unchecked().stream()
-            .filter(send -> PlainProducers.isPlain(send.producer()))
-            .filter(send -> !PlainProducers.asksForNoAnswer(send.producer()))
-            .filter(send -> !PlainProducers.hasInterceptors(send.producer()))
-            .map(UncheckedSend::problem);
-    return Stream.concat(ofClients, SendProblems.unconfirmed(application)).toList();
+    Map<Cause, Problem> problems = new LinkedHashMap<>();
+    for (UnobservedSend send : application.sending().unchecked()) {
+      if (losesFailures(send.producer())) {
+        Optional<DeliveryDependency> dependency = dependency(send, application);
+        problems.merge(
+            new Cause(send.producer().creation(), send.site().file(), dependency.isPresent()),
+            problem(send, dependency),
+            (first, next) -> first.withRelated(next.site(), "another unchecked send"));
+      }
+    }
+    return Stream.concat(problems.values().stream(), SendProblems.unconfirmed(application))
+        .toList();
   }
 
-  private static Problem problem(UnobservedSend send) {
-    boolean telemetry = PlainProducers.sendsTelemetry(send.producer(), send.topic());
+  private static boolean losesFailures(Producer producer) {
+    return PlainProducers.isPlain(producer)
+        && !PlainProducers.asksForNoAnswer(producer)
+        && !PlainProducers.hasInterceptors(producer);
+  }
+
+  private static Optional<DeliveryDependency> dependency(
+      UnobservedSend send, KafkaApplication application) {
+    return application.sending().dependencies().stream()
+        .filter(each -> each.send().equals(send.site()))
+        .min(Comparator.comparing(DeliveryDependency::kind))
+        .filter(each -> !PlainProducers.sendsTelemetry(send.producer(), send.topic()));
+  }
+
+  private static Problem problem(UnobservedSend send, Optional<DeliveryDependency> dependency) {
     String ignored =
         send.callback().isPresent()
-            ? "The callback of this 'send' does not look at its exception, and the future is"
-                + " dropped"
-            : "The future that 'send' returns is dropped, and no callback is given";
+            ? "The callback of send() ignores its exception"
+            : "The result of send() is ignored";
     Problem problem =
-        Problem.at(
-            send.site(),
-            ignored
-                + ". A record that cannot be delivered is lost without a trace, since neither"
-                + " 'flush' nor 'close' reports it; look at the exception in a callback or call"
-                + " 'get' on the future.");
-    for (var callback : send.callback().stream().toList()) {
-      problem = problem.withRelated(callback, "this callback ignores the exception");
-    }
-    return problem
-        .withSeverity(telemetry ? Severity.INFO : Severity.WARNING)
+        dependency.map(step -> warning(send, ignored, step)).orElseGet(() -> advice(send, ignored));
+    return send.callback()
+        .map(callback -> problem.withRelated(callback, "the callback"))
+        .orElse(problem)
         .withRelated(send.producer().creation(), "the producer")
         .withPath(send.path());
+  }
+
+  private static Problem warning(UnobservedSend send, String ignored, DeliveryDependency step) {
+    String clause = step.kind().clause();
+    return Problem.at(send.site(), "%s, and %s even if the send fails.".formatted(ignored, clause))
+        .withWhy("The record is lost for good: neither flush() nor close() reports a failed send.")
+        .withFix(
+            "Call get() on each returned future before %s, and stop if it throws."
+                .formatted(clause))
+        .withRelated(step.site(), clause);
+  }
+
+  private static Problem advice(UnobservedSend send, String ignored) {
+    return Problem.at(send.site(), ignored + ".")
+        .withWhy("A failed send goes unnoticed: neither flush() nor close() reports it.")
+        .withFix("Handle the exception in a callback, or call get() on the returned future.")
+        .withSeverity(Severity.INFO);
   }
 }

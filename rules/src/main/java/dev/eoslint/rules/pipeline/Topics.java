@@ -3,9 +3,12 @@ package dev.eoslint.rules.pipeline;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.TopologyOutput;
 import dev.eoslint.analyzer.model.TransactionScope;
+import dev.eoslint.rules.setting.ExactlyOnce;
 import dev.eoslint.rules.setting.TopicNames;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,6 +25,10 @@ final class Topics {
       for (Action.Send send : transaction.sends()) {
         TopicNames.of(send.topic()).forEach(topic -> written.putIfAbsent(topic, send));
       }
+    }
+    for (TopologyOutput output : ExactlyOnce.outputs(application)) {
+      Action.Send send = new Action.Send(output.site(), output.topic(), false, List.of());
+      TopicNames.of(send.topic()).forEach(topic -> written.putIfAbsent(topic, send));
     }
     return written;
   }

@@ -23,7 +23,7 @@ import java.util.Map;
     name = "ignored-send-on-old-client",
     title = "Failed send does not fail the commit on old clients",
     since = "0.1.0",
-    severity = Severity.ERROR,
+    severity = Severity.WARNING,
     confidence = Confidence.HIGH,
     kafkaVersions = "up to 3.1",
     tags = {"producer", "transactions", "errors"})

@@ -137,7 +137,9 @@ public final class TransactionCallOutOfOrder implements Rule {
 
   /** Some way to the commit has aborted the transaction, or never begun one. */
   private static Optional<Problem> onSomeWay(ProducerCall call, KafkaApplication application) {
-    if (call.conditional() || call.before(ProducerState.InTransaction.class).isEmpty()) {
+    // With an unknown history, the fields that guard the begin may rule such a path out.
+    boolean unknown = !call.before(ProducerState.Unseen.class).isEmpty();
+    if (unknown || call.conditional() || call.before(ProducerState.InTransaction.class).isEmpty()) {
       return Optional.empty();
     }
     return call.before(ProducerState.Ready.class).stream()

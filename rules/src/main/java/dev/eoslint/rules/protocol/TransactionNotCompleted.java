@@ -74,6 +74,8 @@ public final class TransactionNotCompleted implements Rule {
     return swallowed(scope)
         .or(() -> begunAgain(scope, application))
         .or(() -> withoutEnd(scope))
+        .or(() -> neverCommitted(scope))
+        .or(() -> leftByThrow(scope))
         .or(() -> leftByException(scope));
   }
 
@@ -125,6 +127,36 @@ public final class TransactionNotCompleted implements Rule {
                     "The code can return without committing or aborting this transaction.")
                 .withWhy(BLOCKS_CONSUMERS + " Its records are then discarded.")
                 .withFix(COMPLETE_EVERY_PATH));
+  }
+
+  /** Where some path commits, closing on another one is a deliberate abort. */
+  private static Optional<Problem> neverCommitted(TransactionScope scope) {
+    boolean lost =
+        !scope.ends(Outcome.DISCARDED).isEmpty()
+            && scope.ends(Outcome.COMMITTED).isEmpty()
+            && !scope.sends().isEmpty()
+            && !scope.completedElsewhere();
+    return lost
+        ? Optional.of(
+            Problem.at(scope.begin(), "The producer is closed without committing this transaction.")
+                .withWhy(
+                    "close() aborts the transaction, so read_committed consumers never see its"
+                        + " records.")
+                .withFix("Call commitTransaction() after the last send.")
+                .withSeverity(Severity.WARNING))
+        : Optional.empty();
+  }
+
+  private static Optional<Problem> leftByThrow(TransactionScope scope) {
+    return scope.ends(Outcome.LEFT_BY_THROW).isEmpty() || scope.completedElsewhere()
+        ? Optional.empty()
+        : Optional.of(
+            Problem.at(scope.begin(), "A throw statement leaves this transaction open.")
+                .withWhy(BLOCKS_CONSUMERS + " The next beginTransaction() fails.")
+                .withFix(
+                    "Call abortTransaction() before throwing, or validate before"
+                        + " beginTransaction().")
+                .withSeverity(Severity.WARNING));
   }
 
   /**

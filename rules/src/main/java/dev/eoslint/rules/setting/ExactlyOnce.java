@@ -5,6 +5,8 @@ import dev.eoslint.analyzer.model.Effective;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.StreamsApplication;
+import dev.eoslint.analyzer.model.TopologyOutput;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -30,6 +32,37 @@ public final class ExactlyOnce {
             instanceof Effective.SetHere set
         ? Optional.of(set.setting()).filter(ExactlyOnce::isAskedBy)
         : Optional.empty();
+  }
+
+  /** Returns the outputs of topologies that run exactly-once in some profile. */
+  public static List<TopologyOutput> outputs(KafkaApplication application) {
+    return application.streams().outputs().stream()
+        .filter(
+            output -> {
+              List<StreamsApplication> runners = possibleRunners(output, application);
+              return !runners.isEmpty()
+                  && runners.stream()
+                      .allMatch(
+                          streams ->
+                              streams.configs().stream()
+                                  .anyMatch(
+                                      config -> in(config, streams, application).isPresent()));
+            })
+        .toList();
+  }
+
+  /** A topology belongs to an application of its own file, or else to any of its module. */
+  private static List<StreamsApplication> possibleRunners(
+      TopologyOutput output, KafkaApplication application) {
+    List<StreamsApplication> inModule =
+        application.streams().applications().stream()
+            .filter(streams -> streams.module().equals(output.module()))
+            .toList();
+    List<StreamsApplication> inFile =
+        inModule.stream()
+            .filter(streams -> streams.creation().file().equals(output.site().file()))
+            .toList();
+    return inFile.isEmpty() ? inModule : inFile;
   }
 
   private static boolean isAskedBy(Setting setting) {

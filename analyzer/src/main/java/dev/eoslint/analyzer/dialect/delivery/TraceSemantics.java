@@ -42,6 +42,12 @@ final class TraceSemantics implements LibrarySemantics {
           "|.*(Future|Latch|ExecutorService|Executor|CompletionService|\\.Thread|\\.Mono|\\.Flux)");
   private static final Set<String> REPOSITIONS = Set.of("seek", "commitSync", "commitAsync");
 
+  private static final Set<String> ACKNOWLEDGMENTS =
+      Set.of("acknowledge", "basicAck", "deleteMessage");
+  private static final Pattern OTHER_BROKER =
+      Pattern.compile(
+          "(com\\.rabbitmq|(jakarta|javax)\\.jms|org\\.apache\\.pulsar|.*\\.services\\.sqs)\\..*");
+
   private final FactCollector facts;
 
   TraceSemantics(FactCollector facts) {
@@ -81,6 +87,9 @@ final class TraceSemantics implements LibrarySemantics {
       return Optional.of(Operation.Basic.WAIT);
     } else if (REPOSITIONS.contains(call.method())) {
       return Optional.of(Operation.Basic.REPOSITION);
+    } else if (ACKNOWLEDGMENTS.contains(call.method())
+        && OTHER_BROKER.matcher(call.typeName()).matches()) {
+      return Optional.of(Operation.Basic.ACKNOWLEDGE_OTHER_BROKER);
     } else if (call.method().equals("send") && KafkaTypes.isProducer(call.type())) {
       Value topic =
           KafkaClientSemantics.topicOf(

@@ -52,6 +52,7 @@ final class PlainSendResults {
 
   private final FactCollector facts;
   private final RedundantWaits waits;
+  private final ForwardedRecords forwarded;
   private final Map<Integer, Sent> futures = new HashMap<>();
   private final Map<Integer, Sent> metadata = new HashMap<>();
   private int execution;
@@ -59,6 +60,7 @@ final class PlainSendResults {
   PlainSendResults(FactCollector facts, RedundantWaits waits) {
     this.facts = facts;
     this.waits = waits;
+    this.forwarded = new ForwardedRecords(facts);
   }
 
   /**
@@ -85,6 +87,9 @@ final class PlainSendResults {
     State state = invocation.state();
     Optional<ClientFact> plain = plainClient(producer, state);
     boolean inTransaction = !OpenTransactions.of(producer, state).isEmpty();
+    if (!inTransaction) {
+      forwarded.sent(producer, invocation);
+    }
     if (plain.isEmpty() && !inTransaction) {
       return AbstractValue.opaque();
     }
@@ -237,6 +242,7 @@ final class PlainSendResults {
 
   /** Notes that {@code result}, which the call at {@code call} gave, is dropped. */
   void dropped(AbstractValue result, Site call, State state, Frame frame) {
+    forwarded.dropped(call);
     for (int object : result.references()) {
       Optional.ofNullable(futures.get(object))
           .filter(sent -> sent.call().equals(call))

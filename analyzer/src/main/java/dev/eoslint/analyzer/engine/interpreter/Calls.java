@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -50,7 +51,20 @@ final class Calls {
   }
 
   private EvaluatedCall evaluated(Expression.Call call, ExecutionContext at) {
-    return new EvaluatedCall(call.name(), arguments(call.arguments(), at), call.site());
+    List<Expression> written =
+        call.name().equals("forEach")
+            ? call.arguments().stream().map(Calls::withoutResult).toList()
+            : call.arguments();
+    return new EvaluatedCall(call.name(), arguments(written, at), call.site());
+  }
+
+  /** The body of {@code forEach(x -> f(x))} is a statement, whose result is dropped. */
+  private static Expression withoutResult(Expression action) {
+    return action instanceof Expression.Lambda lambda
+            && lambda.body() instanceof Statement.ExpressionStatement body
+        ? new Expression.Lambda(
+            lambda.site(), lambda.parameters(), new Statement.Block(body.site(), List.of(body)))
+        : action;
   }
 
   private List<AbstractValue> arguments(List<Expression> written, ExecutionContext at) {

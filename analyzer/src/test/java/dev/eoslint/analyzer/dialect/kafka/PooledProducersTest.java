@@ -121,6 +121,7 @@ final class PooledProducersTest {
                       }
                     }
                     """))
+        .isNotEmpty()
         .allMatch(states -> !states.contains("open") && !states.contains("failed"));
   }
 
@@ -189,6 +190,7 @@ final class PooledProducersTest {
                       each.beginTransaction();
                     }
                     """))
+        .isNotEmpty()
         .allMatch(states -> states.contains("ready after initTransactions"));
   }
 

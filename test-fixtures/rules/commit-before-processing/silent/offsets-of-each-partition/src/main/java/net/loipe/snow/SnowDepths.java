@@ -33,7 +33,7 @@ final class SnowDepths implements Runnable {
       for (TopicPartition partition : records.partitions()) {
         List<ConsumerRecord<String, String>> depths = records.records(partition);
         for (ConsumerRecord<String, String> depth : depths) {
-          producer.send(new ProducerRecord<>("groomed-tracks", depth.key(), depth.value()));
+          producer.send(new ProducerRecord<>("groomed-tracks", depth.key(), depth.value())); // expect: unchecked-send
         }
         long next = depths.get(depths.size() - 1).offset() + 1;
         consumer.commitSync(Collections.singletonMap(partition, new OffsetAndMetadata(next)));

@@ -31,7 +31,7 @@ final class BarrelFeed implements Runnable {
     while (!Thread.currentThread().isInterrupted()) {
       ConsumerRecords<String, String> records = consumer.poll(Duration.ofSeconds(1));
       for (ConsumerRecord<String, String> reading : records) {
-        producer.send(new ProducerRecord<>("barrel-alarms", reading.key(), reading.value()));
+        producer.send(new ProducerRecord<>("barrel-alarms", reading.key(), reading.value())); // expect: unchecked-send
         TopicPartition partition = new TopicPartition(reading.topic(), reading.partition());
         consumer.commitSync(Map.of(partition, new OffsetAndMetadata(reading.offset() + 1)));
       }

@@ -49,7 +49,7 @@ public final class FordLevels {
         running = false;
       } catch (RuntimeException e) {
         levels.abortTransaction();
-        batch.forEach(g -> deadLetters.send(new ProducerRecord<>("ford-gauges-dlt", g.key(), g.value())));
+        batch.forEach(g -> deadLetters.send(new ProducerRecord<>("ford-gauges-dlt", g.key(), g.value()))); // expect: unchecked-send
         running = false;
       }
     }

@@ -14,7 +14,7 @@ public final class Rehearsal {
     }
 
     public void rehearse(Map<String, String> plants) {
-        producer.beginTransaction();
+        producer.beginTransaction(); // expect: transaction-not-completed
         try {
             for (Map.Entry<String, String> plant : plants.entrySet()) {
                 producer.send(new ProducerRecord<>("plants", plant.getKey(), plant.getValue()));

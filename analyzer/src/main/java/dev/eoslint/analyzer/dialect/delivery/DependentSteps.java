@@ -1,0 +1,56 @@
+package dev.eoslint.analyzer.dialect.delivery;
+
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.Operation;
+import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.model.DeliveryDependency;
+import dev.eoslint.analyzer.model.DeliveryDependency.Kind;
+import dev.eoslint.analyzer.model.Site;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Pairs the sends of a trace with the steps that treat their records as delivered. */
+record DependentSteps(Trace trace, FactCollector facts) {
+
+  Stream<DeliveryDependency> find() {
+    return trace.steps(Step::isSend).flatMap(this::dependingOn);
+  }
+
+  private Stream<DeliveryDependency> dependingOn(Step send) {
+    Optional<Site> producer =
+        ((Operation.Send) send.operation()).producer().map(ClientFact::creation);
+    Stream<DeliveryDependency> listener =
+        trace.delivery().stream()
+            .map(
+                delivery ->
+                    new DeliveryDependency(
+                        send.site(), producer, delivery.listener(), Kind.CONSUMED_INPUT));
+    Stream<DeliveryDependency> later =
+        trace
+            .steps(step -> step.follows(send))
+            .flatMap(
+                step ->
+                    kind(step, send)
+                        .map(
+                            kind ->
+                                new DeliveryDependency(send.site(), producer, step.site(), kind))
+                        .stream());
+    return Stream.concat(listener, later);
+  }
+
+  private Optional<Kind> kind(Step step, Step send) {
+    if (step.is(Operation.Basic.DATABASE_WRITE)) {
+      return Optional.of(Kind.DATABASE_WRITE);
+    } else if (step.is(Operation.Basic.ACKNOWLEDGE_OTHER_BROKER)) {
+      return Optional.of(Kind.ACKNOWLEDGMENT);
+    }
+    boolean commitsInput =
+        !Collections.disjoint(step.sources(), send.sources())
+            && facts.loops().commits().stream()
+                .anyMatch(commit -> commit.site().equals(step.site()));
+    return commitsInput ? Optional.of(Kind.OFFSET_COMMIT) : Optional.empty();
+  }
+}

@@ -1,0 +1,6 @@
+services:
+  ferry:
+    build: .
+    hostname: ferry
+    deploy:
+      replicas: 3

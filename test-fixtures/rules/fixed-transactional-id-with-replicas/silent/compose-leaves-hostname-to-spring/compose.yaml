@@ -1,0 +1,7 @@
+services:
+  ferry:
+    build: .
+    environment:
+      TX_PREFIX: ferry-$${HOSTNAME}-
+    deploy:
+      replicas: 3
