@@ -75,11 +75,6 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     return springEnvironment.get();
   }
 
-  /** Returns {@link #springEnvironment()}, which is the same for every file of the unit. */
-  public SpringEnvironment springEnvironment(String file) {
-    return springEnvironment();
-  }
-
   private SpringEnvironment readSpringEnvironment() {
     boolean library = unit.kind() == AnalysisUnit.Kind.SHARED_LIBRARY;
     List<SourceFile> files =

@@ -167,8 +167,10 @@ public sealed interface DeliveryHazard {
    *
    * @param user the class or method that needs them
    * @param configuration where the factory or its missing prefix is configured
+   * @param overridable whether an environment variable can still supply the prefix
    * @param fix how the factory gets a prefix
    */
-  record FactoryWithoutPrefix(Site site, String user, Site configuration, String fix)
+  record FactoryWithoutPrefix(
+      Site site, String user, Site configuration, boolean overridable, String fix)
       implements DeliveryHazard {}
 }

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.AutoCommit;
+import dev.eoslint.rules.setting.ConfiguredClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,12 +33,21 @@ public final class AutoCommitInTransactionalLoop implements Rule {
   public List<Problem> judge(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
     for (Pipeline pipeline : application.pipelines()) {
-      Optional<TransactionScope> transaction = pipeline.transaction();
-      if (transaction.isPresent()) {
-        pipeline.consumer().configs().stream()
-            .flatMap(config -> AutoCommit.in(config, pipeline.consumer(), application).stream())
-            .map(auto -> problem(auto, transaction.get()))
-            .forEach(problems::add);
+      Optional<TransactionScope> transaction =
+          pipeline.transaction().or(() -> Output.transaction(pipeline));
+      if (transaction.isEmpty()) {
+        continue;
+      }
+      // A container without a transaction makes no exactly-once claim for its offsets.
+      Severity severity = pipeline.transaction().isPresent() ? Severity.ERROR : Severity.WARNING;
+      for (ConfiguredClient client : ConfiguredClient.of(pipeline.consumer(), application)) {
+        AutoCommit.in(client.config(), pipeline.consumer(), application)
+            .ifPresent(
+                auto -> problems.add(problem(auto, transaction.get()).withSeverity(severity)));
+        AutoCommit.unlessOverridden(client, pipeline.consumer())
+            .ifPresent(
+                auto ->
+                    problems.add(problem(auto, transaction.get()).withSeverity(Severity.WARNING)));
       }
     }
     return problems;

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.rules.setting.Keys;
 import dev.eoslint.rules.setting.Profiles;
 import dev.eoslint.rules.setting.SettingFix;
+import dev.eoslint.rules.setting.Stated;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -39,10 +40,12 @@ record Isolation(
       Consumer consumer, ClientConfig config, KafkaApplication application) {
     Effective effective = application.effective(consumer, config, Keys.ISOLATION_LEVEL);
     if (effective instanceof Effective.SetHere set) {
-      return isUncommitted(set.setting().value().text())
-          ? Optional.of(
-              new Isolation(set.setting().site(), consumer, config, true, Optional.empty()))
-          : Optional.empty();
+      return Stated.of(set.setting())
+          .filter(stated -> isUncommitted(Optional.of(stated.text())))
+          .map(
+              stated ->
+                  new Isolation(
+                      set.setting().site(), consumer, config, stated.isFixed(), Optional.empty()));
     } else if (effective instanceof Effective.DefaultApplies byDefault
         && isUncommitted(Optional.of(byDefault.value()))) {
       return Optional.of(byDefault(consumer, config));

@@ -111,6 +111,7 @@ public final class TransactionalApiWithoutId implements Rule {
             "%s uses a producer factory without a transaction id prefix.".formatted(use.user()))
         .withWhy("It throws, because the factory does not support transactions.")
         .withFix(use.fix())
+        .withSeverity(use.overridable() ? Severity.WARNING : Severity.ERROR)
         .withRelated(use.configuration(), "the producer's configuration");
   }
 }

@@ -34,6 +34,14 @@ public record AutoCommit(Consumer consumer, ClientConfig config, Optional<Settin
     return Optional.empty();
   }
 
+  /** Returns the auto-commit that the default of a placeholder turns on. */
+  public static Optional<AutoCommit> unlessOverridden(ConfiguredClient client, Consumer consumer) {
+    return client
+        .stated(Keys.AUTO_COMMIT)
+        .filter(stated -> !stated.isFixed() && stated.is(true))
+        .map(stated -> new AutoCommit(consumer, client.config(), Optional.of(stated.setting())));
+  }
+
   /** Returns how auto-commit is turned on in some configuration; empty if that is not shown. */
   public static Optional<AutoCommit> of(Consumer consumer, KafkaApplication application) {
     return consumer.configs().stream()
@@ -64,7 +72,7 @@ public record AutoCommit(Consumer consumer, ClientConfig config, Optional<Settin
   /** Returns a clause for messages. */
   public String phrase() {
     return setting
-            .map(set -> "%s is true".formatted(set.spelling()))
+            .map(set -> set.spelling() + (says(set, "true") ? " is true" : " defaults to true"))
             .orElse("enable.auto.commit defaults to true")
         + Profiles.inProfile(config);
   }

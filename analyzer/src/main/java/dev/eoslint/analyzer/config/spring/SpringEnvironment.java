@@ -148,6 +148,14 @@ public final class SpringEnvironment {
     return SpringProperties.merge(profile, ordered, variables);
   }
 
+  /** Returns the profiles that environment variables or the command line activate. */
+  public List<String> deployedProfiles() {
+    return variables.ofProperty("spring.profiles.active").flatMap(Value::text).stream()
+        .flatMap(list -> Stream.of(list.split(LIST_SEPARATOR)))
+        .map(String::strip)
+        .toList();
+  }
+
   /** Returns the view without a profile, then the view of each of {@link #profiles()}. */
   public List<SpringProperties> views() {
     return Stream.concat(Stream.of(Optional.<String>empty()), profiles().stream().map(Optional::of))

@@ -27,9 +27,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Describes the consumer of a listener: its factory's settings, the overrides and the topics. */
 final class ListenerConsumers {
+
+  /** The usual expression for a property that lists several topics. */
+  private static final Pattern SPLIT = Pattern.compile("#\\{'([^']*)'\\.split\\(','\\)}");
 
   private final Configurations configurations;
   private final AutoConfiguration boot;
@@ -73,7 +79,9 @@ final class ListenerConsumers {
     if (seeks(listener)) {
       consumer.markKeepingPositions();
     }
-    topics(listener.annotation()).forEach(topic -> consumer.addTopic(resolve(topic, at)));
+    topics(listener.annotation()).stream()
+        .flatMap(topic -> topicNames(topic, at))
+        .forEach(consumer::addTopic);
     return consumer;
   }
 
@@ -83,6 +91,17 @@ final class ListenerConsumers {
         .text(at.state(), at.frame(), at.engine())
         .map(text -> configurations.springEnvironment().resolve(text, attribute.site()))
         .orElseGet(() -> Value.unknown(attribute.site()));
+  }
+
+  private Stream<Value> topicNames(AnnotationValue topic, Execution at) {
+    return topic
+        .text()
+        .map(SPLIT::matcher)
+        .filter(Matcher::matches)
+        .flatMap(
+            list -> configurations.springEnvironment().resolve(list.group(1), topic.site()).text())
+        .map(list -> Stream.of(list.split(",")).map(name -> Value.known(name, topic.site())))
+        .orElseGet(() -> Stream.of(resolve(topic, at)));
   }
 
   private static CoverageGap unresolved(

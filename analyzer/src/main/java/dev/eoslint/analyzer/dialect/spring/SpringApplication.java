@@ -92,15 +92,19 @@ final class SpringApplication implements DialectSession {
     deliveries.finish();
     IgnoredProperties ignored = new IgnoredProperties(module);
     new ConfiguredClients(module, beans, ignored).add(boot.producer());
-    producers.settle(
-        module
-            .modules()
-            .dependenciesOf(module.unit().main())
-            .version("org.springframework.kafka:spring-kafka")
-            .filter(version -> version.major() < 3)
-            .isPresent());
+    producers.settle(module.configurations().springEnvironment(), hasIdsPerPartition());
     producers.all().forEach(ignored::addTo);
     listeners.consumers().forEach(ignored::addTo);
     requirements.finish();
+  }
+
+  /** {@code producerPerConsumerPartition} is on by default until Spring Kafka 3.0 removes it. */
+  private boolean hasIdsPerPartition() {
+    return module
+        .modules()
+        .dependenciesOf(module.unit().main())
+        .version("org.springframework.kafka:spring-kafka")
+        .filter(version -> version.major() < 3)
+        .isPresent();
   }
 }

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.spring;
 
-import dev.eoslint.analyzer.config.spring.SpringProperties;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanFactory;
 import dev.eoslint.analyzer.dialect.spring.bean.Execution;
@@ -98,14 +97,21 @@ final class SpringKafkaSemantics implements LibrarySemantics {
     if (name.isEmpty()) {
       return Optional.empty();
     }
-    SpringProperties properties = configurations.springEnvironment().properties(Optional.empty());
-    AbstractValue value =
-        AbstractValue.of(properties.resolve("${" + name.get() + "}", invocation.site()));
-    return Optional.of(
+    Optional<AbstractValue> fallback =
         invocation
-            .argument(1)
-            .filter(fallback -> fallback.text().isPresent())
-            .map(fallback -> ExternalValues.withDefault(value, fallback))
-            .orElse(value));
+            .argument(invocation.arguments().size() - 1)
+            .filter(last -> invocation.arguments().size() > 1 && last.text().isPresent());
+    return Optional.of(
+        AbstractValue.join(
+            configurations.springEnvironment().views().stream()
+                .map(
+                    view ->
+                        AbstractValue.of(view.resolve("${" + name.get() + "}", invocation.site())))
+                .map(
+                    value ->
+                        fallback
+                            .map(known -> ExternalValues.withDefault(value, known))
+                            .orElse(value))
+                .toList()));
   }
 }

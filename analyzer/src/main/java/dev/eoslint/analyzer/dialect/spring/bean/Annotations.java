@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.ir.Annotation;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
@@ -33,15 +32,5 @@ public final class Annotations {
   /** Returns the qualified name of the type of {@code annotation}. */
   public static String means(Annotation annotation, TypeSymbol in) {
     return in.resolveName(annotation.name()).map(JavaType::name).orElse(annotation.name());
-  }
-
-  /** Returns the elements of a member that can be written with or without braces. */
-  public static List<Expression> elements(Annotation annotation, String member) {
-    return annotation
-        .member(member)
-        .map(
-            value ->
-                value instanceof Expression.ArrayCreation array ? array.elements() : List.of(value))
-        .orElseGet(List::of);
   }
 }

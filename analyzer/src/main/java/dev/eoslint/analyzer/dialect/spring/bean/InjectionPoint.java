@@ -31,6 +31,12 @@ record InjectionPoint(Variable variable, TypeSymbol owner) {
       return namesake;
     }
     List<SpringBeans.Bean> candidates = SpringBeans.visibleFrom(owner, beans.candidates(type));
+    if (candidates.size() > 1
+        && !isExplicit()
+        && !beans.ofType(Set.of(owner.qualifiedName())).isEmpty()) {
+      // A bean method calls the constructor, with the candidate that it chooses itself.
+      return Optional.empty();
+    }
     return SpringBeans.unique(candidates).or(() -> called(variable.name(), candidates));
   }
 

@@ -124,7 +124,7 @@ public final class AutoConfiguration {
   public Optional<ClientFact> producer() {
     if (producer.isEmpty()) {
       SpringEnvironment environment = configurations.springEnvironment();
-      List<ClientConfig> configs = BootSettings.producers(environment);
+      List<ClientConfig> configs = withOtherSources(BootSettings.producers(environment));
       producer =
           ProducerFactories.identitiesIn(configs).stream()
               .map(TransactionalIdentity::site)
@@ -158,7 +158,7 @@ public final class AutoConfiguration {
             () ->
                 client(
                     at.frame().type().declaration().nameSite(),
-                    BootSettings.consumers(configurations.springEnvironment())));
+                    withOtherSources(BootSettings.consumers(configurations.springEnvironment()))));
     consumer = Optional.of(fact);
     facts.attach(factory.id(), fact);
     boolean isBean = beans.candidates(BeanType.raw(SpringTypes.CONSUMER_FACTORY)).isEmpty();
@@ -168,6 +168,13 @@ public final class AutoConfiguration {
       Overrides.UNKNOWN.applyTo(fact);
     }
     return factory;
+  }
+
+  /** Property sources that code adds are not read, so a key may be set there. */
+  private List<ClientConfig> withOtherSources(List<ClientConfig> configs) {
+    return beans.mentions("PropertySource", "EnvironmentPostProcessor", "setDefaultProperties")
+        ? configs.stream().map(ClientConfig::asIncomplete).toList()
+        : configs;
   }
 
   /** Returns whether {@code factory} is the consumer factory that Boot builds. */

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.dialect.spring.bean.ConditionalBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
+import dev.eoslint.analyzer.dialect.spring.boot.InjectedProfiles;
 import dev.eoslint.analyzer.dialect.spring.boot.ProfileMaps;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -103,17 +104,16 @@ public final class FactorySemantics implements LibrarySemantics {
             invocation.argument(0).orElseGet(AbstractValue::opaque),
             invocation.state(),
             consumer ? List.of(BootSettings.CONTAINER_AUTO_COMMIT) : List.of());
-
+    List<ClientConfig> boot =
+        consumer
+            ? BootSettings.consumers(environment)
+            : BootSettings.producerProperties(environment);
     return new ClientFact(
         invocation.site(),
         Framework.SPRING_KAFKA,
         invocation.frame().path(),
         Optional.empty(),
-        ProfileMaps.split(
-            config,
-            consumer
-                ? BootSettings.consumers(environment)
-                : BootSettings.producerProperties(environment)));
+        InjectedProfiles.separate(ProfileMaps.split(config, boot), environment));
   }
 
   private static AbstractValue.Reference allocate(Invocation creation) {

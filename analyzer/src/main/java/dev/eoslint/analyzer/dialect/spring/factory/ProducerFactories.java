@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.spring.factory;
 
+import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.dialect.spring.bean.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -129,7 +130,8 @@ public final class ProducerFactories {
    *
    * @param idsPerPartition whether the version of Spring Kafka derives ids from partitions
    */
-  public void settle(boolean idsPerPartition) {
-    byFact.forEach((factory, usage) -> usage.settle(factory, idsPerPartition, unattributedSend));
+  public void settle(SpringEnvironment environment, boolean idsPerPartition) {
+    byFact.forEach(
+        (factory, usage) -> usage.settle(factory, environment, idsPerPartition, unattributedSend));
   }
 }

@@ -1,7 +1,10 @@
 package dev.eoslint.analyzer.dialect.spring.factory;
 
+import dev.eoslint.analyzer.config.spring.SpringEnvironment;
+import dev.eoslint.analyzer.dialect.spring.boot.InjectedProfiles;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.model.Value;
@@ -61,14 +64,20 @@ public final class ProducerFactoryUsage {
     }
   }
 
-  static void apply(Setting prefix, ClientFact factory) {
+  private static void apply(Setting prefix, ClientFact factory) {
     new Overrides(List.of(prefix), true).applyTo(factory);
     factory.replaceIdentities(ProducerFactories.identitiesIn(factory.configs()));
   }
 
-  void settle(ClientFact factory, boolean idsPerPartition, boolean unknownTemplates) {
+  void settle(
+      ClientFact factory,
+      SpringEnvironment environment,
+      boolean idsPerPartition,
+      boolean unknownTemplates) {
     setByOtherBean.ifPresent(prefix -> apply(prefix, factory));
-    List<TransactionalIdentity> own = factory.identities();
+    factory.configure(InjectedProfiles.separate(factory.configs(), environment));
+    List<TransactionalIdentity> own =
+        ProducerFactories.identitiesIn(deployed(factory.configs(), environment));
     List<TransactionalIdentity> used = new ArrayList<>(managerPrefixes);
     boolean listens = initiators.contains(Initiator.RECORD_LISTENER);
     if (used.isEmpty() && (listens || initiators.contains(Initiator.MANAGER))) {
@@ -82,6 +91,17 @@ public final class ProducerFactoryUsage {
       used.addAll(own);
     }
     factory.replaceIdentities(used);
+  }
+
+  /** Whether an id is unique matters only in the profiles that the deployment files activate. */
+  private static List<ClientConfig> deployed(
+      List<ClientConfig> configs, SpringEnvironment environment) {
+    List<String> active = environment.deployedProfiles();
+    List<ClientConfig> deployed =
+        configs.stream()
+            .filter(config -> config.profile().filter(active::contains).isPresent())
+            .toList();
+    return ProducerFactories.identitiesIn(deployed).isEmpty() ? configs : deployed;
   }
 
   /** A partition has one consumer at a time, so a constant prefix is then correct. */

@@ -121,10 +121,7 @@ public final class TransactionRequirements implements LibrarySemantics {
       if (use.frame().conditions().isEmpty()
           && factories.isNonTransactional(use.factory())
           && !beans.mentions("isTransactional", "transactionCapable")) {
-        firstByFactory.putIfAbsent(
-            use.factory().creation(),
-            new DeliveryHazard.FactoryWithoutPrefix(
-                use.site(), use.operation(), use.factory().creation(), prefixFix(use.factory())));
+        firstByFactory.putIfAbsent(use.factory().creation(), withoutPrefix(use));
       }
     }
     firstByFactory.values().forEach(facts::addHazard);
@@ -151,16 +148,26 @@ public final class TransactionRequirements implements LibrarySemantics {
                     /* site= */ factory.creation(),
                     "Spring Boot's KafkaTransactionManager",
                     /* configuration= */ prefix.site(),
+                    /* overridable= */ false,
                     "Pass %s to setTransactionIdPrefix(): Spring Boot applies it only to its own factory."
                         .formatted(BootSettings.PREFIX)));
   }
 
-  private static String prefixFix(ClientFact factory) {
-    return (factory.creation().file().endsWith(".java")
-            ? "Call setTransactionIdPrefix() on the factory with"
-            : "Set " + BootSettings.PREFIX + " to")
-        + " a prefix that is unique to each instance. All sends of the factory then need a"
-        + " transaction.";
+  private static DeliveryHazard withoutPrefix(Use use) {
+    Site configuration = use.factory().creation();
+    boolean fromProperties = !configuration.file().endsWith(".java");
+    String action =
+        fromProperties
+            ? "Set " + BootSettings.PREFIX + " to"
+            : "Call setTransactionIdPrefix() on the factory with";
+    return new DeliveryHazard.FactoryWithoutPrefix(
+        use.site(),
+        use.operation(),
+        configuration,
+        fromProperties,
+        action
+            + " a prefix that is unique to each instance. All sends of the factory then need a"
+            + " transaction.");
   }
 
   private boolean isRejected(Use send) {

@@ -1,0 +1,16 @@
+package com.acme.ferry;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+@Component
+class Timetable {
+  @Autowired private KafkaTemplate<String, String> kafka;
+
+  @Scheduled(fixedRate = 60_000)
+  public void publish() {
+    kafka.executeInTransaction(template -> template.send("departures", "next"));
+  }
+}
