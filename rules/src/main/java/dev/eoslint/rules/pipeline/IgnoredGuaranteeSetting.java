@@ -62,14 +62,14 @@ public final class IgnoredGuaranteeSetting implements Rule {
                 application.streams().applications())
             .<Client>flatMap(List::stream)
             .toList();
-    Set<Site> excluded = reportedByIsolationRules(application);
+    Set<Site> read = new HashSet<>();
     Set<Request> honoured = new HashSet<>();
     for (Client client : clients) {
       client.configs().stream()
           .flatMap(config -> config.settings().stream())
           .forEach(
               setting -> {
-                excluded.add(setting.site());
+                read.add(setting.site());
                 honoured.add(new Request(client.module(), setting.key()));
               });
     }
@@ -77,13 +77,17 @@ public final class IgnoredGuaranteeSetting implements Rule {
     for (Client client : clients) {
       for (ClientConfig config : client.configs()) {
         config.ignored().stream()
-            .filter(ignored -> !excluded.contains(ignored.setting().site()))
+            .filter(ignored -> !read.contains(ignored.setting().site()))
             .filter(
                 ignored ->
                     !honoured.contains(new Request(client.module(), ignored.setting().key())))
             .flatMap(ignored -> judge(ignored, client, config, application).stream())
             .forEach(problems::add);
       }
+    }
+    if (!problems.isEmpty()) {
+      Set<Site> explained = reportedByIsolationRules(application);
+      problems.removeIf(problem -> explained.contains(problem.site()));
     }
     return problems;
   }

@@ -97,10 +97,14 @@ final class SpringKafkaSemantics implements LibrarySemantics {
     if (name.isEmpty()) {
       return Optional.empty();
     }
+    // The default comes last; before it, or alone, there can be the class to convert to.
     Optional<AbstractValue> fallback =
         invocation
             .argument(invocation.arguments().size() - 1)
-            .filter(last -> invocation.arguments().size() > 1 && last.text().isPresent());
+            .filter(
+                last ->
+                    invocation.arguments().size() > 1
+                        && last.text().filter(text -> !text.startsWith("java.")).isPresent());
     return Optional.of(
         AbstractValue.join(
             configurations.springEnvironment().views().stream()
