@@ -119,6 +119,12 @@
       </dependency>
       <dependency>
         <groupId>dev.eoslint</groupId>
+        <artifactId>eoslint-broker-proofs</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.eoslint</groupId>
         <artifactId>eoslint-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -251,6 +257,16 @@
         <groupId>org.tomlj</groupId>
         <artifactId>tomlj</artifactId>
         <version>2.2.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-starter-data-jpa</artifactId>
+        <version>3.5.6</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.kafka</groupId>
+        <artifactId>spring-kafka</artifactId>
+        <version>3.3.10</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -514,6 +530,13 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- Proofs that start whole applications of a framework. CI runs them after the build. -->
+    <profile>
+      <id>framework-proofs</id>
+      <modules>
+        <module>spring-proofs</module>
+      </modules>
     </profile>
   </profiles>
 </project>

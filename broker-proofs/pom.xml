@@ -114,4 +114,26 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Shares the broker with the proofs of frameworks. -->
+    <profile>
+      <id>framework-proofs</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>test-jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -1,0 +1,24 @@
+package dev.eoslint.proofs.beans;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.support.Acknowledgment;
+import org.springframework.stereotype.Service;
+
+@Service
+public class AckInFinally {
+  private final JdbcTemplate jdbc;
+
+  AckInFinally(JdbcTemplate jdbc) {
+    this.jdbc = jdbc;
+  }
+
+  @KafkaListener(topics = "${input}", groupId = "${group}")
+  public void on(String id, Acknowledgment ack) {
+    try {
+      jdbc.update("MERGE INTO done KEY (id) VALUES (?)", id);
+    } finally {
+      ack.acknowledge();
+    }
+  }
+}

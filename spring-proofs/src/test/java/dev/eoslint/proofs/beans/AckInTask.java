@@ -1,0 +1,25 @@
+package dev.eoslint.proofs.beans;
+
+import java.util.concurrent.CompletableFuture;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.support.Acknowledgment;
+import org.springframework.stereotype.Service;
+
+@Service
+public class AckInTask {
+  private final JdbcTemplate jdbc;
+
+  AckInTask(JdbcTemplate jdbc) {
+    this.jdbc = jdbc;
+  }
+
+  @KafkaListener(topics = "${input}", groupId = "${group}")
+  public void on(String id, Acknowledgment ack) {
+    CompletableFuture.runAsync(
+        () -> {
+          jdbc.update("MERGE INTO done KEY (id) VALUES (?)", id);
+          ack.acknowledge();
+        });
+  }
+}
