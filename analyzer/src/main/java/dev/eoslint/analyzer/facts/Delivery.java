@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.facts;
 
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param awaitsResult whether the listener returns a future that the container waits for
  * @param proxyFork what runs the listener method itself on another thread
  * @param errorHandler what takes the exceptions of the listener, if it is known to end them
+ * @param batchElement the type of the records, if the listener gets a whole poll as a list
  */
 public record Delivery(
     Site listener,
@@ -21,7 +23,8 @@ public record Delivery(
     boolean ordersAcknowledgments,
     boolean awaitsResult,
     Optional<Site> proxyFork,
-    Optional<ErrorHandler> errorHandler) {
+    Optional<ErrorHandler> errorHandler,
+    Optional<JavaType> batchElement) {
 
   /** When the offset is committed. */
   public enum Commit {

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.facts;
 
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Value;
 import java.util.Optional;
@@ -40,9 +41,12 @@ public sealed interface Operation {
    */
   record Template(boolean configurationComplete, boolean needsTransaction) {}
 
-  /** Returns the operation that {@code effect} is; nothing for a read. */
+  /**
+   * Returns the operation that {@code effect} is; nothing for a read or a best-effort push message.
+   */
   static Optional<Operation> of(Effect effect) {
-    if (effect.repetition() == Effect.Repetition.READS_ONLY) {
+    if (effect.repetition() == Effect.Repetition.READS_ONLY
+        || effect.kind() == EffectKind.NOTIFICATION) {
       return Optional.empty();
     }
     FailureDomain domain = effect.kind().domain();

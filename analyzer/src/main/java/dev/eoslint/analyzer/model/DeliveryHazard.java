@@ -116,6 +116,8 @@ public sealed interface DeliveryHazard {
       PLAIN_PRODUCER,
       /** It runs in a second transaction, which commits on its own. */
       NESTED_TRANSACTION,
+      /** The transaction belongs to another producer factory. */
+      OTHER_FACTORY,
       /** It runs on a thread without a transaction. */
       OTHER_THREAD,
       /** It joins a transaction that has already completed. */
@@ -134,6 +136,14 @@ public sealed interface DeliveryHazard {
    */
   record AcknowledgmentMismatch(
       Site site, String mode, boolean manual, Optional<Site> setting, boolean ownFactory)
+      implements DeliveryHazard {}
+
+  /**
+   * A container that waits for acknowledgments has a consumer that commits by itself.
+   *
+   * @param site the setting that turns auto-commit on
+   */
+  record ManualModeWithAutoCommit(Site site, String mode, Site listener)
       implements DeliveryHazard {}
 
   /**

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.delivery;
 
+import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.AcknowledgmentMismatch;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -8,6 +9,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Reports listeners that do not fit the acknowledgment mode of their container.
@@ -26,7 +28,12 @@ public final class AckModeMismatch implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return application.hazards(AcknowledgmentMismatch.class).map(AckModeMismatch::problem).toList();
+    return Stream.concat(
+            application.hazards(AcknowledgmentMismatch.class).map(AckModeMismatch::problem),
+            application
+                .hazards(DeliveryHazard.ManualModeWithAutoCommit.class)
+                .map(AckModeMismatch::withAutoCommit))
+        .toList();
   }
 
   private static Problem problem(AcknowledgmentMismatch mismatch) {
@@ -61,7 +68,16 @@ public final class AckModeMismatch implements Rule {
             "The container has none to pass. Every record fails before the listener runs, and the"
                 + " default error handler then skips it.")
         .withFix(
-            "Remove the parameter. Or, if all listeners of the factory acknowledge, %s."
+            "Remove the parameter. Or, if all listeners of the factory acknowledge and auto-commit is off, %s."
                 .formatted(setting));
+  }
+
+  private static Problem withAutoCommit(DeliveryHazard.ManualModeWithAutoCommit conflict) {
+    return Problem.at(
+            conflict.site(),
+            "Auto-commit is on, but the ack mode is %s.".formatted(conflict.mode()))
+        .withWhy("The container rejects the combination and does not start.")
+        .withFix("Set this value to false.")
+        .withRelated(conflict.listener(), "the listener");
   }
 }

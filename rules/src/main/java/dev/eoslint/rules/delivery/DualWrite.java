@@ -49,7 +49,8 @@ public final class DualWrite implements Rule {
     String send = SendProblems.sendTo(split.topic());
     return switch (split.order()) {
       case SEND_FIRST ->
-          Problem.at(split.site(), send + " is published before the database transaction commits.")
+          Problem.at(
+                  split.site(), send + " can be published before the database transaction commits.")
               .withWhy(
                   "Consumers can see the record before the change, and it stays in the topic if the"
                       + " database rolls back.")

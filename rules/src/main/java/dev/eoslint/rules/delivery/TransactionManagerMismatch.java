@@ -8,17 +8,19 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.SendProblems;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Reports transactional methods that lose their database transaction once Kafka has a manager too.
+ * Reports transactional methods whose manager does not cover their writes or sends.
  *
  * <p>Source: {@code DataSourceTransactionManagerAutoConfiguration} and {@code
  * TransactionAspectSupport.determineTransactionManager}.
  */
 @RuleInfo(
     name = "transaction-manager-mismatch",
-    title = "Method does not get the database's transaction manager",
+    title = "Code runs under the wrong transaction manager",
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
@@ -27,14 +29,17 @@ public final class TransactionManagerMismatch implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return application
-        .hazards(DeliveryHazard.UnnamedManager.class)
-        .map(
-            method ->
-                method
-                    .write()
-                    .map(write -> kafkaOnly(method.site(), write))
-                    .orElseGet(() -> ambiguous(method.site())))
+    Stream<Problem> unnamed =
+        application
+            .hazards(DeliveryHazard.UnnamedManager.class)
+            .map(
+                method ->
+                    method
+                        .write()
+                        .map(write -> kafkaOnly(method.site(), write))
+                        .orElseGet(() -> ambiguous(method.site())));
+    return Stream.concat(
+            unnamed, SendProblems.stray(application, DeliveryHazard.StraySend.Reason.OTHER_FACTORY))
         .toList();
   }
 

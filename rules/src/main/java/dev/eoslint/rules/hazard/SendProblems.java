@@ -7,12 +7,16 @@ import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.TelemetryNames;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Describes the hazards of sends that a framework makes. */
 public final class SendProblems {
   private SendProblems() {}
+
+  private record Cause(String file, boolean row, boolean telemetry) {}
 
   /** Returns the subject of a message about a send. */
   public static String sendTo(Value topic) {
@@ -24,9 +28,18 @@ public final class SendProblems {
     return topic.text().filter(TelemetryNames::isOne).isPresent();
   }
 
-  /** Returns the sends whose source is given up before they are confirmed. */
+  /** Returns the sends whose source is given up before they are confirmed, once for each file. */
   public static Stream<Problem> unconfirmed(KafkaApplication application) {
-    return application.hazards(DeliveryHazard.UnconfirmedSend.class).map(SendProblems::unconfirmed);
+    Map<Cause, Problem> problems = new LinkedHashMap<>();
+    application
+        .hazards(DeliveryHazard.UnconfirmedSend.class)
+        .forEach(
+            send ->
+                problems.merge(
+                    new Cause(send.site().file(), send.row(), isTelemetry(send.topic())),
+                    unconfirmed(send),
+                    (first, next) -> first.withRelated(next.site(), "is not confirmed either")));
+    return problems.values().stream();
   }
 
   private static Problem unconfirmed(DeliveryHazard.UnconfirmedSend send) {
@@ -96,6 +109,13 @@ public final class SendProblems {
                   "Remove executeInTransaction and call send directly, which joins the open"
                       + " transaction.")
               .withRelated(send.boundary(), "opens the enclosing transaction");
+      case OTHER_FACTORY ->
+          Problem.at(
+                  send.site(), "Template and transaction manager use different producer factories.")
+              .withWhy(
+                  "The template finds no transaction, so the send throws IllegalStateException.")
+              .withFix("Create the template and the manager from the same producer factory.")
+              .withRelated(send.boundary(), "opens a transaction on the other factory");
       case OTHER_THREAD ->
           Problem.at(
                   send.site(),

@@ -6,7 +6,7 @@ import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.ir.Statement;
 import java.util.stream.Stream;
 
-/** Tells what an execution does with the future of a send. */
+/** Tells what an execution does with the future of a send or task. */
 record Confirmations(Trace trace) {
 
   /** Returns the calls that may wait for {@code send}: all later ones but those for other sends. */
@@ -38,5 +38,12 @@ record Confirmations(Trace trace) {
             swallow ->
                 swallow.handler().body().statements().stream()
                     .allMatch(Statement.ExpressionStatement.class::isInstance));
+  }
+
+  /** A task runs on a copy of the state, so that only the ids tell what comes after it. */
+  boolean isAwaited(Step task) {
+    return trace
+        .steps(Operation.Basic.WAIT)
+        .anyMatch(wait -> wait.isSynchronous() && wait.id() > task.id());
   }
 }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
+import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.SplitWrite;
 import java.util.Collections;
@@ -22,7 +23,12 @@ record DatabaseHazards(Trace trace, Producers producers) {
             .steps(Step::isSend)
             .filter(send -> !send.frame().handlesException())
             .filter(send -> send.transactions().inside(TransactionBoundary.Kind.UNKNOWN).isEmpty())
-            .flatMap(send -> (isRelay(send) ? ofRelay(send) : ofOperation(send)).stream());
+            .flatMap(
+                send ->
+                    (isRelay(send) || marksAfterConfirmation(send)
+                            ? ofRelay(send)
+                            : ofOperation(send))
+                        .stream());
     return Stream.concat(ofSends, writes().flatMap(this::withoutDatabaseManager));
   }
 
@@ -51,11 +57,27 @@ record DatabaseHazards(Trace trace, Producers producers) {
                             && (!send.queries().isEmpty() || !send.frame().loops().isEmpty())));
   }
 
+  /** The same for a single row, whoever triggers it: load, send, wait, and only then write. */
+  private boolean marksAfterConfirmation(Step send) {
+    return trace.delivery().isEmpty()
+        && writes()
+            .allMatch(
+                write ->
+                    !Collections.disjoint(write.queries(), send.queries())
+                        && new Confirmations(trace).waitsFor(send).anyMatch(write::follows));
+  }
+
   private Optional<DeliveryHazard> ofRelay(Step send) {
     List<Step> marks =
         writes()
             .filter(write -> !write.frame().handlesException() && concernsSameRows(write, send))
             .toList();
+    if (send.task().isPresent() && marks.stream().allMatch(Step::isSynchronous)) {
+      return marks.stream()
+          .filter(mark -> !new Confirmations(trace).isAwaited(send))
+          .findFirst()
+          .map(mark -> unconfirmed(send, mark));
+    }
     // A write before the send only claims the row if another one follows.
     return marks.stream()
         .filter(write -> write.follows(send))
@@ -86,9 +108,7 @@ record DatabaseHazards(Trace trace, Producers producers) {
     } else if (producers.isPlain(send)) {
       Confirmations confirmations = new Confirmations(trace);
       return confirmations.isIgnored(send) || confirmations.runsAfterFailure(mark, send)
-          ? Optional.of(
-              new DeliveryHazard.UnconfirmedSend(
-                  send.site(), send.topic(), mark.site(), true, send.frame().path()))
+          ? Optional.of(unconfirmed(send, mark))
           : Optional.empty();
     }
     return commitsInsideKafkaTransaction(mark, send)
@@ -132,7 +152,11 @@ record DatabaseHazards(Trace trace, Producers producers) {
       return Optional.empty();
     }
     return shared
-        .filter(write -> producers.isTransactional(send) && send.transactions().kafka().isEmpty())
+        .filter(
+            write ->
+                producers.isTransactional(send)
+                    && send.transactions().kafka().isEmpty()
+                    && send.task().isEmpty())
         .or(
             () ->
                 writes()
@@ -145,7 +169,31 @@ record DatabaseHazards(Trace trace, Producers producers) {
     return write
         .transactions()
         .database()
-        .filter(open -> send.transactions().database().equals(Optional.of(open)));
+        .filter(
+            open ->
+                send.transactions().database().equals(Optional.of(open))
+                    || startsInside(send, open));
+  }
+
+  /** A task that starts inside a transaction races with its commit. */
+  private static boolean startsInside(Step task, TransactionBoundary transaction) {
+    List<CallStep> path = task.frame().path();
+    int depth = transaction.path().size();
+    if (task.task().isEmpty()
+        || path.size() < depth
+        || !path.subList(0, depth).equals(transaction.path())) {
+      return false;
+    }
+    boolean wholeMethod =
+        task.frame().entered().stream()
+            .flatMap(method -> method.declaration().body().stream())
+            .noneMatch(body -> body.site().contains(transaction.site()));
+    return wholeMethod || task.isWithin(transaction.site());
+  }
+
+  private static DeliveryHazard unconfirmed(Step send, Step mark) {
+    return new DeliveryHazard.UnconfirmedSend(
+        send.site(), send.topic(), mark.site(), true, send.frame().path());
   }
 
   private DeliveryHazard split(Step send, Step write, SplitWrite.Order order) {

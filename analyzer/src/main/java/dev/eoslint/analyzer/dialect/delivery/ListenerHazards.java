@@ -61,7 +61,8 @@ final class ListenerHazards {
   /** A mail or a cache update beside the guarded work is taken to be best effort. */
   private boolean isEssential(Step step) {
     return guarded.isEmpty()
-        || (!step.is(Operation.Basic.OTHER_EFFECT) && guarded.stream().noneMatch(step::follows));
+        || (!step.is(Operation.Basic.OTHER_EFFECT)
+            && guarded.stream().noneMatch(other -> !other.isSend() && step.follows(other)));
   }
 
   private boolean isOutput(Step step) {
@@ -188,7 +189,11 @@ final class ListenerHazards {
     }
     return delivery
         .proxyFork()
-        .or(() -> step.task().filter(task -> isEssential(step) && !isAwaited(step)).map(Fork::site))
+        .or(
+            () ->
+                step.task()
+                    .filter(task -> isEssential(step) && !new Confirmations(trace).isAwaited(step))
+                    .map(Fork::site))
         .map(site -> new DeliveryHazard.HandOff(site, step.site(), acknowledgedThere));
   }
 
@@ -199,13 +204,6 @@ final class ListenerHazards {
                 ack ->
                     delivery.proxyFork().isPresent()
                         || ack.task().filter(task -> task.kind() == Fork.Kind.TASK).isPresent());
-  }
-
-  /** A task runs on a copy of the state, so that only the ids tell what comes after it. */
-  private boolean isAwaited(Step task) {
-    return trace
-        .steps(Operation.Basic.WAIT)
-        .anyMatch(wait -> wait.isSynchronous() && wait.id() > task.id());
   }
 
   private Stream<DeliveryHazard> unconfirmedSends() {

@@ -52,7 +52,7 @@ final class Producers {
     return step.operation() instanceof Operation.Send send ? send.template() : Optional.empty();
   }
 
-  private static Optional<ClientFact> producerOf(Step step) {
+  static Optional<ClientFact> producerOf(Step step) {
     return step.operation() instanceof Operation.Send send ? send.producer() : Optional.empty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.delivery;
 
+import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Trace;
@@ -32,7 +33,24 @@ record StraySends(Trace trace, Producers producers) {
     ScopeFact outer = open.get(0);
     if (open.size() > 1
         && open.get(open.size() - 1).kind() == TransactionScope.Kind.EXECUTE_IN_TRANSACTION) {
-      return Optional.of(stray(send, StraySend.Reason.NESTED_TRANSACTION, outer.begin()));
+      // A template of another factory has no other way to send.
+      boolean canJoin =
+          outer
+              .producer()
+              .map(ClientFact::creation)
+              .map(
+                  factory ->
+                      Producers.producerOf(send)
+                          .map(ClientFact::creation)
+                          .orElse(factory)
+                          .equals(factory))
+              .orElse(true);
+      boolean canRollBack =
+          outer.kind() == TransactionScope.Kind.LISTENER_CONTAINER
+              || new FailurePath(send).hasSuccessor();
+      return canJoin && canRollBack
+          ? Optional.of(stray(send, StraySend.Reason.NESTED_TRANSACTION, outer.begin()))
+          : Optional.empty();
     }
     boolean besideTransactionalOutput =
         trace.has(producers::isTransactional)

@@ -85,6 +85,8 @@ final class TraceSemantics implements LibrarySemantics {
   private Optional<Operation> operation(Invocation call) {
     if (mayWait(call)) {
       return Optional.of(Operation.Basic.WAIT);
+    } else if (facts.trace().delivery().isPresent() && Ports.isCommand(call)) {
+      return Optional.of(Operation.Basic.OTHER_EFFECT);
     } else if (REPOSITIONS.contains(call.method())) {
       return Optional.of(Operation.Basic.REPOSITION);
     } else if (ACKNOWLEDGMENTS.contains(call.method())

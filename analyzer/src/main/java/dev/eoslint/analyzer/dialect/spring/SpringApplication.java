@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.spring.bean.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.IgnoredProperties;
+import dev.eoslint.analyzer.dialect.spring.delivery.BoundFactories;
 import dev.eoslint.analyzer.dialect.spring.delivery.Deliveries;
 import dev.eoslint.analyzer.dialect.spring.factory.AutoConfiguration;
 import dev.eoslint.analyzer.dialect.spring.factory.ConfiguredClients;
@@ -48,8 +49,9 @@ final class SpringApplication implements DialectSession {
     return List.of(
         requirements,
         new PrefixSemantics(producers, module.facts()),
-        new SpringKafkaSemantics(module, producers),
         deliveries.semantics(),
+        new BoundFactories(beans, boot, producers, module.facts()),
+        new SpringKafkaSemantics(module, producers),
         new EventSemantics(beans),
         PropertiesLoading.opener("org.springframework.core.io.ClassPathResource"));
   }

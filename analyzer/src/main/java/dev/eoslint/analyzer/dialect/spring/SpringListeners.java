@@ -101,11 +101,12 @@ final class SpringListeners {
     return new ListenerContainer(
         listener.method(),
         listener.annotation(),
-        consumer.topics(),
+        consumer,
         container.factory(),
         at.attribute(container.factory(), ContainerSemantics.BOOT).isPresent(),
         container.transactional(),
-        container.transactional() || container.unmanaged().isPresent());
+        container.transactional() || container.unmanaged().isPresent(),
+        container.batches());
   }
 
   private Frame.EnclosingScope scope(

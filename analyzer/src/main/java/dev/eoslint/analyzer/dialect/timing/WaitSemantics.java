@@ -7,10 +7,12 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Wait;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,11 +24,13 @@ final class WaitSemantics implements LibrarySemantics {
 
   private static final String RECORD = "org.apache.kafka.clients.consumer.ConsumerRecord";
 
+  private final FactCollector facts;
   private final Latches latches;
   private final WholeInputs inputs;
 
   /** Creates semantics that tell {@code facts} what they see. */
   WaitSemantics(FactCollector facts) {
+    this.facts = facts;
     this.latches = new Latches(facts);
     this.inputs = new WholeInputs(facts);
   }
@@ -75,8 +79,7 @@ final class WaitSemantics implements LibrarySemantics {
         .forEach(transaction -> add(waiting, transaction, invocation));
   }
 
-  private static void add(
-      WaitingCalls.Waiting waiting, InTransaction transaction, Invocation invocation) {
+  private void add(WaitingCalls.Waiting waiting, InTransaction transaction, Invocation invocation) {
     List<Frame.Iteration> inside =
         invocation.frame().iterations().stream()
             .filter(iteration -> !transaction.loops().contains(iteration.loop()))
@@ -84,7 +87,7 @@ final class WaitSemantics implements LibrarySemantics {
     add(waiting, transaction.scope(), inside, transaction.scope().conditions(), invocation);
   }
 
-  private static void add(
+  private void add(
       WaitingCalls.Waiting waiting,
       ScopeFact transaction,
       List<Frame.Iteration> inside,
@@ -108,8 +111,7 @@ final class WaitSemantics implements LibrarySemantics {
   }
 
   /** Returns the innermost loop if it goes over records that a consumer polled. */
-  private static Optional<Frame.Iteration> overRecords(
-      List<Frame.Iteration> iterations, Frame frame) {
+  private Optional<Frame.Iteration> overRecords(List<Frame.Iteration> iterations, Frame frame) {
     if (iterations.isEmpty()) {
       return Optional.empty();
     }
@@ -119,6 +121,20 @@ final class WaitSemantics implements LibrarySemantics {
             && !frame.loops().get(frame.loops().size() - 1).equals(innermost.loop());
     return Optional.of(innermost)
         .filter(iteration -> !loopsInside && !iteration.sources().isEmpty())
-        .filter(iteration -> iteration.element().filter(type -> type.is(RECORD)).isPresent());
+        .filter(
+            iteration ->
+                iteration
+                    .element()
+                    .filter(type -> type.is(RECORD) || isBatchElement(type))
+                    .isPresent());
+  }
+
+  private boolean isBatchElement(JavaType type) {
+    return facts
+        .trace()
+        .delivery()
+        .flatMap(Delivery::batchElement)
+        .filter(type::equals)
+        .isPresent();
   }
 }

@@ -67,7 +67,8 @@ public final class Deliveries {
   }
 
   public LibrarySemantics semantics() {
-    return new CompositeSemantics(List.of(settings, new ErrorHandlerSemantics()));
+    return new CompositeSemantics(
+        List.of(settings, new ErrorHandlerSemantics(), new TransactionQueries()));
   }
 
   /**
@@ -85,7 +86,8 @@ public final class Deliveries {
             settings.mayOrderAcknowledgments(container, at),
             container.returnsFuture() && !container.transactional(),
             ProxyAnnotations.async(container.method()).map(MergedAnnotation::site),
-            errorHandler(container, at));
+            errorHandler(container, at),
+            container.batchElement());
     facts.startExecution(Optional.empty());
     facts.trace().deliveredBy(delivery);
     runs.add(new Run(container, mode, facts.trace()));
@@ -159,6 +161,19 @@ public final class Deliveries {
           && !run.container().returnsFuture()) {
         run.mode().flatMap(mode -> mismatch(run, mode)).ifPresent(facts::addHazard);
       }
+      run.mode()
+          .filter(AckMode::isManual)
+          .flatMap(
+              mode ->
+                  run.container()
+                      .autoCommit()
+                      .map(
+                          setting ->
+                              new DeliveryHazard.ManualModeWithAutoCommit(
+                                  setting.site(),
+                                  mode.name(),
+                                  run.container().annotation().site())))
+          .ifPresent(facts::addHazard);
       if (run.trace().has(Step::isWork)) {
         retryTopics.stream()
             .flatMap(topics -> topics.readBy(run.container()))

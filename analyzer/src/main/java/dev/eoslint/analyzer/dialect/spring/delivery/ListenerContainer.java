@@ -4,8 +4,10 @@ import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.ir.Variable;
-import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
@@ -22,11 +24,12 @@ import java.util.stream.Stream;
 public record ListenerContainer(
     MethodSymbol method,
     MergedAnnotation annotation,
-    List<Value> topics,
+    ClientFact consumer,
     AbstractValue factory,
     boolean configuredByBoot,
     boolean transactional,
-    boolean complete) {
+    boolean complete,
+    boolean batches) {
 
   Optional<MergedAnnotation> retryableTopic() {
     return Stream.concat(
@@ -46,5 +49,25 @@ public record ListenerContainer(
   boolean returnsFuture() {
     return Set.of("CompletableFuture", "Mono")
         .contains(method.declaration().returnType().simpleName());
+  }
+
+  /** Returns the setting that turns auto-commit on, if it is on in all profiles. */
+  Optional<Setting> autoCommit() {
+    List<Setting> on =
+        consumer.configs().stream()
+            .flatMap(config -> config.lastSetting("enable.auto.commit").stream())
+            .filter(
+                setting ->
+                    !setting.conditional()
+                        && setting.value().text().filter("true"::equalsIgnoreCase).isPresent())
+            .toList();
+    return on.size() == consumer.configs().size() ? on.stream().findFirst() : Optional.empty();
+  }
+
+  Optional<JavaType> batchElement() {
+    return method.declaration().parameters().stream()
+        .filter(parameter -> batches)
+        .findFirst()
+        .flatMap(payloads -> method.owner().resolve(payloads.type()).elementType());
   }
 }

@@ -50,6 +50,6 @@ record RetryTopics(ListenerContainer owner, MergedAnnotation annotation) {
   }
 
   private static Stream<String> names(ListenerContainer listener) {
-    return listener.topics().stream().flatMap(topic -> topic.text().stream());
+    return listener.consumer().topics().stream().flatMap(topic -> topic.text().stream());
   }
 }

@@ -1,0 +1,5 @@
+package example.library;
+
+public interface Ledger {
+  void close(String id);
+}
