@@ -44,6 +44,7 @@ final class BootProject {
             "input=" + name,
             "group=" + name,
             "spring.main.banner-mode=off",
+            "logging.level.root=off",
             "spring.kafka.bootstrap-servers=" + broker.bootstrapServers(),
             "spring.kafka.template.default-topic=" + name + "-out",
             "spring.kafka.consumer.auto-offset-reset=earliest",
@@ -59,6 +60,11 @@ final class BootProject {
 
   BootProject ackMode(String mode) {
     properties.add("spring.kafka.listener.ack-mode=" + mode);
+    return this;
+  }
+
+  BootProject autoCommit() {
+    properties.add("spring.kafka.consumer.enable-auto-commit=true");
     return this;
   }
 

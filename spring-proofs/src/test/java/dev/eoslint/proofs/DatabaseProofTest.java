@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataIntegrityViolationException;
 
 /** Services and relays that write to a database and send. */
@@ -60,7 +61,8 @@ final class DatabaseProofTest {
             .rejectingOutput()
             .start()) {
       assertThatThrownBy(() -> app.bean(TwoWritesAndSend.class).accept(BootApplication.LARGE))
-          .hasRootCauseInstanceOf(RecordTooLargeException.class);
+          .extracting(NestedExceptionUtils::getMostSpecificCause)
+          .isInstanceOf(RecordTooLargeException.class);
       assertThat(app.rows()).containsExactly("first", BootApplication.LARGE);
       assertThat(app.output()).isEmpty();
     }
@@ -83,7 +85,8 @@ final class DatabaseProofTest {
         new BootProject(broker, RelayDeletingFirst.class).rejectingOutput().start("dual-write")) {
       app.addToOutbox(BootApplication.LARGE);
       assertThatThrownBy(app.bean(RelayDeletingFirst.class)::run)
-          .hasRootCauseInstanceOf(RecordTooLargeException.class);
+          .extracting(NestedExceptionUtils::getMostSpecificCause)
+          .isInstanceOf(RecordTooLargeException.class);
       assertThat(app.outbox()).isEmpty();
       assertThat(app.output()).isEmpty();
     }
@@ -95,7 +98,8 @@ final class DatabaseProofTest {
         new BootProject(broker, OutboxRelay.class).rejectingOutput().start()) {
       app.addToOutbox(BootApplication.LARGE);
       assertThatThrownBy(app.bean(OutboxRelay.class)::run)
-          .hasRootCauseInstanceOf(RecordTooLargeException.class);
+          .extracting(NestedExceptionUtils::getMostSpecificCause)
+          .isInstanceOf(RecordTooLargeException.class);
       assertThat(app.outbox()).containsExactly(BootApplication.LARGE);
     }
   }
@@ -110,7 +114,8 @@ final class DatabaseProofTest {
             .start("database-commit-in-transaction")) {
       app.addToOutbox(BootApplication.LARGE);
       assertThatThrownBy(app.bean(variant)::run)
-          .hasRootCauseInstanceOf(RecordTooLargeException.class);
+          .extracting(NestedExceptionUtils::getMostSpecificCause)
+          .isInstanceOf(RecordTooLargeException.class);
       assertThat(app.outbox()).isEmpty();
       assertThat(app.output()).isEmpty();
     }
@@ -125,7 +130,8 @@ final class DatabaseProofTest {
             .start()) {
       app.addToOutbox(BootApplication.LARGE);
       assertThatThrownBy(app.bean(TransactionalRelay.class)::run)
-          .hasRootCauseInstanceOf(RecordTooLargeException.class);
+          .extracting(NestedExceptionUtils::getMostSpecificCause)
+          .isInstanceOf(RecordTooLargeException.class);
       assertThat(app.outbox()).containsExactly(BootApplication.LARGE);
     }
   }

@@ -1,6 +1,7 @@
 package dev.eoslint.proofs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.eoslint.proofs.beans.AckInFinally;
 import dev.eoslint.proofs.beans.AckInTask;
@@ -186,6 +187,15 @@ final class ListenerProofTest {
       app.consume("good");
       assertThat(app.rows()).containsExactly("good");
     }
+  }
+
+  @Test
+  void manualModeWithAutoCommitDoesNotStart(Broker broker) {
+    BootProject project =
+        new BootProject(broker, StoreThenAck.class).ackMode("manual").autoCommit();
+    assertThatThrownBy(() -> project.start("ack-mode-mismatch"))
+        .rootCause()
+        .hasMessageContaining("cannot be configured for auto commit");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.eoslint.proofs.beans.DatabaseManager;
 import dev.eoslint.proofs.beans.DeadLetters;
 import dev.eoslint.proofs.beans.DeadLettersAfterRollback;
+import dev.eoslint.proofs.beans.PlainTemplate;
 import dev.eoslint.proofs.beans.SendAfterCommit;
 import dev.eoslint.proofs.beans.SendAndLog;
 import dev.eoslint.proofs.beans.SendAndStore;
@@ -14,9 +15,11 @@ import dev.eoslint.proofs.beans.SendInTask;
 import dev.eoslint.proofs.beans.SendOnSameThread;
 import dev.eoslint.proofs.beans.SendWithRetryTopic;
 import dev.eoslint.proofs.beans.TransactionAfterCommit;
+import dev.eoslint.proofs.beans.TwoFactories;
 import org.apache.kafka.common.IsolationLevel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.kafka.core.KafkaTemplate;
 
 /** Sends in and around the Kafka transactions of Spring. */
 @ExtendWith(BrokerExtension.class)
@@ -64,6 +67,28 @@ final class TransactionProofTest {
             .start("foreign-producer-in-transaction")) {
       app.consume("bad", "good");
       assertThat(app.output()).containsExactly("bad", "bad", "good");
+    }
+  }
+
+  @Test
+  void plainTemplatePublishesEachFailedAttempt(Broker broker) {
+    try (BootApplication app =
+        new BootProject(broker, SendAndStore.class, PlainTemplate.class)
+            .transactional()
+            .start("foreign-producer-in-transaction")) {
+      app.consume("bad", "good");
+      app.bean(KafkaTemplate.class).getProducerFactory().reset();
+      assertThat(app.output()).filteredOn("bad"::equals).hasSize(10);
+    }
+  }
+
+  @Test
+  void templateOfAnotherFactoryFindsNoTransaction(Broker broker) {
+    try (BootApplication app =
+        new BootProject(broker, SendOnSameThread.class, TwoFactories.class)
+            .start("transaction-manager-mismatch")) {
+      assertThatThrownBy(() -> app.bean(SendOnSameThread.class).accept("good"))
+          .hasMessageContaining("No transaction is in process");
     }
   }
 

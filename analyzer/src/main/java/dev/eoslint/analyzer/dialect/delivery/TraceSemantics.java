@@ -3,12 +3,15 @@ package dev.eoslint.analyzer.dialect.delivery;
 import dev.eoslint.analyzer.dialect.kafka.KafkaClientSemantics;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.FlowTracker;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Fork;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.model.Value;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -60,6 +63,16 @@ final class TraceSemantics implements LibrarySemantics {
   }
 
   @Override
+  public boolean knowsType(String qualifiedName) {
+    return EntityChanges.ENTITY.contains(qualifiedName);
+  }
+
+  @Override
+  public List<FlowTracker> trackers() {
+    return List.of(new EntityChanges(facts));
+  }
+
+  @Override
   public void observe(Invocation call) {
     facts
         .trace()
@@ -83,7 +96,7 @@ final class TraceSemantics implements LibrarySemantics {
   }
 
   private Optional<Operation> operation(Invocation call) {
-    if (mayWait(call)) {
+    if (mayWait(call) || hasUnseenCallback(call)) {
       return Optional.of(Operation.Basic.WAIT);
     } else if (facts.trace().delivery().isPresent() && Ports.isCommand(call)) {
       return Optional.of(Operation.Basic.OTHER_EFFECT);
@@ -112,5 +125,12 @@ final class TraceSemantics implements LibrarySemantics {
         || (WAITS.contains(call.method())
             && !lookup
             && AWAITABLE.matcher(call.typeName()).matches());
+  }
+
+  /** Only lambdas and method references are run, so any other callback may deal with a failure. */
+  private static boolean hasUnseenCallback(Invocation call) {
+    return (call.method().equals("addCallback") || call.method().equals("whenComplete"))
+        && call.arguments().stream()
+            .anyMatch(callback -> call.state().object(callback, Closure.class).isEmpty());
   }
 }

@@ -1,0 +1,24 @@
+package example.library;
+
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+
+@Service
+@Transactional
+public class Returns {
+  private final KafkaTemplate<String, String> kafka;
+  private final Loans loans;
+
+  Returns(KafkaTemplate<String, String> kafka, Loans loans) {
+    this.kafka = kafka;
+    this.loans = loans;
+  }
+
+  public void close(String id) {
+    Loan loan = loans.findById(id).orElseThrow();
+    loan.close();
+    // expect: dual-write
+    kafka.send("loans-closed", id);
+  }
+}
