@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.lint.NearestName;
 import dev.eoslint.analyzer.lint.ProjectRoot;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.lint.SettingsFile;
+import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportNotWritable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,9 @@ final class CheckCommand implements Command {
       Usage.option(
           "format",
           "NAME[=FILE]",
-          "text, json or sarif, to standard output or to a file. Repeatable. Default: text.");
+          "A report to standard output or to a file: "
+              + String.join(", ", ReportFormat.words())
+              + ". Repeatable. Default: text.");
 
   private static final Option COLOR =
       Usage.option(
@@ -90,7 +93,8 @@ final class CheckCommand implements Command {
             surroundings,
             colors.style(surroundings),
             Duration.ofNanos(System.nanoTime() - start),
-            arguments.has(SHOW_GAPS) || settings.failOnGaps());
+            arguments.has(SHOW_GAPS) || settings.failOnGaps(),
+            settings);
     List<ReportNotWritable> failures = writer.write(result, choices);
     return exitCode(result, settings, failures);
   }

@@ -1,5 +1,6 @@
 package dev.eoslint.cli;
 
+import dev.eoslint.reports.ReportFormat;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,7 +12,7 @@ import java.util.Optional;
  *
  * @param file the file; empty for standard output
  */
-record FormatChoice(Format format, Optional<Path> file) {
+record FormatChoice(ReportFormat format, Optional<Path> file) {
 
   private static final String STANDARD_OUTPUT = "-";
 
@@ -25,7 +26,7 @@ record FormatChoice(Format format, Optional<Path> file) {
    */
   static List<FormatChoice> read(List<String> values, Path workingFolder) throws UsageException {
     if (values.isEmpty()) {
-      return List.of(new FormatChoice(Format.TEXT, Optional.empty()));
+      return List.of(new FormatChoice(ReportFormat.TEXT, Optional.empty()));
     }
     List<FormatChoice> choices = new ArrayList<>();
     for (String value : values) {
@@ -46,7 +47,7 @@ record FormatChoice(Format format, Optional<Path> file) {
     int separator = value.indexOf('=');
     String name = separator < 0 ? value : value.substring(0, separator);
     String file = separator < 0 ? STANDARD_OUTPUT : value.substring(separator + 1);
-    Format format = Word.read("--format", name, Format.words(), Format::of);
+    ReportFormat format = Word.read("--format", name, ReportFormat.words(), ReportFormat::of);
     if (file.isEmpty()) {
       throw new UsageException("--format %s= names no file.".formatted(name));
     }

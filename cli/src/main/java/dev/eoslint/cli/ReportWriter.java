@@ -1,16 +1,15 @@
 package dev.eoslint.cli;
 
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.ProjectRoot;
+import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.reports.ConsoleReport;
 import dev.eoslint.reports.ConsoleStyle;
-import dev.eoslint.reports.JsonReport;
 import dev.eoslint.reports.Printable;
 import dev.eoslint.reports.Report;
 import dev.eoslint.reports.ReportFiles;
+import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportNotWritable;
-import dev.eoslint.reports.SarifOptions;
-import dev.eoslint.reports.SarifReport;
+import dev.eoslint.reports.ReportOptions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +26,7 @@ final class ReportWriter {
   private final ConsoleStyle style;
   private final Duration elapsed;
   private final boolean listGaps;
+  private final ReportOptions options;
 
   /**
    * Creates a writer.
@@ -35,11 +35,22 @@ final class ReportWriter {
    * @param elapsed how long the run took
    * @param listGaps whether the console lists each coverage gap
    */
-  ReportWriter(Surroundings surroundings, ConsoleStyle style, Duration elapsed, boolean listGaps) {
+  ReportWriter(
+      Surroundings surroundings,
+      ConsoleStyle style,
+      Duration elapsed,
+      boolean listGaps,
+      LintSettings settings) {
     this.surroundings = surroundings;
     this.style = style;
     this.elapsed = elapsed;
     this.listGaps = listGaps;
+    this.options =
+        new ReportOptions(
+            ToolVersion.number(),
+            surroundings.workingFolder(),
+            settings.failOn(),
+            settings.failOnGaps());
   }
 
   /**
@@ -55,24 +66,23 @@ final class ReportWriter {
         writeFile(result, choice.format(), choice.file().get()).ifPresent(failures::add);
       }
     }
-    Optional<Format> standardOutput =
+    Optional<ReportFormat> standardOutput =
         choices.stream()
             .filter(choice -> choice.file().isEmpty())
             .map(FormatChoice::format)
             .findFirst();
-    boolean textOnOutput = standardOutput.equals(Optional.of(Format.TEXT));
+    boolean textOnOutput = standardOutput.equals(Optional.of(ReportFormat.TEXT));
     if (standardOutput.isPresent() && !textOnOutput) {
-      report(standardOutput.get(), result).write(result, surroundings.out());
+      standardOutput.get().report(options).write(result, surroundings.out());
     }
-    text(style, surroundings.err())
-        .write(result, textOnOutput ? surroundings.out() : OutputStream.nullOutputStream());
+    console().write(result, textOnOutput ? surroundings.out() : OutputStream.nullOutputStream());
     return failures;
   }
 
-  private Optional<ReportNotWritable> writeFile(LintResult result, Format format, Path file)
+  private Optional<ReportNotWritable> writeFile(LintResult result, ReportFormat format, Path file)
       throws IOException {
     try {
-      Report report = report(format, result);
+      Report report = format.report(options);
       ReportFiles.write(file, out -> report.write(result, out));
       return Optional.empty();
     } catch (ReportNotWritable failure) {
@@ -82,23 +92,10 @@ final class ReportWriter {
     }
   }
 
-  private Report report(Format format, LintResult result) {
-    return switch (format) {
-      case TEXT -> text(ConsoleStyle.PLAIN, OutputStream.nullOutputStream());
-      case JSON -> new JsonReport(ToolVersion.number());
-      case SARIF -> new SarifReport(sarifOptions(result.root()));
-    };
-  }
-
-  private ConsoleReport text(ConsoleStyle textStyle, OutputStream diagnostics) {
+  private ConsoleReport console() {
     ConsoleReport report =
         new ConsoleReport(
-            textStyle, surroundings.workingFolder(), diagnostics, Optional.of(elapsed));
+            style, surroundings.workingFolder(), surroundings.err(), Optional.of(elapsed));
     return listGaps ? report.withGapList() : report;
-  }
-
-  private static SarifOptions sarifOptions(Path root) {
-    SarifOptions options = SarifOptions.reproducible(ToolVersion.number());
-    return ProjectRoot.repositoryOf(root).map(options::withRepositoryRoot).orElse(options);
   }
 }

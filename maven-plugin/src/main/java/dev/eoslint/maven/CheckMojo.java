@@ -6,8 +6,10 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.maven.SharedAnalyses.Shared;
 import dev.eoslint.reports.ReportNotWritable;
+import dev.eoslint.reports.ReportOptions;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -138,6 +140,17 @@ public final class CheckMojo extends AbstractMojo {
   private @Nullable String jsonFile;
 
   /**
+   * More reports, each as <code>NAME</code> or <code>NAME=FILE</code>: text, json, sarif, github,
+   * markdown, gitlab, checkstyle, junit or sonar. A file is relative to the folder where Maven
+   * starts, and defaults to one in <code>target/eoslint</code>. <code>github</code> and <code>
+   * NAME=-</code> are also printed.
+   *
+   * @since 0.1.0
+   */
+  @Parameter(property = "eoslint.formats")
+  private List<String> formats = new ArrayList<>();
+
+  /**
    * Whether the build ends with an error when a file of the module could not be analysed, which is
    * a warning otherwise.
    *
@@ -178,7 +191,14 @@ public final class CheckMojo extends AbstractMojo {
     ReportTargets targets = targets();
     Shared shared = analysis();
     BuildAnalysis analysis = shared.analysis();
-    List<ReportNotWritable> unwritten = targets.write(analysis, build.toolVersion());
+    FailingLevel level = ownLevel.orElse(analysis.failOn());
+    boolean gapsFail = failOnGaps == null ? analysis.failOnGaps() : failOnGaps;
+    List<ReportNotWritable> unwritten =
+        targets.write(
+            analysis,
+            new ReportOptions(build.toolVersion(), build.startFolder(), level, gapsFail),
+            // Maven 4 prefixes the lines of System.out, which would hide annotations from GitHub.
+            new FileOutputStream(FileDescriptor.out));
     LintResult module = analysis.reportedBy(project.getId());
     ModuleLog log = new ModuleLog(getLog());
     log.write(module);
@@ -188,11 +208,7 @@ public final class CheckMojo extends AbstractMojo {
           analysis.elapsed(),
           unwritten.isEmpty() ? Optional.of(targets.sarif()) : Optional.empty());
     }
-    new ModuleVerdict(
-            module,
-            ownLevel.orElse(analysis.failOn()),
-            failOnIncomplete,
-            failOnGaps == null ? analysis.failOnGaps() : failOnGaps)
+    new ModuleVerdict(module, level, failOnIncomplete, gapsFail)
         .pronounce(unwritten, targets.sarif());
   }
 
@@ -235,13 +251,7 @@ public final class CheckMojo extends AbstractMojo {
   }
 
   private ReportTargets targets() throws MojoExecutionException {
-    Path start = build.startFolder();
-    Path sarif =
-        sarifFile == null
-            ? build.outputFolder().resolve("eoslint").resolve("eoslint.sarif")
-            : FilePath.of("sarifFile", sarifFile, start);
-    Optional<Path> json =
-        jsonFile == null ? Optional.empty() : Optional.of(FilePath.of("jsonFile", jsonFile, start));
-    return new ReportTargets(sarif, json);
+    return new ReportTargets(
+        build.startFolder(), build.outputFolder().resolve("eoslint"), sarifFile, jsonFile, formats);
   }
 }

@@ -1,57 +1,123 @@
 package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.ProjectRoot;
-import dev.eoslint.reports.JsonReport;
 import dev.eoslint.reports.Report;
 import dev.eoslint.reports.ReportFiles;
+import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportNotWritable;
-import dev.eoslint.reports.SarifOptions;
-import dev.eoslint.reports.SarifReport;
+import dev.eoslint.reports.ReportOptions;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The files that the reports of a module go to.
- *
- * @param sarif absolute path of the SARIF report
- * @param json absolute path of the JSON report
- */
-record ReportTargets(Path sarif, Optional<Path> json) {
+/** The reports that a module's parameters ask for, and where they go. */
+final class ReportTargets {
+
+  private static final String STANDARD_OUTPUT = "-";
+
+  private final Path startFolder;
+  private final Path reportFolder;
+  private final Map<Path, ReportFormat> files = new LinkedHashMap<>();
+  private final Set<Path> printed = new HashSet<>();
+  private final Path sarif;
+
+  /**
+   * Reads the parameters of the same names.
+   *
+   * @param startFolder the folder that named files are relative to
+   * @param reportFolder the folder for the other reports
+   * @throws MojoExecutionException when a format is unknown, or two formats share a file
+   */
+  ReportTargets(
+      Path startFolder,
+      Path reportFolder,
+      @Nullable String sarifFile,
+      @Nullable String jsonFile,
+      List<String> formats)
+      throws MojoExecutionException {
+    this.startFolder = startFolder;
+    this.reportFolder = reportFolder;
+    this.sarif =
+        sarifFile == null
+            ? reportFolder.resolve(ReportFormat.SARIF.fileName())
+            : FilePath.of("sarifFile", sarifFile, startFolder);
+    add(ReportFormat.SARIF, sarif);
+    if (jsonFile != null) {
+      add(ReportFormat.JSON, FilePath.of("jsonFile", jsonFile, startFolder));
+    }
+    for (String choice : formats) {
+      // Maven passes null for an empty element.
+      if (choice != null && !choice.isBlank()) {
+        addChoice(choice.strip());
+      }
+    }
+  }
+
+  /** Returns the SARIF report, which is always written. */
+  Path sarif() {
+    return sarif;
+  }
 
   /**
    * Writes what all modules of the build report, unless another module has.
    *
    * @return why files could not be written; the others are complete
    */
-  List<ReportNotWritable> write(BuildAnalysis analysis, String toolVersion) {
+  List<ReportNotWritable> write(
+      BuildAnalysis analysis, ReportOptions options, OutputStream standardOutput) {
     LintResult result = analysis.reported();
     List<ReportNotWritable> failures = new ArrayList<>();
-    write(sarif, new SarifReport(sarifOptions(result, toolVersion)), analysis, result, failures);
-    json.ifPresent(file -> write(file, new JsonReport(toolVersion), analysis, result, failures));
+    files.forEach(
+        (file, format) -> {
+          if (analysis.lacksReport(file)) {
+            Report report = format.report(options);
+            try {
+              ReportFiles.write(
+                  file,
+                  out -> {
+                    report.write(result, out);
+                    if (printed.contains(file)) {
+                      // Maven may have left an escape sequence at the start of the line.
+                      standardOutput.write('\n');
+                      report.write(result, standardOutput);
+                    }
+                  });
+            } catch (ReportNotWritable failure) {
+              failures.add(failure);
+            }
+          }
+        });
     return failures;
   }
 
-  private static void write(
-      Path file,
-      Report report,
-      BuildAnalysis analysis,
-      LintResult result,
-      List<ReportNotWritable> failures) {
-    if (!analysis.lacksReport(file)) {
-      return;
-    }
-    try {
-      ReportFiles.write(file, out -> report.write(result, out));
-    } catch (ReportNotWritable failure) {
-      failures.add(failure);
+  private void addChoice(String choice) throws MojoExecutionException {
+    String[] parts = choice.split("=", 2);
+    ReportFormat format =
+        ParameterWord.read("formats", parts[0], ReportFormat.words(), ReportFormat::of)
+            .orElseThrow();
+    String file = parts.length > 1 ? parts[1] : "";
+    Path defaultFile = reportFolder.resolve(format.fileName());
+    if (file.equals(STANDARD_OUTPUT) || (file.isEmpty() && format == ReportFormat.GITHUB)) {
+      printed.add(defaultFile);
+      add(format, defaultFile);
+    } else {
+      add(format, file.isEmpty() ? defaultFile : FilePath.of("formats", file, startFolder));
     }
   }
 
-  private static SarifOptions sarifOptions(LintResult result, String toolVersion) {
-    SarifOptions options = SarifOptions.reproducible(toolVersion);
-    return ProjectRoot.repositoryOf(result.root()).map(options::withRepositoryRoot).orElse(options);
+  private void add(ReportFormat format, Path file) throws MojoExecutionException {
+    ReportFormat other = files.put(file, format);
+    if (other != null && other != format) {
+      throw new MojoExecutionException(
+          "The %s and %s reports both go to '%s'. Give each a file of its own."
+              .formatted(other.word(), format.word(), file));
+    }
   }
 }

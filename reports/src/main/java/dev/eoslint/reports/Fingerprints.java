@@ -69,7 +69,7 @@ final class Fingerprints {
         "\n", finding.rule(), finding.site().file(), WHITE_SPACE.matcher(line).replaceAll(""));
   }
 
-  private static String hash(String text) {
+  static String hash(String text) {
     long hash = FNV_OFFSET_BASIS;
     for (byte octet : text.getBytes(StandardCharsets.UTF_8)) {
       hash = (hash ^ (octet & 0xFF)) * FNV_PRIME;

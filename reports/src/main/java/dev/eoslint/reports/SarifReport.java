@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RuleDescription;
-import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -145,12 +144,6 @@ public final class SarifReport implements Report {
       throw new IllegalArgumentException(
           "The analysed tree '%s' does not lie in '%s'.".formatted(root, repository));
     }
-    StringBuilder prefix = new StringBuilder();
-    if (!root.equals(repository)) {
-      repository
-          .relativize(root)
-          .forEach(folder -> prefix.append(FileNames.toString(folder)).append('/'));
-    }
-    return prefix.toString();
+    return SitePaths.prefix(repository, root);
   }
 }

@@ -2,6 +2,9 @@ package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.RelatedSite;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
 /** The wording that the formats share. */
@@ -25,6 +28,21 @@ final class Wording {
   /** Returns the identifier of a kind of gap, such as {@code unsupported-language}. */
   static String of(CoverageGap.Kind kind) {
     return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Returns why, fix and related places, as one labelled line each. */
+  static List<String> details(Finding finding, SitePaths paths) {
+    List<String> lines = new ArrayList<>();
+    if (!finding.why().isEmpty()) {
+      lines.add("Why: " + finding.why());
+    }
+    if (!finding.fix().isEmpty()) {
+      lines.add("Fix: " + finding.fix());
+    }
+    for (RelatedSite place : finding.related()) {
+      lines.add("See: " + paths.position(place.site()) + ": " + place.label());
+    }
+    return lines;
   }
 
   static String counted(long count, String noun) {

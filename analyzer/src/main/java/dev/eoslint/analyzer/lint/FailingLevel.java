@@ -40,6 +40,11 @@ public enum FailingLevel {
         .findFirst();
   }
 
+  /** Returns whether an open finding of {@code severity} fails the run. */
+  public boolean includes(Severity severity) {
+    return lowest.filter(severity::isAtLeast).isPresent();
+  }
+
   /** Returns whether {@code result} has an open finding that fails the run. */
   public boolean isReachedBy(LintResult result) {
     return lowest.isPresent() && result.hasFindingsAtLeast(lowest.get());

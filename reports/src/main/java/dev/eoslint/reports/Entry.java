@@ -1,0 +1,80 @@
+package dev.eoslint.reports;
+
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.source.Notice;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A finding, a coverage gap or a failure of the analysis, for the formats that list them alike.
+ *
+ * @param name the rule, or the kind of gap or failure
+ * @param details further lines, each starting with a label
+ */
+record Entry(Site site, String name, String message, List<String> details) {
+
+  private static Entry of(Finding finding, SitePaths paths) {
+    return new Entry(
+        finding.site(), finding.rule(), finding.message(), Wording.details(finding, paths));
+  }
+
+  static List<Entry> findings(LintResult result, Severity severity, SitePaths paths) {
+    return result.findings().stream()
+        .filter(finding -> finding.severity() == severity)
+        .map(finding -> of(finding, paths))
+        .toList();
+  }
+
+  /** Returns what made the analysis incomplete, as a gap where there is one: it has a remedy. */
+  static List<Entry> failures(LintResult result) {
+    Map<Site, List<CoverageGap>> gaps =
+        result.coverage().gaps().stream().collect(Collectors.groupingBy(CoverageGap::site));
+    return incomplete(result)
+        .flatMap(
+            notice -> {
+              List<CoverageGap> here = gaps.getOrDefault(notice.site(), List.of());
+              return here.isEmpty() ? Stream.of(ofNotice(notice)) : here.stream().map(Entry::ofGap);
+            })
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the gaps that are not among the {@link #failures}. */
+  static List<Entry> gaps(LintResult result) {
+    Set<Site> failed = incomplete(result).map(Notice::site).collect(Collectors.toSet());
+    return result.coverage().gaps().stream()
+        .filter(gap -> !failed.contains(gap.site()))
+        .map(Entry::ofGap)
+        .toList();
+  }
+
+  /** Returns position, message and details as printable lines. */
+  String text(SitePaths paths) {
+    return Stream.concat(Stream.of(paths.position(site) + ": " + message), details.stream())
+        .map(Printable::oneLine)
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static Stream<Notice> incomplete(LintResult result) {
+    return result.notices().stream().filter(notice -> notice.level() == Notice.Level.INCOMPLETE);
+  }
+
+  private static Entry ofNotice(Notice notice) {
+    return new Entry(notice.site(), "incomplete-analysis", notice.message(), List.of());
+  }
+
+  private static Entry ofGap(CoverageGap gap) {
+    return new Entry(
+        gap.site(),
+        "coverage-gap/" + Wording.of(gap.kind()),
+        gap.reason(),
+        List.of("Fix: " + gap.remedy()));
+  }
+}

@@ -1,0 +1,72 @@
+package dev.eoslint.reports;
+
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.rule.Severity;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A page for a job summary or a pull request comment, with the most severe findings first. */
+final class MarkdownReport implements Report {
+
+  /** In characters. Four sections stay below the 65,536 that GitHub allows in a comment. */
+  private static final int SECTION_LIMIT = 16_000;
+
+  @Override
+  public void write(LintResult result, OutputStream out) throws IOException {
+    SitePaths paths = new SitePaths(result);
+    List<Entry> unchecked = new ArrayList<>(Entry.failures(result));
+    unchecked.addAll(Entry.gaps(result));
+    String summary = SummaryLine.of(result, Optional.empty(), SummaryLine::explainOnCommandLine);
+    String page =
+        "## "
+            + Tool.NAME
+            + "\n\n"
+            + MarkdownText.prose(summary)
+            + "\n"
+            + section("Errors", Entry.findings(result, Severity.ERROR, paths), paths)
+            + section("Warnings", Entry.findings(result, Severity.WARNING, paths), paths)
+            + section("Infos", Entry.findings(result, Severity.INFO, paths), paths)
+            + section("Not checked", unchecked, paths);
+    out.write(page.getBytes(StandardCharsets.UTF_8));
+    out.flush();
+  }
+
+  private static String section(String title, List<Entry> entries, SitePaths paths) {
+    if (entries.isEmpty()) {
+      return "";
+    }
+    StringBuilder section = new StringBuilder("\n### " + title + " (" + entries.size() + ")\n\n");
+    int omitted = 0;
+    for (Entry entry : entries) {
+      String item = item(entry, paths);
+      if (section.length() + item.length() <= SECTION_LIMIT) {
+        section.append(item);
+      } else {
+        omitted++;
+      }
+    }
+    if (omitted > 0) {
+      section.append("\nNot shown: ").append(omitted).append(" more. The JSON report lists all.\n");
+    }
+    return section.toString();
+  }
+
+  private static String item(Entry entry, SitePaths paths) {
+    StringBuilder item =
+        new StringBuilder("- **")
+            .append(MarkdownText.prose(entry.name()))
+            .append("** at ")
+            .append(MarkdownText.code(paths.position(entry.site())))
+            .append(": ")
+            .append(MarkdownText.prose(entry.message()))
+            .append('\n');
+    entry
+        .details()
+        .forEach(line -> item.append("  - ").append(MarkdownText.prose(line)).append('\n'));
+    return item.toString();
+  }
+}

@@ -1,0 +1,39 @@
+package dev.eoslint.reports;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps text literal in Markdown. Backslashes are not enough: GitHub and GitLab turn addresses,
+ * issue numbers and mentions such as <code>&#64;Transactional</code> into links everywhere but in
+ * code.
+ */
+final class MarkdownText {
+
+  private static final Pattern WORD = Pattern.compile("[^ ]+");
+  private static final Pattern PLAIN = Pattern.compile("\\(?(?:[\\p{L}'-]*+|\\d{1,6}+)\\)?");
+  private static final Pattern BACKTICKS = Pattern.compile("`+");
+  private static final String PUNCTUATION = ".,;:";
+
+  private MarkdownText() {}
+
+  /** Returns text for the middle of a line, with all but plain words and numbers set as code. */
+  static String prose(String text) {
+    return WORD.matcher(Printable.oneLine(text))
+        .replaceAll(word -> Matcher.quoteReplacement(word(word.group())));
+  }
+
+  static String code(String text) {
+    int longestRun =
+        BACKTICKS.matcher(text).results().mapToInt(run -> run.end() - run.start()).max().orElse(0);
+    String fence = "`".repeat(longestRun + 1);
+    String padding = longestRun > 0 ? " " : "";
+    return fence + padding + Printable.oneLine(text) + padding + fence;
+  }
+
+  private static String word(String word) {
+    int last = word.length() - 1;
+    String bare = PUNCTUATION.indexOf(word.charAt(last)) < 0 ? word : word.substring(0, last);
+    return PLAIN.matcher(bare).matches() ? word : code(bare) + word.substring(bare.length());
+  }
+}
