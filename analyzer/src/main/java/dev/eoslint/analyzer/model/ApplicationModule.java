@@ -18,6 +18,11 @@ public record ApplicationModule(String root, List<String> names) {
 
   /** Returns whether {@code file} lies in this module's folder. */
   public boolean contains(String file) {
-    return root.isEmpty() || file.startsWith(root + "/");
+    return root.isEmpty() || (file.startsWith(root) && file.startsWith("/", root.length()));
+  }
+
+  /** Returns whether {@code other} is this module or lies in its folder. */
+  public boolean includes(ApplicationModule other) {
+    return root.equals(other.root) || contains(other.root);
   }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param size how many brokers it has
  * @param development what shows that it only serves development or tests, for people: {@code "its
  *     file is called 'docker-compose-dev.yml'"}; empty when nothing does
- * @param module the module that the file belongs to
+ * @param module the innermost folder around the file that holds an application
  */
 public record BrokerCluster(
     String file,
@@ -28,5 +28,10 @@ public record BrokerCluster(
   /** Returns whether nothing of value is to be expected in it: it has one broker or is marked. */
   public boolean isForDevelopment() {
     return development.isPresent() || size.isShownToBeOne();
+  }
+
+  /** Returns whether the clients of {@code other} are taken to use this cluster. */
+  public boolean serves(ApplicationModule other) {
+    return module.includes(other);
   }
 }

@@ -2,6 +2,8 @@ package dev.eoslint.analyzer.model;
 
 import dev.eoslint.analyzer.kafka.ConfigKeys;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -130,5 +132,17 @@ public record KafkaApplication(
     return client.leavesToProfiles(config, key)
         ? new Effective.CannotBeKnown()
         : config.effective(key, keys, versions, client.creation());
+  }
+
+  /** Returns {@link #brokerSettings} without those of clusters that serve other projects. */
+  public List<Setting> brokerSettingsFor(ApplicationModule module) {
+    Set<String> foreign =
+        clusters.stream()
+            .filter(cluster -> !cluster.serves(module))
+            .map(BrokerCluster::file)
+            .collect(Collectors.toSet());
+    return brokerSettings.stream()
+        .filter(setting -> !foreign.contains(setting.site().file()))
+        .toList();
   }
 }

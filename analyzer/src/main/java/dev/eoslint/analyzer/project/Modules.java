@@ -2,8 +2,10 @@ package dev.eoslint.analyzer.project;
 
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.source.Folders;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -24,6 +26,7 @@ public final class Modules {
   private final Map<String, ApplicationModule> byRoot = new HashMap<>();
   private final List<ApplicationModule> withSources;
   private final List<ApplicationModule> applications;
+  private final Map<String, List<ApplicationModule>> applicationsBelow = new HashMap<>();
   private final BuildFiles buildFiles;
   private final Map<ApplicationModule, Set<ApplicationModule>> parts = new HashMap<>();
 
@@ -45,6 +48,11 @@ public final class Modules {
     this.withSources = all().stream().filter(withSources::contains).toList();
     modules.forEach(module -> parts.put(module, reachable(module, dependencies)));
     this.applications = withoutLibraries();
+    for (ApplicationModule application : applications) {
+      for (String folder : Folders.upwardsFrom(application.root())) {
+        applicationsBelow.computeIfAbsent(folder, first -> new ArrayList<>()).add(application);
+      }
+    }
   }
 
   private List<ApplicationModule> withoutLibraries() {
@@ -129,6 +137,25 @@ public final class Modules {
    */
   public List<ApplicationModule> applications() {
     return applications;
+  }
+
+  /** Returns the applications in and below a folder. */
+  public List<ApplicationModule> applicationsIn(String folder) {
+    return Collections.unmodifiableList(applicationsBelow.getOrDefault(folder, List.of()));
+  }
+
+  /**
+   * Returns the project that an infrastructure file belongs to: the innermost folder around it that
+   * holds an application. So the file means the same in a monorepo as in a repository of that
+   * folder.
+   */
+  public ApplicationModule projectOf(String file) {
+    String folder =
+        Folders.upwardsFrom(file).stream()
+            .filter(applicationsBelow::containsKey)
+            .findFirst()
+            .orElse("");
+    return byRoot.getOrDefault(folder, new ApplicationModule(folder, List.of()));
   }
 
   /** Returns the libraries of {@code module} and of the modules it depends on. */

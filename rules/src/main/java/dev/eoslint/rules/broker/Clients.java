@@ -1,7 +1,6 @@
 package dev.eoslint.rules.broker;
 
 import dev.eoslint.analyzer.kafka.BrokerKey;
-import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.BrokerCluster;
 import dev.eoslint.analyzer.model.Effective;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -47,16 +46,17 @@ final class Clients {
       BrokerCluster cluster, KafkaApplication application, long limit) {
     Stream<Time> ofProducers =
         transactional(application)
-            .filter(producer -> uses(producer, cluster, application))
+            .filter(producer -> cluster.serves(producer.module()))
             .flatMap(producer -> times(producer, Keys.TRANSACTION_TIMEOUT, application));
     return Stream.concat(ofProducers, StreamsTimes.transactions(cluster, application))
         .filter(time -> time.milliseconds() <= limit)
-        .filter(time -> !(time.set() && isRefusedEverywhere(time, application)))
+        .filter(time -> !(time.set() && isRefusedEverywhere(time, cluster, application)))
         .max(Comparator.comparingLong(Time::milliseconds));
   }
 
-  private static boolean isRefusedEverywhere(Time time, KafkaApplication application) {
-    return application.brokerSettings().stream()
+  private static boolean isRefusedEverywhere(
+      Time time, BrokerCluster cluster, KafkaApplication application) {
+    return application.brokerSettingsFor(cluster.module()).stream()
         .filter(setting -> setting.key().equals(BrokerKey.TRANSACTION_MAX_TIMEOUT.key()))
         .allMatch(
             setting ->
@@ -73,7 +73,7 @@ final class Clients {
       BrokerCluster cluster, KafkaApplication application, String key) {
     Stream<Time> ofProducers =
         application.producers().stream()
-            .filter(producer -> uses(producer, cluster, application))
+            .filter(producer -> cluster.serves(producer.module()))
             .flatMap(producer -> producer.configs().stream())
             .flatMap(config -> config.lastSetting(key).stream())
             .flatMap(setting -> time(setting, "a producer").stream());
@@ -92,19 +92,6 @@ final class Clients {
         .filter(
             producer ->
                 !producer.identities().isEmpty() || inTransactions.contains(producer.creation()));
-  }
-
-  private static boolean uses(
-      Producer producer, BrokerCluster cluster, KafkaApplication application) {
-    return serves(cluster, producer.module(), application);
-  }
-
-  /** A cluster serves its own module and those below; the only one of a tree serves all. */
-  static boolean serves(
-      BrokerCluster cluster, ApplicationModule module, KafkaApplication application) {
-    return application.clusters().size() == 1
-        || cluster.module().equals(module)
-        || cluster.module().contains(module.root());
   }
 
   private static Stream<Time> times(Producer producer, String key, KafkaApplication application) {

@@ -63,6 +63,6 @@ final class StreamsTimes {
   private static Stream<ConfiguredClient> producers(
       BrokerCluster cluster, KafkaApplication application) {
     return StreamsClient.producers(ProcessingGuarantee.EXACTLY_ONCE, application).stream()
-        .filter(producer -> Clients.serves(cluster, producer.client().module(), application));
+        .filter(producer -> cluster.serves(producer.client().module()));
   }
 }

@@ -30,7 +30,7 @@ final class Topics {
 
   private static List<BrokerCluster> clusters(CreatedTopic topic, KafkaApplication application) {
     return application.clusters().stream()
-        .filter(cluster -> Clients.serves(cluster, topic.module(), application))
+        .filter(cluster -> cluster.serves(topic.module()))
         .toList();
   }
 }

@@ -6,16 +6,20 @@ import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.rules.setting.Keys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The identities of an application, sorted by the strongest thing that can be said of them, so that
@@ -55,6 +59,10 @@ final class Identities {
 
   private final KafkaApplication application;
   private final List<Identified> all = new ArrayList<>();
+  private final List<Shared> shared;
+  private final Set<Site> sharedSites;
+  private final Map<Optional<String>, List<Identified>> byText;
+  private final Map<Optional<ApplicationModule>, List<Deployment>> deployments;
 
   Identities(KafkaApplication application) {
     this.application = application;
@@ -66,6 +74,14 @@ final class Identities {
                     .identities()
                     .forEach(identity -> all.add(new Identified(producer, identity))));
     all.sort(Comparator.comparing(each -> each.identity().site()));
+    this.shared = findShared();
+    this.sharedSites =
+        shared.stream()
+            .map(each -> each.identified().identity().site())
+            .collect(Collectors.toSet());
+    this.byText = constant().stream().collect(Collectors.groupingBy(Identified::constant));
+    this.deployments =
+        application.deployments().stream().collect(Collectors.groupingBy(Deployment::module));
   }
 
   /**
@@ -108,12 +124,18 @@ final class Identities {
 
   /** Returns the identities that several producers of one process have at the same time. */
   List<Shared> shared() {
+    return shared;
+  }
+
+  private List<Shared> findShared() {
+    Map<ApplicationModule, List<Identified>> seen = new HashMap<>();
     List<Shared> shared = new ArrayList<>();
     for (Identified each : constantInProcess()) {
+      List<Identified> earlier = seen.computeIfAbsent(each.module(), first -> new ArrayList<>());
       if (each.producer().copies() instanceof Copies.Several several) {
         shared.add(new Shared(each, several));
       } else {
-        earlierTwin(each)
+        twinAmong(earlier, each)
             .ifPresent(
                 twin ->
                     shared.add(
@@ -123,8 +145,9 @@ final class Identities {
                                 twin.identity().site(),
                                 "another producer in the application uses the same id"))));
       }
+      earlier.add(each);
     }
-    return shared;
+    return List.copyOf(shared);
   }
 
   /**
@@ -135,11 +158,9 @@ final class Identities {
    */
   record Shared(Identified identified, Copies.Several several) {}
 
-  private Optional<Identified> earlierTwin(Identified later) {
-    List<Identified> candidates = constantInProcess();
-    return candidates.subList(0, candidates.indexOf(later)).stream()
+  private static Optional<Identified> twinAmong(List<Identified> candidates, Identified later) {
+    return candidates.stream()
         .filter(earlier -> earlier.identity().value().sameMeaning(later.identity().value()))
-        .filter(earlier -> earlier.module().equals(later.module()))
         .filter(earlier -> bothLive(earlier.producer(), later.producer()))
         .findFirst();
   }
@@ -193,9 +214,7 @@ final class Identities {
 
   /** Returns whether a stronger rule reports the place of this identity as shared. */
   boolean isShared(Identified identified) {
-    return shared().stream()
-        .anyMatch(
-            shared -> shared.identified().identity().site().equals(identified.identity().site()));
+    return sharedSites.contains(identified.identity().site());
   }
 
   /**
@@ -204,8 +223,7 @@ final class Identities {
    */
   Optional<Identified> reusedBy(Identified identified) {
     List<Identified> same =
-        constant().stream()
-            .filter(other -> other.constant().equals(identified.constant()))
+        byText.getOrDefault(identified.constant(), List.of()).stream()
             .filter(other -> other.identity().prefix() == identified.identity().prefix())
             .toList();
     boolean stronger =
@@ -232,16 +250,16 @@ final class Identities {
 
   /** Returns whether a deployment file runs the module. */
   boolean isDeployed(ApplicationModule module) {
-    return application.deployments().stream()
-        .anyMatch(deployment -> deployment.module().filter(module::equals).isPresent());
+    return !deploymentsOf(module).isEmpty();
+  }
+
+  private List<Deployment> deploymentsOf(ApplicationModule module) {
+    return deployments.getOrDefault(Optional.of(module), List.of());
   }
 
   /** Returns the deployment that gives each new instance of the module another name, if all do. */
   Optional<Deployment> renamingDeployment(Identified identified) {
-    List<Deployment> running =
-        application.deployments().stream()
-            .filter(each -> each.module().filter(identified.module()::equals).isPresent())
-            .toList();
+    List<Deployment> running = deploymentsOf(identified.module());
     return running.stream().anyMatch(each -> each.names() == Deployment.Names.KEPT)
         ? Optional.empty()
         : running.stream().filter(each -> each.names() == Deployment.Names.NEW).findFirst();

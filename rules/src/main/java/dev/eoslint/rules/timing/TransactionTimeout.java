@@ -55,11 +55,14 @@ record TransactionTimeout(
 
   private static List<TransactionTimeout> of(
       Kind kind, List<ConfiguredClient> producers, KafkaApplication application) {
-    Limit limit = Limit.of(application);
+
     return producers.stream()
         .filter(ConfiguredClient::isTransactional)
         .filter(producer -> !producer.config().mentions(Keys.TWO_PHASE_COMMIT))
-        .flatMap(producer -> of(producer, limit).stream())
+        .flatMap(
+            producer ->
+                of(producer, Limit.of(application.brokerSettingsFor(producer.client().module())))
+                    .stream())
         .filter(timeout -> timeout.kind == kind)
         .toList();
   }
@@ -98,10 +101,10 @@ record TransactionTimeout(
    */
   private record Limit(long most, Optional<Setting> setting) {
 
-    static Limit of(KafkaApplication application) {
+    static Limit of(List<Setting> brokerSettings) {
       Limit limit = new Limit(DEFAULT_LIMIT, Optional.empty());
       boolean seen = false;
-      for (Setting setting : application.brokerSettings()) {
+      for (Setting setting : brokerSettings) {
         if (setting.key().equals("transaction.max.timeout.ms")) {
           OptionalLong number =
               Stated.of(setting)

@@ -62,7 +62,7 @@ final class BrokerContainers {
         brokers,
         FactorEvidence.refine(count(nodes, containers), brokers),
         DevelopmentSigns.in(file, names),
-        modules.owning(file));
+        modules.projectOf(file));
   }
 
   private static BrokerCount count(List<Node> nodes, List<DeployedContainer> containers) {

@@ -85,7 +85,7 @@ final class BrokerFiles {
         brokers,
         FactorEvidence.refine(count(nodes), brokers),
         development(file, nodes),
-        modules.owning(file));
+        modules.projectOf(file));
   }
 
   private static BrokerCount count(List<Node> nodes) {

@@ -82,7 +82,7 @@ final class ChartValues {
             List.of(broker),
             FactorEvidence.refine(count(document), List.of(broker)),
             DevelopmentSigns.in(document.path(), List.of()),
-            modules.owning(document.path())));
+            modules.projectOf(document.path())));
   }
 
   private static BrokerCount count(ConfigDocument document) {

@@ -94,7 +94,7 @@ final class StrimziResources {
         List.of(broker),
         FactorEvidence.refine(count, List.of(broker)),
         kafka.development(),
-        modules.owning(kafka.document().path()));
+        modules.projectOf(kafka.document().path()));
   }
 
   private BrokerCount count(Resource kafka) {

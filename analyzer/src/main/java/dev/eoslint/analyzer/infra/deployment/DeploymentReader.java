@@ -103,18 +103,18 @@ public final class DeploymentReader {
                         + " it."));
   }
 
-  /** The workloads that may run the only application of a tree when none certainly does. */
+  /** The workloads that may run the only application of their project when none certainly does. */
   private Map<ApplicationModule, List<Workload>> possible(
       List<Workload> workloads,
       Map<Workload, ApplicationModule> matched,
       Map<ApplicationModule, List<Workload>> running) {
-    List<ApplicationModule> applications = modules.applications();
-    if (applications.size() != 1 || running.containsKey(applications.get(0))) {
-      return Map.of();
-    }
+
     List<Workload> unmatched =
         workloads.stream().filter(workload -> !matched.containsKey(workload)).toList();
-    return Map.of(applications.get(0), unmatched);
+    Map<ApplicationModule, List<Workload>> possible =
+        ModuleMatching.byOnlyApplication(unmatched, modules);
+    possible.keySet().removeAll(running.keySet());
+    return possible;
   }
 
   private static Deployment deployment(Workload workload, Optional<ApplicationModule> module) {

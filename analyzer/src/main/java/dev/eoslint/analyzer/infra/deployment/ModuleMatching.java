@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * <p>The folder that its image is built from decides first, then the name of the image, the labels
  * of its pods, its own name, the names of its containers. Each of them decides only if it means one
  * module. What is left is matched by exclusion: the only workload of a chart that is called like a
- * module, the only workload in the folder of a module, the only workload of a tree with one
+ * module, the only workload in the folder of a module, the only workload of a project with one
  * application.
  */
 final class ModuleMatching {
@@ -51,14 +51,7 @@ final class ModuleMatching {
 
   private ModuleMatching(Modules modules) {
     this.modules = modules;
-    List<ApplicationModule> candidates = modules.withSources();
-    this.names =
-        new ModuleNames(
-            candidates,
-            modules.all().stream()
-                .filter(module -> module.root().isEmpty())
-                .flatMap(module -> module.names().stream())
-                .toList());
+    this.names = new ModuleNames(modules);
   }
 
   /** Returns the module of each workload that means one. */
@@ -88,7 +81,7 @@ final class ModuleMatching {
       return built;
     }
     for (List<String> evidence : evidence(workload)) {
-      Set<ApplicationModule> found = names.called(evidence);
+      Set<ApplicationModule> found = names.called(evidence, workload.declaration().file());
       if (!found.isEmpty()) {
         return found.size() == 1 ? found.stream().findFirst() : Optional.empty();
       }
@@ -134,16 +127,14 @@ final class ModuleMatching {
   }
 
   private Optional<ApplicationModule> moduleAt(String folder) {
-    List<ApplicationModule> applications = modules.applications();
+    List<ApplicationModule> applications = modules.applicationsIn(folder);
     return modules.withSources().stream()
         .filter(module -> module.root().equals(folder))
         .findFirst()
         .or(
             () ->
                 // A project of several modules is built from its root.
-                folder.isEmpty() && applications.size() == 1
-                    ? applications.stream().findFirst()
-                    : Optional.empty());
+                applications.size() == 1 ? applications.stream().findFirst() : Optional.empty());
   }
 
   private void byExclusion(List<Workload> workloads) {
@@ -156,17 +147,41 @@ final class ModuleMatching {
     open.stream()
         .collect(Collectors.groupingBy(Workload::scope, LinkedHashMap::new, Collectors.toList()))
         .forEach(this::byChartName);
-    for (ApplicationModule module : modules.applications()) {
-      assignOnly(
-          module,
-          open.stream()
-              .filter(workload -> !module.root().isEmpty())
-              .filter(workload -> modules.owning(workload.declaration().file()).equals(module))
-              .toList());
+    Set<ApplicationModule> known = new HashSet<>();
+    matched.forEach(
+        (workload, module) -> {
+          if (workload.platform() != Platform.COMPOSE) {
+            known.add(module);
+          }
+        });
+    byOnlyApplication(open, modules)
+        .forEach(
+            (application, nearby) -> {
+              if (!known.contains(application)) {
+                List<Workload> inside =
+                    nearby.stream()
+                        .filter(
+                            workload ->
+                                !matched.containsKey(workload)
+                                    && application.contains(workload.declaration().file()))
+                        .toList();
+                assignOnly(application, inside.isEmpty() ? nearby : inside);
+              }
+            });
+  }
+
+  /** Groups the workloads of projects that have a single application by that application. */
+  static Map<ApplicationModule, List<Workload>> byOnlyApplication(
+      List<Workload> workloads, Modules modules) {
+    Map<ApplicationModule, List<Workload>> grouped = new LinkedHashMap<>();
+    for (Workload workload : workloads) {
+      List<ApplicationModule> applications =
+          modules.applicationsIn(modules.projectOf(workload.declaration().file()).root());
+      if (applications.size() == 1) {
+        grouped.computeIfAbsent(applications.get(0), first -> new ArrayList<>()).add(workload);
+      }
     }
-    if (modules.applications().size() == 1) {
-      assignOnly(modules.applications().get(0), open);
-    }
+    return grouped;
   }
 
   private void byChartName(String scope, List<Workload> open) {
@@ -177,7 +192,7 @@ final class ModuleMatching {
       Workload workload = open.get(0);
       workload
           .chart()
-          .flatMap(chart -> names.only(List.of(chart)))
+          .flatMap(chart -> names.only(List.of(chart), workload.declaration().file()))
           .ifPresent(module -> matched.put(workload, module));
     }
   }
@@ -188,13 +203,7 @@ final class ModuleMatching {
         open.stream().filter(workload -> !matched.containsKey(workload)).toList();
     Set<String> different = new HashSet<>();
     unmatched.forEach(workload -> different.add(workload.scope() + "\n" + workload.name()));
-    boolean known =
-        matched.entrySet().stream()
-            .anyMatch(
-                entry ->
-                    entry.getValue().equals(module)
-                        && entry.getKey().platform() != Platform.COMPOSE);
-    if (!known && different.size() == 1) {
+    if (different.size() == 1) {
       unmatched.forEach(workload -> matched.put(workload, module));
     }
   }

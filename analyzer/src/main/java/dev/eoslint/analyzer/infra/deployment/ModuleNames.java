@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.infra.deployment;
 
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.project.Modules;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds modules by the names that deployment files use for them. */
 final class ModuleNames {
@@ -25,23 +27,17 @@ final class ModuleNames {
           "-service",
           "-svc");
 
-  private final List<String> projectNames;
+  private final Modules modules;
   private final Map<String, Set<ApplicationModule>> exact = new HashMap<>();
   private final Map<String, Set<ApplicationModule>> core = new HashMap<>();
 
-  /**
-   * Creates an index.
-   *
-   * @param modules the modules to find
-   * @param projectNames what the whole project is called; images often start with it
-   */
-  ModuleNames(List<ApplicationModule> modules, List<String> projectNames) {
-    this.projectNames = projectNames.stream().map(ModuleNames::normalized).toList();
-    for (ApplicationModule module : modules) {
+  ModuleNames(Modules modules) {
+    this.modules = modules;
+    for (ApplicationModule module : modules.withSources()) {
       for (String name : module.names()) {
         String normalized = normalized(name);
         exact.computeIfAbsent(normalized, unused -> new LinkedHashSet<>()).add(module);
-        core.computeIfAbsent(core(normalized), unused -> new LinkedHashSet<>()).add(module);
+        core.computeIfAbsent(core(normalized, module), unused -> new LinkedHashSet<>()).add(module);
       }
     }
   }
@@ -49,25 +45,40 @@ final class ModuleNames {
   /**
    * Returns the modules that one of the names means: those that are called exactly so, or else
    * those that are called so but for a suffix such as {@code -service} or the project's name in
-   * front.
+   * front. Of several, those in the project of {@code file} win.
    */
-  Set<ApplicationModule> called(List<String> names) {
+  Set<ApplicationModule> called(List<String> names, String file) {
     List<String> normalized = names.stream().map(ModuleNames::normalized).toList();
     Set<ApplicationModule> found = new LinkedHashSet<>();
     normalized.forEach(name -> found.addAll(exact.getOrDefault(name, Set.of())));
     if (found.isEmpty()) {
-      normalized.forEach(name -> found.addAll(core.getOrDefault(core(name), Set.of())));
+      normalized.forEach(
+          name -> found.addAll(core.getOrDefault(core(name, modules.owning(file)), Set.of())));
     }
-    return found;
+    ApplicationModule project = modules.projectOf(file);
+    Set<ApplicationModule> near = new LinkedHashSet<>(found);
+    near.removeIf(module -> !project.includes(module));
+    return near.isEmpty() ? found : near;
   }
 
   /** Returns the only module that one of the names means. */
-  Optional<ApplicationModule> only(List<String> names) {
-    Set<ApplicationModule> found = called(names);
+  Optional<ApplicationModule> only(List<String> names, String file) {
+    Set<ApplicationModule> found = called(names, file);
     return found.size() == 1 ? found.stream().findFirst() : Optional.empty();
   }
 
-  private String core(String name) {
+  private String core(String name, ApplicationModule within) {
+    List<String> projectNames =
+        Stream.concat(
+                Stream.of(within)
+                    .filter(
+                        module ->
+                            module.root().isEmpty()
+                                || !modules.applicationsIn(module.root()).contains(module)),
+                modules.enclosing(within).stream())
+            .flatMap(module -> module.names().stream())
+            .map(ModuleNames::normalized)
+            .toList();
     String core = name;
     for (String project : projectNames) {
       core = core.startsWith(project + "-") ? core.substring(project.length() + 1) : core;
