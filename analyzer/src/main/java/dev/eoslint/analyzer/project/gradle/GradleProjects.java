@@ -44,8 +44,8 @@ public final class GradleProjects {
         withScript.add(file.folder());
       } else if (file.name().endsWith(VersionCatalog.SUFFIX)
           && Folders.name(file.folder()).equals("gradle")) {
-        catalogs
-            .computeIfAbsent(Folders.parent(file.folder()), folder -> new ArrayList<>())
+        withScript.add(Folders.parent(file.folder()));
+catalogs.computeIfAbsent(Folders.parent(file.folder()), folder -> new ArrayList<>())
             .add(file);
       }
     }
