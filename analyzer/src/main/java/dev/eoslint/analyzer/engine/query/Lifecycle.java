@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /**
  * How a container or an unseen caller brings an object of a class to life.
  *
- * @param constructor the one that is marked for injection, or else the one with most parameters
+ * @param constructor the one that is marked for injection, or else the accessible one with most
+ *     parameters
  * @param starters what may run behind it, in order
  */
 public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starters) {
@@ -86,7 +87,9 @@ public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starte
         .or(
             () ->
                 constructors.stream()
-                    .max(Comparator.comparingInt(each -> each.parameters().size())))
+                    .max(
+                        Comparator.comparing((Method each) -> !each.modifiers().contains("private"))
+                            .thenComparingInt(each -> each.parameters().size())))
         .map(method -> new MethodSymbol(type, method));
   }
 }
