@@ -43,7 +43,7 @@ public final class BrokerTransactionLogDurability implements Rule {
       Facts facts = Facts.of(cluster);
       if (cluster.size().isSeveral() && cluster.development().isEmpty()) {
         problems.addAll(ofSeveralBrokers(facts));
-      } else if (Clients.useTransactions(application)) {
+      } else if (Clients.useTransactions(cluster, application)) {
         mostImportant(facts).ifPresent(problems::add);
       }
     }

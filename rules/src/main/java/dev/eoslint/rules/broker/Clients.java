@@ -32,10 +32,13 @@ final class Clients {
    */
   record Time(long milliseconds, Site site, String explanation, boolean set) {}
 
-  /** Returns whether the application has transactions at all. */
-  static boolean useTransactions(KafkaApplication application) {
-    return !application.transactions().isEmpty()
-        || application.producers().stream().anyMatch(producer -> !producer.identities().isEmpty());
+  /** Returns whether a client of the cluster uses transactions. */
+  static boolean useTransactions(BrokerCluster cluster, KafkaApplication application) {
+    return application.transactions().stream()
+            .anyMatch(transaction -> cluster.module().contains(transaction.begin().file()))
+        || application.producers().stream()
+            .anyMatch(
+                producer -> !producer.identities().isEmpty() && cluster.serves(producer.module()));
   }
 
   /**

@@ -45,7 +45,8 @@ public final class GradleProjects {
       } else if (file.name().endsWith(VersionCatalog.SUFFIX)
           && Folders.name(file.folder()).equals("gradle")) {
         withScript.add(Folders.parent(file.folder()));
-catalogs.computeIfAbsent(Folders.parent(file.folder()), folder -> new ArrayList<>())
+        catalogs
+            .computeIfAbsent(Folders.parent(file.folder()), folder -> new ArrayList<>())
             .add(file);
       }
     }
