@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.dialect.spring.factory.ConfiguredClients;
 import dev.eoslint.analyzer.dialect.spring.factory.PrefixSemantics;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactories;
 import dev.eoslint.analyzer.dialect.spring.factory.TransactionRequirements;
+import dev.eoslint.analyzer.dialect.spring.listener.SpringListeners;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.jdk.PropertiesLoading;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.spring;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanFactory;
 import dev.eoslint.analyzer.dialect.spring.bean.BoundSettings;
 import dev.eoslint.analyzer.dialect.spring.bean.Execution;
+import dev.eoslint.analyzer.dialect.spring.listener.SpringListeners;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.AnnotationRole;

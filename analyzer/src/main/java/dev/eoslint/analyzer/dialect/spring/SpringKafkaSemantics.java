@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootPropertiesSemantics;
 import dev.eoslint.analyzer.dialect.spring.factory.FactorySemantics;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactories;
+import dev.eoslint.analyzer.dialect.spring.listener.ContainerSemantics;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.jdk.ExternalValues;
 import dev.eoslint.analyzer.engine.spi.Engine;

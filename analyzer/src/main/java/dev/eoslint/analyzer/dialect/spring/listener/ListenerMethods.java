@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.dialect.spring;
+package dev.eoslint.analyzer.dialect.spring.listener;
 
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;

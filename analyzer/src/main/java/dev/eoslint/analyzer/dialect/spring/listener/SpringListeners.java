@@ -1,7 +1,6 @@
-package dev.eoslint.analyzer.dialect.spring;
+package dev.eoslint.analyzer.dialect.spring.listener;
 
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
-import dev.eoslint.analyzer.dialect.spring.ListenerContainers.Container;
 import dev.eoslint.analyzer.dialect.spring.bean.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
@@ -12,6 +11,7 @@ import dev.eoslint.analyzer.dialect.spring.delivery.ListenerContainer;
 import dev.eoslint.analyzer.dialect.spring.factory.AutoConfiguration;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactories;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactoryUsage;
+import dev.eoslint.analyzer.dialect.spring.listener.ListenerContainers.Container;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.facts.ClientFact;
@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Executes the {@code @KafkaListener} methods as their containers would. */
-final class SpringListeners {
+public final class SpringListeners {
 
   private final SpringBeans beans;
   private final ProducerFactories producers;
@@ -46,7 +46,7 @@ final class SpringListeners {
   private final List<ClientFact> created = new ArrayList<>();
   private final Set<Variable> parameters = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  SpringListeners(
+  public SpringListeners(
       ModuleContext module,
       SpringBeans beans,
       AutoConfiguration boot,
@@ -61,7 +61,7 @@ final class SpringListeners {
   }
 
   /** Returns the id of the object whose records a parameter of a listener holds. */
-  Optional<Integer> readerOf(Variable variable, Execution at) {
+  public Optional<Integer> readerOf(Variable variable, Execution at) {
     return parameters.contains(variable)
         ? at.singleton(
                 "listener container",
@@ -74,12 +74,12 @@ final class SpringListeners {
   }
 
   /** Returns the consumers of the listeners that have run. */
-  List<ClientFact> consumers() {
+  public List<ClientFact> consumers() {
     return List.copyOf(created);
   }
 
   /** Executes every listener in the scope that its container holds open. */
-  void run(Interpreter interpreter) {
+  public void run(Interpreter interpreter) {
     for (Listener listener : ListenerMethods.find(beans)) {
       parameters.addAll(listener.method().declaration().parameters());
       facts.startExecution(Optional.empty());

@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.dialect.spring;
+package dev.eoslint.analyzer.dialect.spring.listener;
 
 import dev.eoslint.analyzer.dialect.spring.bean.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** {@code ConcurrentKafkaListenerContainerFactory} and its {@code ContainerProperties}. */
-final class ContainerSemantics implements LibrarySemantics {
+public final class ContainerSemantics implements LibrarySemantics {
 
   /** Attribute of a container factory: its consumer factory. */
   static final String CONSUMERS = "consumer factory";
@@ -69,7 +69,7 @@ final class ContainerSemantics implements LibrarySemantics {
 
   private final FactCollector facts;
 
-  ContainerSemantics(FactCollector facts) {
+  public ContainerSemantics(FactCollector facts) {
     this.facts = facts;
   }
 
@@ -147,7 +147,7 @@ final class ContainerSemantics implements LibrarySemantics {
   }
 
   /** Notes that an object of unknown type, which can be a container's, is given a manager. */
-  void noteSetter(Invocation invocation) {
+  public void noteSetter(Invocation invocation) {
     boolean manages =
         MANAGER_SETTERS.contains(invocation.method())
             && invocation
