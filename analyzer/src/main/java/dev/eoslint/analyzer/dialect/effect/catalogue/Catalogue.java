@@ -28,7 +28,27 @@ public record Catalogue(
     Map<String, String> verbs,
     Map<String, String> interceptors) {
 
-  private static final String RESOURCE = "/dev/eoslint/analyzer/dialect/effect/library-calls.txt";
+  private static final String FOLDER = "/dev/eoslint/analyzer/dialect/effect/libraries/";
+  private static final List<String> LIBRARIES =
+      List.of(
+          "caches",
+          "entities",
+          "files",
+          "http-clients",
+          "http-interfaces",
+          "http-jdk",
+          "http-spring",
+          "jdbc",
+          "messaging",
+          "mongodb",
+          "nosql",
+          "notifications",
+          "payments",
+          "redis",
+          "rpc",
+          "search",
+          "sql-libraries",
+          "workflows");
 
   private static final String DECLARED = "declared in the settings";
 
@@ -42,11 +62,19 @@ public record Catalogue(
 
   /** Reads the catalogue that comes with eoslint. */
   public static Catalogue load() {
-    try (InputStream in = Catalogue.class.getResourceAsStream(RESOURCE)) {
+    StringBuilder tables = new StringBuilder();
+    for (String library : LIBRARIES) {
+      tables.append(read(FOLDER + library + ".txt")).append('\n');
+    }
+    return CatalogueReader.read(tables.toString());
+  }
+
+  private static String read(String resource) {
+    try (InputStream in = Catalogue.class.getResourceAsStream(resource)) {
       if (in == null) {
-        throw new IllegalStateException("Resource " + RESOURCE + " is missing");
+        throw new IllegalStateException("Resource " + resource + " is missing");
       }
-      return CatalogueReader.read(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Reads the text form of the catalogue, which explains itself at its head. */
+/** Reads the library tables, whose format the README beside them explains. */
 final class CatalogueReader {
 
   private static final Map<String, Step.Kind> STEPS =

@@ -39,7 +39,7 @@ public record Step(Kind kind, List<Operand> operands, String text) {
     EFFECT
   }
 
-  /** What a step is; the resource explains each of them. */
+  /** What a step is; the README of the library tables explains each of them. */
   public enum Kind {
     NEW(Subject.RESULT),
     COPY(Subject.RESULT),
