@@ -30,8 +30,8 @@ final class EffectFixes {
               + EVENT_ID;
       case PAYMENT -> "Pass the event id as the provider's idempotency key." + EVENT_ID;
       case ENTITY ->
-          "Assign the entity's @Id from the event id, so that save or merge overwrites the same"
-              + " row."
+          "Set the entity's @Id to the event id instead of generating it, so that save or merge"
+              + " overwrites the same row."
               + EVENT_ID;
       case DOCUMENT, SEARCH, OBJECT ->
           "Store it under the event id, so that a retry overwrites it." + EVENT_ID;

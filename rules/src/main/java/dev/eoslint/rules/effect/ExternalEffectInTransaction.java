@@ -26,7 +26,7 @@ public final class ExternalEffectInTransaction implements Rule {
 
   private static final RepeatedEffects EFFECTS =
       new RepeatedEffects(
-          "inside a Kafka transaction", "An aborted transaction is retried without undoing it");
+          "inside a Kafka transaction", "Aborting the transaction does not undo the call");
 
   @Override
   public List<Problem> judge(KafkaApplication application) {

@@ -36,7 +36,7 @@ public record RepeatedEffects(String where, String cause) {
     String harm =
         why.isEmpty()
             ? "%s, and %s.".formatted(cause, effect.reason())
-            : "%s, and nothing tells that retry from a new event.".formatted(cause);
+            : "%s, and a retry cannot be told from a new event.".formatted(cause);
     return explained(
         Problem.at(effect.site(), "%s %s %s.".formatted(subject(effect), where, fault))
             .withWhy(why + harm),

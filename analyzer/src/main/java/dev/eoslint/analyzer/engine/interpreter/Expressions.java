@@ -119,7 +119,10 @@ final class Expressions {
     }
     AbstractValue left = interpreter.evaluate(binary.left(), at);
     AbstractValue right = interpreter.evaluate(binary.right(), at);
-    return Operators.binary(binary, left, right, at.state());
+    return interpreter
+        .flowTracking()
+        .compared(binary.operator(), left, right, at.state())
+        .orElseGet(() -> Operators.binary(binary, left, right, at.state()));
   }
 
   /** Long chains of concatenation nest to the left; they are walked, not recursed into. */

@@ -39,6 +39,18 @@ final class FlowTracking {
         : result;
   }
 
+  Optional<AbstractValue> compared(
+      String operator, AbstractValue left, AbstractValue right, State state) {
+    if (!(operator.equals("==") || operator.equals("!="))
+        || (left.sources().isEmpty() && right.sources().isEmpty())) {
+      return Optional.empty();
+    }
+    return trackers.stream()
+        .flatMap(tracker -> tracker.compared(left, right, state).stream())
+        .findFirst()
+        .map(equal -> equal.saying(operator.equals("!=")));
+  }
+
   void written(
       AbstractValue owner, String field, AbstractValue value, Site site, ExecutionContext at) {
     if (owner instanceof Opaque opaque && !opaque.sources().isEmpty()) {

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.spi;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.state.State;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -16,6 +17,11 @@ public interface FlowTracker {
 
   /** Returns the labels of the result of an arithmetic operator. */
   Set<Integer> computed(AbstractValue result, State state);
+
+  /** Returns the result of {@code left == right}, if branches on it are to be recorded. */
+  default Optional<AbstractValue> compared(AbstractValue left, AbstractValue right, State state) {
+    return Optional.empty();
+  }
 
   /**
    * Sees an assignment to a field of an opaque object.

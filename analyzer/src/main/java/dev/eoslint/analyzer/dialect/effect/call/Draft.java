@@ -233,7 +233,7 @@ public final class Draft {
 
   /** Says what it is about; of a name only the start may be known. */
   public void name(AbstractValue name) {
-    prefixOf(name).ifPresent(text -> attributes.put(NAME, AbstractValue.of(Value.known(text))));
+    attributes.put(NAME, AbstractValue.of(Value.known(prefixOf(name).orElse(""))));
   }
 
   static Optional<String> prefixOf(AbstractValue name) {

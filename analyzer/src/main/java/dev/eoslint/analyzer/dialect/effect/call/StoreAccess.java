@@ -34,9 +34,12 @@ public final class StoreAccess {
 
   /** Says that the result shows what the store holds. */
   public void checks(Check.Kind kind) {
+    Check check = Check.of(kind, outcome.call(), store(), invocation);
+    // A client that is bound to a key takes only the value, which may well be random.
     outcome.returns(
-        Checks.resultOf(
-            Check.of(kind, outcome.call(), store(), invocation), outcome.result(), invocation));
+        draft.name().isPresent()
+            ? Checks.resultOf(check, outcome.result(), invocation.state())
+            : Checks.resultOf(check, outcome.result(), invocation));
   }
 
   /** Reports the effect of the call, and records it as a write unless it only reads. */

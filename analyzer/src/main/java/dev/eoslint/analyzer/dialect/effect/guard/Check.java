@@ -12,9 +12,16 @@ import java.util.Optional;
  * @param path the calls that lead to it, which tell the callers of a shared helper apart
  * @param call class and method, for messages
  * @param column the one column that is read, if it is not the row as a whole
+ * @param constant what the column is compared with; the result then says whether they are equal
  */
 public record Check(
-    Site site, List<CallStep> path, String call, Store store, Kind kind, Optional<String> column) {
+    Site site,
+    List<CallStep> path,
+    String call,
+    Store store,
+    Kind kind,
+    Optional<String> column,
+    Optional<String> constant) {
 
   /** How the result of a second attempt comes to differ from the first. */
   public enum Kind {
@@ -30,12 +37,22 @@ public record Check(
 
   public static Check of(Kind kind, String call, Store store, Invocation invocation) {
     return new Check(
-        invocation.site(), invocation.frame().path(), call, store, kind, Optional.empty());
+        invocation.site(),
+        invocation.frame().path(),
+        call,
+        store,
+        kind,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Returns the check of one column of the row that this check loaded. */
   public Check ofColumn(String name, Kind columnKind) {
-    return new Check(site, path, call, store, columnKind, Optional.of(name));
+    return new Check(site, path, call, store, columnKind, Optional.of(name), Optional.empty());
+  }
+
+  public Check comparedWith(String value) {
+    return new Check(site, path, call, store, kind, column, Optional.of(value));
   }
 
   boolean readsSameRowAs(Check other) {

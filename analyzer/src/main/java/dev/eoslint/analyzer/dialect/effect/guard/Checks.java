@@ -33,13 +33,18 @@ public final class Checks {
 
   private Checks() {}
 
-  /** Returns {@code result}, labelled so that branches on it are recorded. */
+  /**
+   * Labels the result of a call whose first argument is the key, unless a retry has another key.
+   */
   public static AbstractValue resultOf(Check check, AbstractValue result, Invocation invocation) {
-    if (invocation.argument(0).flatMap(Randomness::of).isPresent()) {
-      // A retry asks for another key.
-      return result;
-    }
-    int question = open(check, invocation.state());
+    return invocation.argument(0).flatMap(Randomness::of).isPresent()
+        ? result
+        : resultOf(check, result, invocation.state());
+  }
+
+  /** Returns {@code result}, labelled so that branches on it are recorded. */
+  public static AbstractValue resultOf(Check check, AbstractValue result, State state) {
+    int question = open(check, state);
     return new Opaque(
             result.typeIfOpaque(),
             result.sources(),

@@ -20,6 +20,6 @@ record Guard(Check check, Site condition, boolean taken, Optional<Boolean> found
 
   /** Whether the code runs for rows that exist, as after looking up the customer of an order. */
   boolean requiresRow() {
-    return check.kind() == Check.Kind.LOOKUP && found.orElse(false);
+    return check.kind() == Check.Kind.LOOKUP && check.constant().isEmpty() && found.orElse(false);
   }
 }

@@ -36,7 +36,7 @@ public final class GuardLedger {
   public void add(Write write, String call, List<Site> kafkaTransactions, Invocation invocation) {
     State state = invocation.state();
     if (write.kind() == Write.Kind.UNIQUE_ROW) {
-      rejectsRetry(write.store(), call, invocation);
+      rejectsRetry(write, call, invocation);
     }
     Entry entry = new Entry(write, Position.of(invocation, kafkaTransactions));
     written.add(write.store());
@@ -50,9 +50,13 @@ public final class GuardLedger {
     }
   }
 
-  private void rejectsRetry(Store store, String call, Invocation insert) {
+  private void rejectsRetry(Write write, String call, Invocation insert) {
+    Store store = write.store();
     if (DuplicateKeys.areCaught(insert)) {
       DuplicateKeys.branch(Check.of(Check.Kind.CLAIM, call, store, insert), insert);
+      return;
+    } else if (Checks.guardsOf(insert).stream().anyMatch(write::reverses)) {
+      // A retry skips the insert, so the constraint is never violated.
       return;
     }
     IdempotencyEvidence evidence =
@@ -64,20 +68,12 @@ public final class GuardLedger {
     }
   }
 
-  /** Returns whether the write creates the row that {@code check} did not find. */
+  /** Returns whether the write makes {@code check} treat the record as a duplicate. */
   static boolean marks(Entry entry, Check check) {
-    if (check.kind() == Check.Kind.CLAIM) {
-      return entry.position.site().equals(check.site());
-    }
-    Store store = entry.write.store();
-    boolean inserts =
-        entry.write.kind() == Write.Kind.ROW || entry.write.kind() == Write.Kind.UNIQUE_ROW;
-    return inserts
-        && store.is(check.store())
-        && entry.position.guards().stream()
-            .filter(guard -> guard.check().equals(check))
-            .anyMatch(
-                guard -> guard.found().map(found -> !found).orElseGet(store::isNamedLikeInbox));
+    return check.kind() == Check.Kind.CLAIM
+        ? entry.position.site().equals(check.site())
+        : entry.position.guards().stream()
+            .anyMatch(guard -> guard.check().equals(check) && entry.write.reverses(guard));
   }
 
   /** Returns whether an insert into {@code domain} on this path fails for a retry. */
@@ -106,7 +102,7 @@ public final class GuardLedger {
   private Optional<IdempotencyEvidence> evidence(Guard guard) {
     Check check = guard.check();
     boolean holds = stopsRetry(guard);
-    if (!holds && guard.found().orElse(true)) {
+    if (!holds && (guard.found().orElse(true) || check.column().isPresent())) {
       return Optional.empty();
     }
     String description =

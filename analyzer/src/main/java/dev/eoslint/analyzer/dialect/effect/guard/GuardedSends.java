@@ -54,7 +54,8 @@ public final class GuardedSends {
   private boolean skipsRetry(Guard guard) {
     Check check = guard.check();
     boolean firstAttempt =
-        guard.found().map(found -> found == (check.kind() == Check.Kind.CLAIM)).orElse(true);
+        check.constant().isPresent()
+            || guard.found().map(found -> found == (check.kind() == Check.Kind.CLAIM)).orElse(true);
     // A key that is deleted again is a lock, or is released after a failure.
     return firstAttempt
         && branchesThatSend.stream().noneMatch(guard::isOppositeOf)
@@ -89,7 +90,8 @@ public final class GuardedSends {
         && send.unit().isPresent()
         && send.unit().equals(mark.position().unit())) {
       return Optional.of(GuardedSend.Order.WITH_ENCLOSING_DATABASE_COMMIT);
-    } else if (marked) {
+    } else if (marked && mark.write().kind() != Write.Kind.COLUMN) {
+      // A column is only durable once its entity is saved, which may be after the send.
       return Optional.of(GuardedSend.Order.BEFORE_SEND);
     }
     return !send.kafkaTransactions().isEmpty()

@@ -2,8 +2,12 @@ package dev.eoslint.analyzer.dialect.effect.guard;
 
 import java.util.Optional;
 
-/** A write to a store, as far as it can change the result of a later check. */
-public record Write(Store store, Kind kind, Optional<String> column) {
+/**
+ * A write to a store, as far as it can change the result of a later check.
+ *
+ * @param constant the new value of {@code column}, if it is a constant
+ */
+public record Write(Store store, Kind kind, Optional<String> column, Optional<String> constant) {
 
   /** What is written. */
   public enum Kind {
@@ -18,7 +22,7 @@ public record Write(Store store, Kind kind, Optional<String> column) {
   }
 
   public static Write of(Store store, Kind kind) {
-    return new Write(store, kind, Optional.empty());
+    return new Write(store, kind, Optional.empty(), Optional.empty());
   }
 
   boolean affects(Check check) {
@@ -26,5 +30,29 @@ public record Write(Store store, Kind kind, Optional<String> column) {
         && (kind != Kind.COLUMN
             || column.equals(check.column())
             || check.kind() == Check.Kind.STATE_LOOKUP);
+  }
+
+  /** Returns whether, after this write, a retry takes the other branch of {@code guard}. */
+  boolean reverses(Guard guard) {
+    Check check = guard.check();
+    return store.is(check.store())
+        && switch (kind) {
+          case ROW, UNIQUE_ROW ->
+              check.constant().isEmpty()
+                  && guard.found().map(found -> !found).orElseGet(store::isNamedLikeInbox);
+          case COLUMN ->
+              column.equals(check.column())
+                  && constant.filter(value -> reverses(guard, value)).isPresent();
+          case DELETE -> false;
+        };
+  }
+
+  /** Code that tests a flag and then sets it has no reason to set the value that it found. */
+  private static boolean reverses(Guard guard, String value) {
+    return guard
+        .check()
+        .constant()
+        .flatMap(compared -> guard.found().map(equal -> equal != compared.equals(value)))
+        .orElse(value.equals("true") || value.equals("false"));
   }
 }

@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.spi.FlowTracker;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
@@ -57,9 +58,49 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
     return List.of(this);
   }
 
-  /** Fields of opaque objects have no type, so {@code balance.add(x)} may have none either. */
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
+    return invocation.method().equals("equals") && invocation.arguments().size() == 1
+        ? invocation
+            .receiver()
+            .flatMap(left -> compared(left, invocation.arguments().get(0), invocation.state()))
+        : arithmetic(invocation);
+  }
+
+  @Override
+  public Optional<AbstractValue> compared(AbstractValue left, AbstractValue right, State state) {
+    return statusTest(left, right, state).or(() -> statusTest(right, left, state));
+  }
+
+  private static Optional<AbstractValue> statusTest(
+      AbstractValue value, AbstractValue other, State state) {
+    if (!(value instanceof Opaque) || value.reply().isPresent()) {
+      return Optional.empty();
+    }
+    return constant(other, state)
+        .flatMap(
+            status ->
+                Checks.among(value.sources(), state).stream()
+                    .reduce((earlier, later) -> later)
+                    .filter(read -> read.column().isPresent())
+                    .map(
+                        read ->
+                            Checks.resultOf(
+                                read.comparedWith(status), value.saying(false), state)));
+  }
+
+  /** Returns the name of an enum constant, a boolean or a string. */
+  private static Optional<String> constant(AbstractValue value, State state) {
+    return state
+        .object(value, Instance.class)
+        .flatMap(Instance::constant)
+        .orElse(value)
+        .text()
+        .filter(text -> !Scalars.isNumber(text));
+  }
+
+  /** Fields of opaque objects have no type, so {@code balance.add(x)} may have none either. */
+  private Optional<AbstractValue> arithmetic(Invocation invocation) {
     boolean untyped =
         invocation
             .receiver()
@@ -95,7 +136,11 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   private void written(Check column, Invocation assignment) {
     if (!accumulates(column, assignment.arguments().get(0), assignment.state())) {
       reporter.writes(
-          new Write(column.store(), Write.Kind.COLUMN, column.column()),
+          new Write(
+              column.store(),
+              Write.Kind.COLUMN,
+              column.column(),
+              constant(assignment.arguments().get(0), assignment.state())),
           EffectReporter.callOf(assignment),
           assignment);
       return;
@@ -127,7 +172,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
     List<TypeSymbol> entity = assignment.type().flatMap(JavaType::symbol).orElseThrow().lineage();
     Site site = assignment.site();
     for (int depth = 1;
-        depth <= frame.path().size()
+        depth <= Math.min(frame.path().size(), frame.entered().size())
             && entity.contains(frame.entered().get(frame.entered().size() - depth).owner());
         depth++) {
       site = frame.path().get(frame.path().size() - depth).site();

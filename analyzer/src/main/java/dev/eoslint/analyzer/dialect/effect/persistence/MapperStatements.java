@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.AnnotationMembers;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.model.FailureDomain;
@@ -171,13 +172,6 @@ public final class MapperStatements implements LibrarySemantics {
             annotation ->
                 annotation.simpleName().equals("SelectKey")
                     || (annotation.simpleName().equals("Options")
-                        && annotation
-                            .member("useGeneratedKeys")
-                            .filter(MapperStatements::isTrue)
-                            .isPresent()));
-  }
-
-  private static boolean isTrue(Expression value) {
-    return value instanceof Expression.Literal literal && literal.text().equals("true");
+                        && AnnotationMembers.isTrue(annotation, "useGeneratedKeys")));
   }
 }

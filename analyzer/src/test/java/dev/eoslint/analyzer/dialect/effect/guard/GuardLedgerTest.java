@@ -101,6 +101,8 @@ class GuardLedgerTest {
         "if (redis.opsForValue().get(\"processed:\" + record.key()) != null) return;"
             + " mail.send(message);",
         "if (redis.opsForSet().add(\"mails\", record.key()) == 0) return; mail.send(message);",
+        "if (redis.boundValueOps(record.key()).setIfAbsent(Instant.now().toString()))"
+            + " mail.send(message);",
         "if (filter.isDuplicate(record.key())) return; mail.send(message);",
         "if (jdbc.queryForList(\"SELECT id FROM payment WHERE id = ?\", record.key())"
             + ".stream().findFirst().isPresent()) return; mail.send(message);",
@@ -132,6 +134,8 @@ class GuardLedgerTest {
         "try { processed.save(new ProcessedEvent(record.key())); } catch (DuplicateKeyException e)"
             + " { return; } mail.send(message);",
         "claim(record.key()); mail.send(message);",
+        "if (!processed.existsById(record.key())) entities.persist(new"
+            + " ProcessedEvent(record.key())); mail.send(message);",
         "if (processed.existsById(record.key())) return; mail.send(message);",
         "if (!firstTime(UUID.randomUUID().toString())) return; mail.send(message);",
         "if (payments.findById(record.key()).orElseThrow().isDone()) return; mail.send(message);",

@@ -1,0 +1,17 @@
+package com.harbour.ferry;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import lombok.AllArgsConstructor;
+import lombok.NoArgsConstructor;
+
+@Entity
+@NoArgsConstructor
+@AllArgsConstructor
+public class Fare {
+  @Id String tripId;
+  Status status;
+  boolean paid;
+
+  enum Status { OPEN, PAID, CANCELLED }
+}
