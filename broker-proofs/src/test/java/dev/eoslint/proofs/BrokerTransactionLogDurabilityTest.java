@@ -45,7 +45,7 @@ final class BrokerTransactionLogDurabilityTest {
     assertThat(written).containsExactly("s1", "s2");
     new Proof("broker-transaction-log-durability", Program.class, Program.class)
         .observed(
-            "one of three brokers was stopped, the one with the only copy of the transaction log; the log had no leader, and the next transaction failed with a `%s`"
+            "one of three brokers was stopped, the one with the only replica of the transaction log; the log had no leader, and the next transaction failed with a `%s`"
                 .formatted(Text.of(failure)),
             "another broker led the log, and the next transaction was committed");
   }

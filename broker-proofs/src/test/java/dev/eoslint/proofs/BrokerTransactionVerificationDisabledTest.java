@@ -40,7 +40,7 @@ final class BrokerTransactionVerificationDisabledTest {
     new Proof("broker-transaction-verification-disabled", Program.class, Program.class)
         .observedWith(
             CLIENTS,
-            "a write was held up until its transaction was aborted, and n1 was written behind it; a reader with `read_committed` got %d records, although the coordinator knew of %d open transactions"
+            "a write was held up until its transaction was aborted, and n1 was written after it; a reader with `read_committed` got %d records, although the coordinator knew of %d open transactions"
                 .formatted(seen.size(), open.size()),
             "the late write was refused, and the reader got %s".formatted(Text.of(seenWithRepair)));
   }

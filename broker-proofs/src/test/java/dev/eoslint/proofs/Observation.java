@@ -37,6 +37,6 @@ record Observation(String rule, String kafka, String harm, String repair) {
 
   /** Returns the text that the page of the rule shows. */
   String sentence() {
-    return "Observed on Kafka %s: %s. With the repair: %s.".formatted(kafka, harm, repair);
+    return "Observed on Kafka %s: %s. With the fix: %s.".formatted(kafka, harm, repair);
   }
 }

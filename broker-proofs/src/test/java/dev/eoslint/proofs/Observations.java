@@ -13,7 +13,7 @@ import java.util.List;
 /** The file with what all proofs saw, a line for each rule and version. */
 final class Observations {
 
-  private static final String HEADER = "rule\tkafka\tobserved\twith the repair";
+  private static final String HEADER = "rule\tkafka\tobserved\twith the fix";
   private static final String HOW_TO_UPDATE =
       "Write it anew with: mvn -pl broker-proofs -am verify -Dproofs.update";
 

@@ -32,7 +32,7 @@ final class OpenTransactionAbandonedTest {
     assertThat(moving.committed()).containsExactly("n1");
     new Proof("open-transaction-abandoned", Wrong.class, Repaired.class)
         .observed(
-            "a program failed in a transaction and closed its producer, and another one wrote n1 behind it; a reader with `read_committed` got %d of the %d records"
+            "a program failed in a transaction and closed its producer, and another one wrote n1 after it; a reader with `read_committed` got %d of the %d records"
                 .formatted(seen.size(), stuck.values(IsolationLevel.READ_UNCOMMITTED).size()),
             "`close` aborted the transaction, and the reader got %s"
                 .formatted(Text.of(moving.committed())));

@@ -36,9 +36,9 @@ final class PageSentencesTest {
 
             Words.
 
-            Observed on Kafka 4.4.0: one thing came out. With the repair: all came out.
+            Observed on Kafka 4.4.0: one thing came out. With the fix: all came out.
 
-            Observed on Kafka 4.4.0 with clients 3.9.2: nothing came out. With the repair: all came out.
+            Observed on Kafka 4.4.0 with clients 3.9.2: nothing came out. With the fix: all came out.
 
             ## Example
 

@@ -26,12 +26,12 @@ final class ShareConsumerInTransactionTest {
     assertThat(once).containsExactly("o1", "o2");
     new Proof("share-consumer-in-transaction", Wrong.class, Repaired.class)
         .observed(
-            "the program ended behind the commit of o1, and after a restart with a second record %s came out"
+            "the program ended after the commit of o1, and after a restart with a second record %s came out"
                 .formatted(Text.of(doubled)),
             "%s came out".formatted(Text.of(once)));
   }
 
-  /** Runs a program that ends behind its first commit, and then again with one more record. */
+  /** Runs a program that ends after its first commit, and then again with one more record. */
   private static List<String> stopAndRestart(Stage stage, Function<Runnable, Run> program) {
     stage.input().write("o1");
     BooleanSupplier running = stage.output().without("o2");

@@ -100,7 +100,7 @@ final class Topic {
         value + " in " + name, () -> values(IsolationLevel.READ_COMMITTED).contains(value));
   }
 
-  /** Returns the offset behind the last record. */
+  /** Returns the offset after the last record. */
   long end() {
     return end(IsolationLevel.READ_UNCOMMITTED);
   }

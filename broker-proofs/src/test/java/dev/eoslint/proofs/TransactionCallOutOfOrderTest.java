@@ -33,7 +33,7 @@ final class TransactionCallOutOfOrderTest {
     assertThat(once.committed()).containsExactly("o1");
     new Proof("transaction-call-out-of-order", Wrong.class, Repaired.class)
         .observed(
-            "the abort behind the commit threw an `%s` although o1 was committed; the caller tried again, and %s came out"
+            "the abort after the commit threw an `%s` although o1 was committed; the caller tried again, and %s came out"
                 .formatted(Text.of(first), Text.of(doubled.committed())),
             "%s came out".formatted(Text.of(once.committed())));
   }

@@ -40,7 +40,7 @@ final class TransactionNotCompletedTest {
     assertThat(seenWithRepair).containsExactly("n1", "o2", "i1");
     new Proof("transaction-not-completed", Wrong.class, Repaired.class)
         .observed(
-            "another producer wrote n1 behind a transaction that was left open; a reader with `read_committed` got %d of the 2 records, and the next `beginTransaction` threw an `%s`"
+            "another producer wrote n1 after a transaction that was left open; a reader with `read_committed` got %d of the 2 records, and the next `beginTransaction` threw an `%s`"
                 .formatted(seen.size(), Text.of(next)),
             "the reader got n1, and the next transaction was committed");
   }

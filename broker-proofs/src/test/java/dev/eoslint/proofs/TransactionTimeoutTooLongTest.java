@@ -37,7 +37,7 @@ final class TransactionTimeoutTooLongTest {
     assertThat(wait).isEqualTo(Duration.ofMinutes(15));
     new Proof("transaction-timeout-too-long", Wrong.class, Repaired.class)
         .observed(
-            "a producer crashed in a transaction, and n1 was written behind it; a reader with `read_committed` got %d records, and the coordinator was going to wait for %d milliseconds"
+            "a producer crashed in a transaction, and n1 was written after it; a reader with `read_committed` got %d records, and the coordinator was going to wait for %d milliseconds"
                 .formatted(seen.size(), wait.toMillis()),
             "with `transaction.timeout.ms=2000` the coordinator aborted the transaction, and the reader got %s"
                 .formatted(Text.of(seenWithRepair)));

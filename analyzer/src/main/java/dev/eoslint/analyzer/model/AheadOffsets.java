@@ -20,8 +20,8 @@ public record AheadOffsets(Kind kind, Site site, Site other, List<CallStep> path
   /** What is wrong with offsets. */
   public enum Kind {
     /**
-     * They are those behind all polled records, but the loop at {@code other}, which sends results
-     * of them, can be left before its end.
+     * They are those past all polled records, but the loop at {@code other}, which sends results of
+     * them, can be left before its end.
      */
     LOOP_LEFT_EARLY,
     /** They are made at {@code site} by adding more than one to the offset of a record. */

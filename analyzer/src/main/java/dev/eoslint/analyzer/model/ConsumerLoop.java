@@ -56,7 +56,7 @@ public record ConsumerLoop(
    *
    * @param handler the {@code catch}
    * @param processing the call that failed
-   * @param commit the call that commits the position of the consumer behind the record; empty when
+   * @param commit the call that commits the position of the consumer past the record; empty when
    *     the loop just polls on
    * @param path the calls that lead to the next commit or poll, outermost first
    */

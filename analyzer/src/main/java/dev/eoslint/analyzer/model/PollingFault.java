@@ -21,7 +21,7 @@ public record PollingFault(Kind kind, Site site, Site other, List<CallStep> path
   public enum Kind {
     /**
      * The transaction was aborted at {@code site}, and at {@code other} the same consumer polls on
-     * behind the records of that transaction.
+     * past the records of that transaction.
      */
     POLLS_ON_AFTER_ABORT,
     /**
@@ -30,7 +30,7 @@ public record PollingFault(Kind kind, Site site, Site other, List<CallStep> path
      */
     COMMITS_BESIDE_TRANSACTION,
     /**
-     * The consumer commits its position at {@code site}, as a rebalance listener or behind the poll
+     * The consumer commits its position at {@code site}, as a rebalance listener or after the poll
      * loop, also where the transaction that is begun at {@code other} and processes its records is
      * not committed.
      */

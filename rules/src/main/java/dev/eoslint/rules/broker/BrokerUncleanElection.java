@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A rule that reports that a replica which lags behind may become the leader of a partition.
+ * A rule that reports that an out-of-sync replica may become the leader of a partition.
  *
  * <p>Source: {@code unclean.leader.election.enable} in Kafka's documentation. The transaction log
  * itself forces it off: {@code TransactionStateManager.transactionTopicConfigs}.

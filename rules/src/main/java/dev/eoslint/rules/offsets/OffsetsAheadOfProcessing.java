@@ -10,7 +10,7 @@ import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
 
 /**
- * A rule that reports offsets in a transaction that lie behind records which it does not hold.
+ * A rule that reports offsets in a transaction that are past records which it does not hold.
  *
  * <p>Source: {@code KafkaConsumer.position} and its class documentation (the committed offset is
  * that of the next record to read); KIP-1094.

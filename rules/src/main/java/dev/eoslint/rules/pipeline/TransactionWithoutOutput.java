@@ -54,7 +54,7 @@ public final class TransactionWithoutOutput implements Rule {
             .allMatch(commit -> commit.means().isWithMetadataOfConsumer());
   }
 
-  /** A producer that sends something anywhere may also do so where the view ends. */
+  /** A producer that sends something anywhere may also do so in unknown code. */
   private static boolean mayWrite(TransactionScope transaction) {
     return !transaction.sends().isEmpty()
         || !transaction.foreignSends().isEmpty()

@@ -10,7 +10,7 @@ import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
 
 /**
- * A rule that reports poll loops that go on after an abort without setting the consumer back.
+ * A rule that reports poll loops that continue after an abort without rewinding the consumer.
  *
  * <p>Source: {@code KafkaConsumer}, whose position an abort does not change.
  */

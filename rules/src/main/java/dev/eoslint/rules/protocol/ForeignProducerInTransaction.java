@@ -53,7 +53,7 @@ public final class ForeignProducerInTransaction implements Rule {
     return send.topic().text().filter(TelemetryNames::isOne).isPresent();
   }
 
-  /** A handler that ends in an abort may tell of the failure before it aborts. */
+  /** A handler that ends in an abort may report the failure before it aborts. */
   private static boolean tellsOfAbort(Action.Send send, TransactionScope scope) {
     return endsAfter(send, scope.ends(TransactionEnd.Outcome.ABORTED))
         && !endsAfter(send, scope.ends(TransactionEnd.Outcome.COMMITTED));

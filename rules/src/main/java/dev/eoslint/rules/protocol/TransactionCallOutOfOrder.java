@@ -79,7 +79,7 @@ public final class TransactionCallOutOfOrder implements Rule {
 
   /**
    * Where one method begins both transactions, those who call it are the ones to change. Returns
-   * how many calls lie behind the place where they part, that place included.
+   * how many calls follow the place where they diverge, that place included.
    */
   private static int commonAtEnd(List<CallStep> left, List<CallStep> right) {
     int most = Math.min(left.size(), right.size());
@@ -91,7 +91,7 @@ public final class TransactionCallOutOfOrder implements Rule {
     return common < most ? common + 1 : 0;
   }
 
-  /** Returns the call behind which the last {@code inner} calls of {@code path} lead to a begin. */
+  /** Returns the call after which the last {@code inner} calls of {@code path} lead to a begin. */
   private static Site placeOf(Site begin, List<CallStep> path, int inner) {
     return inner == 0 ? begin : path.get(path.size() - inner).site();
   }
@@ -135,7 +135,7 @@ public final class TransactionCallOutOfOrder implements Rule {
     };
   }
 
-  /** Some way to the commit has aborted the transaction, or never begun one. */
+  /** Some path to the commit has aborted the transaction, or never begun one. */
   private static Optional<Problem> onSomeWay(ProducerCall call, KafkaApplication application) {
     // With an unknown history, the fields that guard the begin may rule such a path out.
     boolean unknown = !call.before(ProducerState.Unseen.class).isEmpty();
@@ -161,7 +161,7 @@ public final class TransactionCallOutOfOrder implements Rule {
                     .withSeverity(Severity.WARNING));
   }
 
-  /** Whether nothing that the code does on this way could keep it from the commit. */
+  /** Whether nothing that the code does on this path could keep it from the commit. */
   private static boolean isUnnoticed(ProducerState.Ready ready, ProducerCall call) {
     if (ready.by() == ProducerCall.Kind.ABORT) {
       return ready.caught().map(ProducerState.Caught::onlyReports).orElse(true);

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A rule that reports transactions that some way through the code neither commits nor aborts.
+ * A rule that reports transactions that some path neither commits nor aborts.
  *
  * <p>Source: KIP-98; {@code TransactionManager.State}; {@code Sender.run}, which aborts an open
  * transaction when the producer is closed.

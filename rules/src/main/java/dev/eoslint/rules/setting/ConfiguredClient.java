@@ -178,7 +178,7 @@ public record ConfiguredClient(
     return client instanceof StreamsApplication;
   }
 
-  /** Returns what stands at its creation, for related places of problems. */
+  /** Returns the label for its creation site. */
   public String label() {
     return isOfStreams() ? "the Kafka Streams application" : "the " + noun;
   }

@@ -11,7 +11,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** Commits a batch behind the work on it, and nothing else does. */
+/** Commits a batch after the work on it, and nothing else does. */
 public final class Repaired implements AutoCloseable {
 
   private final KafkaConsumer<String, String> consumer;

@@ -11,7 +11,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** Commits a batch behind the work on it, and lets the consumer commit as well. */
+/** Commits a batch after the work on it, and lets the consumer commit as well. */
 public final class Wrong implements AutoCloseable {
 
   private final KafkaConsumer<String, String> consumer;

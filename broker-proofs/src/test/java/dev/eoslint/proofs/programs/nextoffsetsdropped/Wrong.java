@@ -10,7 +10,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** Leaves out the records of tests, and the offsets behind them all. */
+/** Leaves out the records of tests, and the offsets after them all. */
 public final class Wrong implements ConsumerInterceptor<String, String> {
 
   @Override

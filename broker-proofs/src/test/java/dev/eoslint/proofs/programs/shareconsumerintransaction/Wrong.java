@@ -16,7 +16,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Acknowledges records behind the transaction that holds their results. */
+/** Acknowledges records after the transaction that holds their results. */
 public final class Wrong implements AutoCloseable {
 
   private final KafkaShareConsumer<String, String> consumer;

@@ -13,7 +13,7 @@ import org.apache.kafka.streams.errors.LogAndContinueExceptionHandler;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.Produced;
 
-/** Goes on behind records that it cannot read. */
+/** Skips records that it cannot read. */
 public final class Wrong {
 
   private Wrong() {}

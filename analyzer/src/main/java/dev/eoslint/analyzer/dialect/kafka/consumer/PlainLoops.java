@@ -320,7 +320,7 @@ public final class PlainLoops {
   }
 
   /**
-   * A commit that not every round makes may be one behind the last record, or one that a setting
+   * A commit that not every round makes may be one after the last record, or one that a setting
    * asks for.
    */
   private static Optional<ConsumerLoop.EarlyCommit> earlyCommit(

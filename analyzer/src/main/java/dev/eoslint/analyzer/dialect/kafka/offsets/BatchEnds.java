@@ -20,14 +20,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Offsets behind all polled records, where not all of them may have been processed.
+ * Offsets past all polled records, where not all of them may have been processed.
  *
  * <p>Source: {@code KafkaConsumer.position} is the offset of the next record to fetch; {@code
- * ConsumerRecords.nextOffsets} (KIP-1094) lies behind all records.
+ * ConsumerRecords.nextOffsets} (KIP-1094) is past all records.
  */
 public final class BatchEnds {
 
-  private static final String BATCH_END = "offset behind the polled records";
+  private static final String BATCH_END = "offset past the polled records";
 
   private final FactCollector facts;
 
@@ -35,7 +35,7 @@ public final class BatchEnds {
     this.facts = facts;
   }
 
-  /** Returns a value that remembers that it lies behind all polled records. */
+  /** Returns a value that remembers that it is past all polled records. */
   public static AbstractValue value(Set<Integer> sources, Invocation invocation) {
     return new AbstractValue.Opaque(
         Optional.empty(), sources, Optional.of(new Reply(marker(invocation), false)));

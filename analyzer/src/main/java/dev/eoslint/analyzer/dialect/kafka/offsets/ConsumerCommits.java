@@ -15,7 +15,7 @@ import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.PollingFault;
 import java.util.List;
 
-/** What commits of consumers do, in transactions, beside them and behind them. */
+/** What commits of consumers do, in transactions, beside them and after them. */
 public final class ConsumerCommits {
 
   private final FactCollector facts;
@@ -53,7 +53,7 @@ public final class ConsumerCommits {
   }
 
   /**
-   * A position that the code has set is not that of the records in the transaction. Behind the loop
+   * A position that the code has set is not that of the records in the transaction. After the loop
    * that polls, a commit of what transactions have committed changes nothing.
    */
   private void noteBesideTransaction(int consumer, boolean ofPosition, Invocation commit) {
@@ -75,7 +75,7 @@ public final class ConsumerCommits {
     }
   }
 
-  /** Whoever has tried often enough goes on behind records whose transaction was aborted. */
+  /** Code that has used up its retries deliberately skips records whose transaction was aborted. */
   private static boolean givesUp(Round round, Invocation commit) {
     return Rounds.isOver(round, commit.state())
         && commit.frame().conditions().stream().anyMatch(commit.engine()::isThreshold);

@@ -15,7 +15,7 @@ public sealed interface OffsetTypestate extends Typestate {
   }
 
   /**
-   * Offset metadata of a position of the consumer, which lies behind all polled records.
+   * Offset metadata of a position of the consumer, which is past all polled records.
    *
    * @param creation what makes it
    */
@@ -27,7 +27,7 @@ public sealed interface OffsetTypestate extends Typestate {
   }
 
   /**
-   * Offset metadata with an offset that lies more than one behind that of a record.
+   * Offset metadata with an offset that is more than one past that of a record.
    *
    * @param creation what makes it
    */

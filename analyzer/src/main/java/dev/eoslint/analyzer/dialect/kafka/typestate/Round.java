@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param transaction the transaction that processes them
  * @param outcome what became of that transaction
  * @param committed a commit of the consumer itself
- * @param aborted the abort after which the consumer stands behind records that must be read again
+ * @param aborted the abort after which the consumer is past records that must be read again
  * @param rewound the abort after which the consumer was set back
  * @param positioned whether the consumer was set to a position since the poll
  * @param leftEarly the loop that sends results of them, when it was left before its end
