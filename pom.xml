@@ -254,11 +254,6 @@
         <version>3.2</version>
       </dependency>
       <dependency>
-        <groupId>org.tomlj</groupId>
-        <artifactId>tomlj</artifactId>
-        <version>2.2.0</version>
-      </dependency>
-      <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-starter-data-jpa</artifactId>
         <version>3.5.6</version>
@@ -267,6 +262,11 @@
         <groupId>org.springframework.kafka</groupId>
         <artifactId>spring-kafka</artifactId>
         <version>3.3.10</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tomlj</groupId>
+        <artifactId>tomlj</artifactId>
+        <version>2.2.0</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
