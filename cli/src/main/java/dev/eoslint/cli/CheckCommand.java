@@ -1,23 +1,18 @@
 package dev.eoslint.cli;
 
+import dev.eoslint.analyzer.check.CheckException;
+import dev.eoslint.analyzer.check.Checker;
+import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
-import dev.eoslint.analyzer.lint.NearestName;
-import dev.eoslint.analyzer.lint.ProjectRoot;
 import dev.eoslint.analyzer.lint.SettingsException;
-import dev.eoslint.analyzer.lint.SettingsFile;
 import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportNotWritable;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.commons.cli.Option;
 
@@ -41,6 +36,16 @@ final class CheckCommand implements Command {
   private static final Option SHOW_GAPS =
       Usage.flag("show-gaps", "List the coverage gaps: what could not be checked, and why.");
 
+  private static final Option CHANGED_SINCE =
+      Usage.option(
+          "changed-since",
+          "REF",
+          "Report only the findings that the merge base of HEAD and this Git revision does not"
+              + " have.");
+
+  private static final Option NO_BASELINE =
+      Usage.flag("no-baseline", "Also report the findings that the baseline accepts.");
+
   private static final Usage USAGE =
       new Usage(
           "check",
@@ -57,7 +62,9 @@ final class CheckCommand implements Command {
                       new Usage.Term(
                           "[PATH...]",
                           "Folders or files to report on. Default: the current folder."))),
-              new Usage.OptionSection("Options", List.of(COLOR, FORMAT, Usage.HELP, SHOW_GAPS)),
+              new Usage.OptionSection(
+                  "Options",
+                  List.of(CHANGED_SINCE, COLOR, FORMAT, Usage.HELP, NO_BASELINE, SHOW_GAPS)),
               SettingsOptions.SECTION,
               ExitCode.section()));
 
@@ -75,19 +82,19 @@ final class CheckCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Arguments arguments) throws UsageException, SettingsException, IOException {
+  public ExitCode run(Arguments arguments)
+      throws UsageException, SettingsException, CheckException, IOException {
     long start = System.nanoTime();
     List<FormatChoice> choices =
         FormatChoice.read(arguments.values(FORMAT), surroundings.workingFolder());
     ColorChoice colors =
         Word.read(
             "--color", arguments.value(COLOR).orElse("auto"), ColorChoice.words(), ColorChoice::of);
-    List<Path> inputs = inputs(arguments.parameters());
-    Path root = root(inputs);
-    SettingsOptions options = new SettingsOptions(arguments);
-    LintSettings settings =
-        options.over(settingsFile(options.configFile(), root), linter.get().catalogue());
-    LintResult result = linter.get().lint(new LintRequest(root, inputs, settings));
+    Comparison comparison =
+        new Comparison(!arguments.has(NO_BASELINE), arguments.value(CHANGED_SINCE));
+    LintRequest request = new RequestReader(linter, surroundings).read(arguments);
+    LintSettings settings = request.settings();
+    LintResult result = new Checker(linter.get(), request).run(comparison);
     ReportWriter writer =
         new ReportWriter(
             surroundings,
@@ -108,55 +115,5 @@ final class CheckCommand implements Command {
     return settings.failOn().isReachedBy(result) || failsOnGaps
         ? ExitCode.FINDINGS
         : ExitCode.CLEAN;
-  }
-
-  private List<Path> inputs(List<String> paths) throws UsageException {
-    List<Path> inputs = new ArrayList<>();
-    for (String path : paths.isEmpty() ? List.of("") : paths) {
-      inputs.add(input(path));
-    }
-    return inputs;
-  }
-
-  /** Links are resolved, so that the root is the one of the files and not of the link. */
-  private Path input(String path) throws UsageException {
-    try {
-      Path given = surroundings.workingFolder().resolve(path);
-      if (Files.exists(given)) {
-        return given.toRealPath();
-      }
-    } catch (IOException | InvalidPathException unusable) {
-      // The JVM has already replaced the characters that the locale cannot express.
-      String hint = path.contains("\uFFFD") ? " Use a UTF-8 locale, such as LC_ALL=C.UTF-8." : "";
-      throw new UsageException("The path '%s' cannot be read.%s".formatted(path, hint));
-    }
-    throw new UsageException("There is no file or folder '%s'.%s".formatted(path, command(path)));
-  }
-
-  /** A misspelt command looks like a path. */
-  private static String command(String path) {
-    return NearestName.to(path, CommandRun.COMMANDS)
-        .map(" Did you mean the command '%s'?"::formatted)
-        .orElse("");
-  }
-
-  private static Path root(List<Path> inputs) throws UsageException {
-    try {
-      return ProjectRoot.of(inputs);
-    } catch (IllegalArgumentException differentDrives) {
-      throw new UsageException(String.valueOf(differentDrives.getMessage()));
-    }
-  }
-
-  private LintSettings settingsFile(Optional<String> named, Path root)
-      throws UsageException, SettingsException {
-    if (named.isEmpty()) {
-      return SettingsFile.readIn(root, linter.get().catalogue());
-    }
-    Path file = input(named.get());
-    if (!Files.isRegularFile(file)) {
-      throw new UsageException("The settings file '%s' is not a file.".formatted(named.get()));
-    }
-    return SettingsFile.read(file, linter.get().catalogue());
   }
 }

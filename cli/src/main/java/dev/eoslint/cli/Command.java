@@ -1,10 +1,11 @@
 package dev.eoslint.cli;
 
+import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.lint.SettingsException;
 import java.io.IOException;
 
 /** One of the commands of {@code eoslint}. */
-sealed interface Command permits CheckCommand, ExplainCommand, RulesCommand {
+sealed interface Command permits BaselineCommand, CheckCommand, ExplainCommand, RulesCommand {
 
   /** Returns how it is called and what it takes. */
   Usage usage();
@@ -14,7 +15,9 @@ sealed interface Command permits CheckCommand, ExplainCommand, RulesCommand {
    *
    * @throws UsageException when an argument has a value that makes no sense
    * @throws SettingsException when the settings file is wrong
+   * @throws CheckException when the baseline or the merge base is unusable
    * @throws IOException when the output cannot be written
    */
-  ExitCode run(Arguments arguments) throws UsageException, SettingsException, IOException;
+  ExitCode run(Arguments arguments)
+      throws UsageException, SettingsException, CheckException, IOException;
 }

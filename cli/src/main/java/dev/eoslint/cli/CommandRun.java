@@ -1,5 +1,6 @@
 package dev.eoslint.cli;
 
+import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.reports.Printable;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 final class CommandRun {
 
   /** The names of all commands. */
-  static final List<String> COMMANDS = List.of("check", "explain", "rules");
+  static final List<String> COMMANDS = List.of("baseline", "check", "explain", "rules");
 
   private static final String DEFAULT_COMMAND = "check";
   private static final List<String> TOP_LEVEL_OPTIONS = List.of("-h", "--help", "-V", "--version");
@@ -49,6 +50,7 @@ final class CommandRun {
               + " folders at once.");
     } catch (UsageException
         | SettingsException
+        | CheckException
         | IOException
         | RuntimeException
         | StackOverflowError
@@ -60,7 +62,7 @@ final class CommandRun {
 
   /** A command line that names no command is one of {@link #DEFAULT_COMMAND}. */
   private ExitCode run(Supplier<Linter> linter, List<String> line)
-      throws UsageException, SettingsException, IOException {
+      throws UsageException, SettingsException, CheckException, IOException {
     String first = line.isEmpty() ? "" : line.get(0);
     if (TOP_LEVEL_OPTIONS.contains(first)) {
       return tellOfProgram(linter, line);
@@ -73,6 +75,7 @@ final class CommandRun {
 
   private Command command(String name, Supplier<Linter> linter) {
     return switch (name) {
+      case "baseline" -> new BaselineCommand(linter, surroundings);
       case "check" -> new CheckCommand(linter, surroundings);
       case "explain" -> new ExplainCommand(linter, surroundings);
       case "rules" -> new RulesCommand(linter, surroundings);
@@ -96,7 +99,9 @@ final class CommandRun {
   }
 
   private int explain(Throwable failure) {
-    if (failure instanceof UsageException || failure instanceof SettingsException) {
+    if (failure instanceof UsageException
+        || failure instanceof SettingsException
+        || failure instanceof CheckException) {
       return usage(String.valueOf(failure.getMessage()));
     }
     if (failure instanceof IOException) {

@@ -6,7 +6,7 @@ import java.util.Arrays;
 enum ExitCode {
   CLEAN(0, "No finding at or above the failing level."),
   FINDINGS(1, "Findings at or above the failing level, or coverage gaps with --fail-on-gaps."),
-  USAGE(2, "Invalid command line or settings; nothing was analyzed."),
+  USAGE(2, "Invalid command line, settings, baseline or Git revision."),
   FAULT(3, "A file could not be analyzed or a report could not be written. Overrides 1.");
 
   private final int number;

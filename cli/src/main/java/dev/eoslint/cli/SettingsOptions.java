@@ -4,8 +4,8 @@ import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
+import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Confidence;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.Option;
@@ -72,6 +72,12 @@ final class SettingsOptions {
               MIN_CONFIDENCE,
               SELECT));
 
+  /** Those that decide what is found, for a command that findings do not fail. */
+  static final Usage.Section ANALYSIS_SECTION =
+      new Usage.OptionSection(
+          "Options that override the settings file",
+          List.of(CONFIG, EXCLUDE, IGNORE, INCLUDE_TESTS, KAFKA_VERSION, MIN_CONFIDENCE, SELECT));
+
   private final Arguments arguments;
 
   SettingsOptions(Arguments arguments) {
@@ -117,22 +123,12 @@ final class SettingsOptions {
 
   private LintSettings withRules(LintSettings settings, RuleCatalogue catalogue)
       throws UsageException {
-    List<String> selected = rules(SELECT, catalogue);
-    List<String> ignored = rules(IGNORE, catalogue);
-    LintSettings chosen =
-        selected.isEmpty() ? settings : settings.withOnlyRules(selected, catalogue);
-    return chosen.withoutRules(ignored);
-  }
-
-  private List<String> rules(Option option, RuleCatalogue catalogue) throws UsageException {
-    List<String> names = new ArrayList<>();
-    arguments.values(option).forEach(value -> names.addAll(List.of(value.split(","))));
-    for (String name : names) {
-      if (!catalogue.contains(name)) {
-        throw new UsageException(catalogue.unknown(name) + " 'eoslint rules' lists all rules.");
-      }
+    RuleSelection selection = new RuleSelection(arguments.values(SELECT), arguments.values(IGNORE));
+    Optional<String> unknown = selection.unknownRule(catalogue);
+    if (unknown.isPresent()) {
+      throw new UsageException(unknown.get() + " 'eoslint rules' lists all rules.");
     }
-    return names;
+    return selection.over(settings, catalogue);
   }
 
   private static KafkaVersion version(String text) throws UsageException {

@@ -1,7 +1,9 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Confidence;
 import java.util.List;
 import java.util.Optional;
@@ -15,13 +17,17 @@ import java.util.Optional;
  * @param includeTests whether test sources are analysed
  * @param minimumConfidence findings of less confidence are not reported
  * @param kafkaVersion the version of the Kafka clients
+ * @param rules the rules to run
+ * @param comparison what makes a finding known
  */
 record AnalysisOptions(
     Optional<String> config,
     List<String> excludes,
     Optional<Boolean> includeTests,
     Optional<Confidence> minimumConfidence,
-    Optional<KafkaVersion> kafkaVersion) {
+    Optional<KafkaVersion> kafkaVersion,
+    RuleSelection rules,
+    Comparison comparison) {
 
   /** Copies the excludes. */
   AnalysisOptions {
@@ -43,12 +49,17 @@ record AnalysisOptions(
   /** Returns the options as their parameters, for people: {@code excludes [a, b], …}. */
   @Override
   public String toString() {
-    return "config %s, excludes %s, includeTests %s, minimumConfidence %s, kafkaVersion %s"
+    return ("config %s, excludes %s, includeTests %s, minimumConfidence %s, kafkaVersion %s,"
+            + " select %s, ignore %s, noBaseline %s, changedSince %s")
         .formatted(
             config.orElse("unset"),
             excludes,
             includeTests.map(Object::toString).orElse("unset"),
             minimumConfidence.map(Confidence::word).orElse("unset"),
-            kafkaVersion.map(KafkaVersion::toString).orElse("unset"));
+            kafkaVersion.map(KafkaVersion::toString).orElse("unset"),
+            rules.select(),
+            rules.ignore(),
+            !comparison.baseline(),
+            comparison.changedSince().orElse("unset"));
   }
 }

@@ -1,5 +1,8 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.analyzer.check.BaselineUpdate;
+import dev.eoslint.analyzer.check.CheckException;
+import dev.eoslint.analyzer.check.Checker;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
@@ -9,16 +12,19 @@ import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.lint.SettingsFile;
 import dev.eoslint.reports.Printable;
 import dev.eoslint.rules.BuiltInRules;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.maven.plugin.MojoExecutionException;
 
 /** Analyses the application that a build belongs to. */
 final class Analyzer {
 
+  private final Linter linter = new Linter(BuiltInRules.ruleSet());
   private final Reactor reactor;
   private final Path startFolder;
 
@@ -32,6 +38,15 @@ final class Analyzer {
     this.startFolder = startFolder;
   }
 
+  static Analyzer of(Build build) throws MojoExecutionException {
+    try {
+      return new Analyzer(build.reactor(), build.startFolder());
+    } catch (IOException unreadable) {
+      throw new MojoExecutionException(
+          "The folder of a module cannot be read: " + unreadable.getMessage(), unreadable);
+    }
+  }
+
   /**
    * Analyses everything below the root of the project, whichever of its modules are built, so that
    * each build of a part finds what a build of the whole finds there.
@@ -39,8 +54,36 @@ final class Analyzer {
    * @throws MojoExecutionException when the settings are wrong or eoslint fails
    */
   BuildAnalysis analyze(AnalysisOptions options) throws MojoExecutionException {
+    long start = System.nanoTime();
+    LintRequest request = request(options);
+    LintResult result =
+        run(request, checker -> checker.run(options.comparison()), Function.identity());
+    return new BuildAnalysis(
+        result, reactor, request.settings(), Duration.ofNanos(System.nanoTime() - start));
+  }
+
+  /** Updates the baseline entries of the modules that are built. */
+  BaselineUpdate updateBaseline(AnalysisOptions options, boolean pruneOnly)
+      throws MojoExecutionException {
+    return run(
+        request(options),
+        pruneOnly ? Checker::pruneBaseline : Checker::acceptFindings,
+        BaselineUpdate::result);
+  }
+
+  private <T> T run(LintRequest request, Operation<T> operation, Function<T, LintResult> resultOf)
+      throws MojoExecutionException {
     try {
-      return run(options);
+      T outcome = operation.apply(checker(request));
+      return sees(resultOf.apply(outcome))
+          ? outcome
+          : operation.apply(
+              checker(
+                  new LintRequest(
+                      request.root(), reactor.folders(), request.settings(), request.modules())));
+    } catch (CheckException unusable) {
+      throw new MojoExecutionException(
+          Printable.lines(String.valueOf(unusable.getMessage())), unusable);
     } catch (OutOfMemoryError full) {
       throw new MojoExecutionException(
           "eoslint ran out of memory. Give Maven more with MAVEN_OPTS=-Xmx2g.", full);
@@ -50,18 +93,23 @@ final class Analyzer {
     }
   }
 
-  private BuildAnalysis run(AnalysisOptions options) throws MojoExecutionException {
-    long start = System.nanoTime();
-    Linter linter = new Linter(BuiltInRules.ruleSet());
-    Path root = root();
-    LintSettings settings = options.over(settingsFile(options.config(), root, linter));
-    LintResult result =
-        linter.lint(new LintRequest(root, List.of(root), settings, reactor.resolved()));
-    if (!sees(result)) {
-      result = linter.lint(new LintRequest(root, reactor.folders(), settings, reactor.resolved()));
+  private LintRequest request(AnalysisOptions options) throws MojoExecutionException {
+    Optional<String> unknown = options.rules().unknownRule(linter.catalogue());
+    if (unknown.isPresent()) {
+      throw new MojoExecutionException(
+          Printable.lines(unknown.get()) + " 'mvn eoslint:rules' lists all rules.");
     }
-    return new BuildAnalysis(
-        result, reactor, settings, Duration.ofNanos(System.nanoTime() - start));
+    Path root = root();
+    LintSettings settings = options.over(settingsFile(options.config(), root));
+    return new LintRequest(
+        root,
+        List.of(root),
+        options.rules().over(settings, linter.catalogue()),
+        reactor.resolved());
+  }
+
+  private Checker checker(LintRequest request) {
+    return new Checker(linter, request, file -> reactor.reporterOf(file).isPresent());
   }
 
   private Path root() throws MojoExecutionException {
@@ -80,7 +128,7 @@ final class Analyzer {
         .anyMatch(file -> reactor.folders().stream().anyMatch(file.location()::startsWith));
   }
 
-  private LintSettings settingsFile(Optional<String> config, Path root, Linter linter)
+  private LintSettings settingsFile(Optional<String> config, Path root)
       throws MojoExecutionException {
     try {
       return config.isPresent()
@@ -108,5 +156,10 @@ final class Analyzer {
         ("There is no settings file '%s', which the parameter 'config' (property"
                 + " 'eoslint.config') names%s.")
             .formatted(fromStart, fromRoot.equals(fromStart) ? "" : ", nor '" + fromRoot + "'"));
+  }
+
+  @FunctionalInterface
+  private interface Operation<T> {
+    T apply(Checker checker) throws CheckException;
   }
 }

@@ -3,13 +3,11 @@ package dev.eoslint.maven;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
-import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -72,26 +70,7 @@ final class BuildAnalysis {
   }
 
   private LintResult only(Predicate<Optional<BuildModule>> reporters) {
-    List<CoverageGap> gaps =
-        result.coverage().gaps().stream()
-            .filter(gap -> reporters.test(reporterOf(gap.site())))
-            .toList();
-    return new LintResult(
-        result.root(),
-        result.findings().stream()
-            .filter(finding -> reporters.test(reporterOf(finding.site())))
-            .toList(),
-        result.suppressed().stream()
-            .filter(suppressed -> reporters.test(reporterOf(suppressed.finding().site())))
-            .toList(),
-        result.notices().stream()
-            .filter(notice -> reporters.test(reporterOf(notice.site())))
-            .toList(),
-        result.rules(),
-        result.summary(),
-        result.sources(),
-        result.coverage().withGaps(gaps),
-        result.docsUrl());
+    return result.restrictedTo(site -> reporters.test(reporterOf(site)));
   }
 
   /** What concerns the whole run belongs to no module, but must not be lost. */

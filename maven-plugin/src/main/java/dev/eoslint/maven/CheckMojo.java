@@ -1,21 +1,18 @@
 package dev.eoslint.maven;
 
-import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.maven.SharedAnalyses.Shared;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javax.inject.Inject;
 import org.apache.maven.execution.MavenSession;
-import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
@@ -50,12 +47,9 @@ import org.jspecify.annotations.Nullable;
  * same for all of them and belongs in the parent POM or in the settings file.
  */
 @Mojo(name = "check", defaultPhase = LifecyclePhase.VERIFY, threadSafe = true)
-public final class CheckMojo extends AbstractMojo {
+public final class CheckMojo extends AnalysisMojo {
 
   static final String SKIP_PROPERTY = "eoslint.skip";
-
-  private static final List<String> CONFIDENCES =
-      List.of(Confidence.HIGH.word(), Confidence.MEDIUM.word(), Confidence.LOW.word());
 
   private final MavenProject project;
   private final MojoExecution execution;
@@ -79,48 +73,21 @@ public final class CheckMojo extends AbstractMojo {
   private @Nullable String failOn;
 
   /**
-   * The lowest confidence that is reported: <code>high</code>, <code>medium</code> or <code>low
-   * </code>; what the settings file says, else <code>medium</code>.
+   * A Git revision, such as <code>origin/main</code>. Only the findings that its merge base with
+   * <code>HEAD</code> does not have are reported.
    *
    * @since 0.1.0
    */
-  @Parameter(property = "eoslint.minimumConfidence")
-  private @Nullable String minimumConfidence;
+  @Parameter(property = "eoslint.changedSince")
+  private @Nullable String changedSince;
 
   /**
-   * Whether test sources are analysed; what the settings file says, else <code>false</code>.
+   * Also reports the findings that the baseline accepts.
    *
    * @since 0.1.0
    */
-  @Parameter(property = "eoslint.includeTests")
-  private @Nullable Boolean includeTests;
-
-  /**
-   * What not to read, in addition to what the settings file says: patterns relative to the root of
-   * the project, such as <code>**&#47;legacy/**</code>.
-   *
-   * @since 0.1.0
-   */
-  @Parameter(property = "eoslint.excludes")
-  private List<String> excludes = new ArrayList<>();
-
-  /**
-   * The settings file, relative to the folder where Maven starts or to the root of the project;
-   * <code>.eoslint.yml</code> or <code>eoslint.yml</code> in the root when it is not set.
-   *
-   * @since 0.1.0
-   */
-  @Parameter(property = "eoslint.config")
-  private @Nullable String config;
-
-  /**
-   * The version of the Kafka clients that the application runs with, such as <code>3.9</code>; what
-   * the settings file says, else the newest version that eoslint knows.
-   *
-   * @since 0.1.0
-   */
-  @Parameter(property = "eoslint.kafkaVersion")
-  private @Nullable String kafkaVersion;
+  @Parameter(property = "eoslint.noBaseline", defaultValue = "false")
+  private boolean noBaseline;
 
   /**
    * The SARIF report, relative to the folder where Maven starts; <code>eoslint/eoslint.sarif</code>
@@ -213,41 +180,14 @@ public final class CheckMojo extends AbstractMojo {
   }
 
   private Shared analysis() throws MojoExecutionException {
-    AnalysisOptions options = options();
+    AnalysisOptions options =
+        options(new Comparison(!noBaseline, Optional.ofNullable(changedSince)));
     return new SharedAnalyses(build.shared())
-        .get(execution.getExecutionId(), project.getId(), options, this::analyze);
-  }
-
-  private BuildAnalysis analyze(AnalysisOptions options) throws MojoExecutionException {
-    try {
-      return new Analyzer(build.reactor(), build.startFolder()).analyze(options);
-    } catch (IOException unreadable) {
-      throw new MojoExecutionException(
-          "The folder of a module cannot be read: " + unreadable.getMessage(), unreadable);
-    }
-  }
-
-  private AnalysisOptions options() throws MojoExecutionException {
-    return new AnalysisOptions(
-        Optional.ofNullable(config),
-        excludes,
-        Optional.ofNullable(includeTests),
-        ParameterWord.read("minimumConfidence", minimumConfidence, CONFIDENCES, Confidence::of),
-        version());
-  }
-
-  private Optional<KafkaVersion> version() throws MojoExecutionException {
-    if (kafkaVersion == null) {
-      return Optional.empty();
-    }
-    Optional<KafkaVersion> version = KafkaVersion.parse(kafkaVersion);
-    if (version.isEmpty()) {
-      throw new MojoExecutionException(
-          ("'%s', the value of the parameter 'kafkaVersion' (property 'eoslint.kafkaVersion'), is"
-                  + " not a version of Apache Kafka such as '3.9' or '4.0.1'.")
-              .formatted(kafkaVersion));
-    }
-    return version;
+        .get(
+            execution.getExecutionId(),
+            project.getId(),
+            options,
+            agreed -> Analyzer.of(build).analyze(agreed));
   }
 
   private ReportTargets targets() throws MojoExecutionException {

@@ -53,7 +53,13 @@ final class ModuleLog {
    * @param report where the report lies; empty when it could not be written
    */
   void close(LintResult build, Duration elapsed, Optional<Path> report) {
-    log.info(new MavenConsoleLines(build).summary(Optional.of(elapsed)));
+    MavenConsoleLines lines = new MavenConsoleLines(build);
+    List<Notice> stale = build.known().staleEntries();
+    stale.forEach(entry -> log.warn(lines.of(entry)));
+    if (!stale.isEmpty()) {
+      log.info("To remove stale baseline entries: mvn eoslint:baseline -Deoslint.baseline.prune");
+    }
+    log.info(lines.summary(Optional.of(elapsed)));
     if (!build.findings().isEmpty()) {
       report.ifPresent(file -> log.info(Printable.lines("Report: " + file)));
     }

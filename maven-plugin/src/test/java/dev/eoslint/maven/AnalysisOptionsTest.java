@@ -2,8 +2,10 @@ package dev.eoslint.maven;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Confidence;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +28,9 @@ final class AnalysisOptionsTest {
                     List.of(),
                     Optional.empty(),
                     Optional.empty(),
-                    Optional.empty())
+                    Optional.empty(),
+                    RuleSelection.NONE,
+                    Comparison.BASELINE)
                 .over(FILE))
         .isEqualTo(FILE);
   }
@@ -39,7 +43,9 @@ final class AnalysisOptionsTest {
                 List.of("demo/**"),
                 Optional.of(false),
                 Optional.of(Confidence.HIGH),
-                Optional.of(KafkaVersion.of(4, 0)))
+                Optional.of(KafkaVersion.of(4, 0)),
+                RuleSelection.NONE,
+                Comparison.BASELINE)
             .over(FILE);
 
     assertThat(settings.excludes()).containsExactly("legacy/**", "demo/**");

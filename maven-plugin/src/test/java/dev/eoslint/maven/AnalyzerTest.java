@@ -3,8 +3,10 @@ package dev.eoslint.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.maven.BuildModule.Role;
 import java.io.IOException;
@@ -111,7 +113,9 @@ final class AnalyzerTest {
                     List.of(),
                     Optional.empty(),
                     Optional.empty(),
-                    Optional.empty()));
+                    Optional.empty(),
+                    RuleSelection.NONE,
+                    Comparison.BASELINE));
 
     assertThat(analysis.reported().sources().root()).isEqualTo(root);
   }
@@ -123,7 +127,13 @@ final class AnalyzerTest {
             new Reactor(List.of(new BuildModule("pricing", location, Role.REPORTS))), location)
         .analyze(
             new AnalysisOptions(
-                config, List.of(), Optional.empty(), Optional.empty(), Optional.empty()));
+                config,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                RuleSelection.NONE,
+                Comparison.BASELINE));
   }
 
   private static List<String> rulesFound(BuildAnalysis analysis) {

@@ -4,7 +4,9 @@ import static dev.eoslint.maven.Results.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.maven.SharedAnalyses.Shared;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -113,6 +115,12 @@ final class SharedAnalysesTest {
 
   private static AnalysisOptions options(Optional<Boolean> includeTests) {
     return new AnalysisOptions(
-        Optional.empty(), List.of(), includeTests, Optional.empty(), Optional.empty());
+        Optional.empty(),
+        List.of(),
+        includeTests,
+        Optional.empty(),
+        Optional.empty(),
+        RuleSelection.NONE,
+        Comparison.BASELINE);
   }
 }

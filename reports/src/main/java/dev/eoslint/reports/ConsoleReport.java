@@ -94,6 +94,9 @@ public final class ConsoleReport implements Report {
       for (Notice notice : result.notices()) {
         rest.write(line(notice));
       }
+      if (!result.known().staleEntries().isEmpty()) {
+        rest.write("To remove stale baseline entries: eoslint baseline --prune\n");
+      }
       printGaps(result.coverage().gaps());
       rest.write(SummaryLine.of(result, elapsed, SummaryLine::explainOnCommandLine) + "\n");
       rest.flush();

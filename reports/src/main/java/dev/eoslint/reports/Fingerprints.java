@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * was indented anew.
  *
  * <p>A fingerprint is taken from the rule, the path, the text of the line without white space, and
- * the running number among the findings that agree in these, suppressed ones included, so that
- * silencing one does not rename its neighbours. It is an FNV-1a hash of 64 bits in hexadecimal
+ * the running number among the findings that agree in these, suppressed and known ones included, so
+ * that silencing one does not rename its neighbours. It is an FNV-1a hash of 64 bits in hexadecimal
  * digits: nobody has to be kept from forging one, and a message digest of the JDK takes longer to
  * load than a report to write.
  */
@@ -38,7 +38,7 @@ final class Fingerprints {
     Fingerprints all = new Fingerprints();
     Map<String, Integer> occurrences = new HashMap<>();
     Stream.concat(
-            result.findings().stream(),
+            Stream.concat(result.findings().stream(), result.known().all()),
             result.suppressed().stream().map(SuppressedFinding::finding))
         .sorted()
         .forEach(

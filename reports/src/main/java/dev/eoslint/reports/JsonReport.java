@@ -2,6 +2,7 @@ package dev.eoslint.reports;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.eoslint.analyzer.lint.Coverage;
+import dev.eoslint.analyzer.lint.KnownFindings;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSummary;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
@@ -98,6 +99,12 @@ public final class JsonReport implements Report {
       json.writeNumberField("warnings", result.count(Severity.WARNING));
       json.writeNumberField("infos", result.count(Severity.INFO));
       json.writeNumberField("suppressed", result.suppressed().size());
+      KnownFindings known = result.known();
+      if (!known.equals(KnownFindings.NONE)) {
+        json.writeNumberField("baselined", known.baselined().size());
+        json.writeNumberField("preexisting", known.preexisting().size());
+        json.writeNumberField("staleBaselineEntries", known.staleEntries().size());
+      }
       json.writeEndObject();
     }
 

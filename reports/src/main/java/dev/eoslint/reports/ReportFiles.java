@@ -1,17 +1,11 @@
 package dev.eoslint.reports;
 
+import dev.eoslint.analyzer.source.path.AtomicFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.AtomicMoveNotSupportedException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.util.concurrent.ThreadLocalRandom;
 
 /** Writes reports to files so that a reader sees a whole report or none. */
 public final class ReportFiles {
@@ -29,10 +23,10 @@ public final class ReportFiles {
       if (isDevice(target)) {
         writeInPlace(target, content);
       } else {
-        writeBesideAndMove(target, content);
+        AtomicFiles.write(target, content::writeTo);
       }
     } catch (IOException failure) {
-      throw new ReportNotWritable(target, reason(failure), failure);
+      throw new ReportNotWritable(target, AtomicFiles.reason(failure), failure);
     }
   }
 
@@ -45,58 +39,6 @@ public final class ReportFiles {
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(target))) {
       content.writeTo(out);
     }
-  }
-
-  private static void writeBesideAndMove(Path target, Content content) throws IOException {
-    Path file = Files.exists(target) ? target.toRealPath() : target.toAbsolutePath();
-    if (Files.isDirectory(file)) {
-      throw new FileSystemException(target.toString(), null, "it is a folder");
-    }
-    if (Files.exists(file) && !Files.isWritable(file)) {
-      throw new AccessDeniedException(target.toString());
-    }
-    createFolders(file.resolveSibling(""));
-    String suffix = Long.toHexString(ThreadLocalRandom.current().nextLong());
-    Path unfinished = file.resolveSibling("." + file.getFileName() + "." + suffix);
-    try {
-      try (OutputStream out =
-          new BufferedOutputStream(
-              Files.newOutputStream(
-                  unfinished, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))) {
-        content.writeTo(out);
-      }
-      move(unfinished, file);
-    } finally {
-      Files.deleteIfExists(unfinished);
-    }
-  }
-
-  private static void createFolders(Path folder) throws IOException {
-    // Up to JDK 19 createDirectories takes a link to a folder for a file.
-    if (!Files.isDirectory(folder)) {
-      Files.createDirectories(folder);
-    }
-  }
-
-  private static void move(Path from, Path to) throws IOException {
-    try {
-      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    } catch (AtomicMoveNotSupportedException plainMoveOnly) {
-      Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
-    }
-  }
-
-  private static String reason(IOException failure) {
-    if (failure instanceof AccessDeniedException) {
-      return "access is denied";
-    }
-    if (failure instanceof FileAlreadyExistsException exists) {
-      return "'" + exists.getFile() + "' is not a folder";
-    }
-    if (failure instanceof FileSystemException named && named.getReason() != null) {
-      return named.getReason();
-    }
-    return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
   }
 
   /** Writes the content of a file. */

@@ -3,6 +3,7 @@ package dev.eoslint.reports;
 import static dev.eoslint.reports.Wording.counted;
 
 import dev.eoslint.analyzer.lint.Coverage;
+import dev.eoslint.analyzer.lint.KnownFindings;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.rule.Finding;
@@ -103,11 +104,19 @@ final class SummaryLine {
     addCount(parts, result.count(Severity.ERROR), "error");
     addCount(parts, result.count(Severity.WARNING), "warning");
     addCount(parts, result.count(Severity.INFO), "info");
+    KnownFindings known = result.known();
     if (parts.isEmpty()) {
-      parts.add(allChecked ? "No findings" : "No findings in what could be checked");
+      String none = known.all().findAny().isPresent() ? "No new findings" : "No findings";
+      parts.add(allChecked ? none : none + " in what could be checked");
     }
     if (!result.suppressed().isEmpty()) {
       parts.add(result.suppressed().size() + " suppressed");
+    }
+    if (!known.baselined().isEmpty()) {
+      parts.add(known.baselined().size() + " in the baseline");
+    }
+    if (!known.preexisting().isEmpty()) {
+      parts.add(known.preexisting().size() + " from before this change");
     }
     return String.join(", ", parts) + ".";
   }

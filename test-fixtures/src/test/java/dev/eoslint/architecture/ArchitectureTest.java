@@ -65,6 +65,9 @@ final class ArchitectureTest {
 
   private static final String DIALECT = ANALYZER + ".dialect";
   private static final String LINT = ANALYZER + ".lint";
+  private static final String BASELINE = ANALYZER + ".baseline";
+  private static final String GIT = ANALYZER + ".git";
+  private static final String CHECK = ANALYZER + ".check";
 
   /** Maven's plugin tools write it. */
   private static final String GENERATED_GOAL = "HelpMojo";
@@ -141,10 +144,13 @@ final class ArchitectureTest {
         new Room(
             LINT, KAFKA, MODEL, RULE, SOURCE, CONFIG, PROJECT, IR, FRONTEND, ENGINE, DIALECT,
             COVERAGE, ANALYSIS),
+        new Room(BASELINE, MODEL, RULE, SOURCE, CONFIG, IR, FRONTEND),
+        new Room(GIT, SOURCE),
+        new Room(CHECK, KAFKA, MODEL, RULE, SOURCE, PROJECT, LINT, BASELINE, GIT),
         new Room(RULES, KAFKA, MODEL, RULE),
         new Room(REPORTS, KAFKA, MODEL, RULE, SOURCE, LINT),
-        new Room(CLI, KAFKA, MODEL, RULE, SOURCE, LINT, RULES, REPORTS),
-        new Room(MAVEN, KAFKA, MODEL, RULE, SOURCE, LINT, RULES, REPORTS));
+        new Room(CLI, KAFKA, MODEL, RULE, SOURCE, LINT, CHECK, RULES, REPORTS),
+        new Room(MAVEN, KAFKA, MODEL, RULE, SOURCE, LINT, CHECK, RULES, REPORTS));
   }
 
   /** A library, by its root package, and the only rooms that may know it. */

@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.Severity;
@@ -8,6 +10,10 @@ import dev.eoslint.analyzer.source.SourceTree;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All that a run has to tell.
@@ -21,6 +27,7 @@ import java.util.Optional;
  * @param sources the files, for code frames and fingerprints
  * @param coverage what was understood and what was not checked
  * @param docsUrl where reports link to for the rule pages; empty if the settings name no place
+ * @param known the findings that are not open because a baseline or the merge base has them
  */
 public record LintResult(
     Path root,
@@ -31,7 +38,8 @@ public record LintResult(
     LintSummary summary,
     SourceTree sources,
     Coverage coverage,
-    Optional<DocsUrl> docsUrl) {
+    Optional<DocsUrl> docsUrl,
+    KnownFindings known) {
 
   /** Copies the lists. */
   public LintResult {
@@ -39,6 +47,30 @@ public record LintResult(
     suppressed = List.copyOf(suppressed);
     notices = List.copyOf(notices);
     rules = List.copyOf(rules);
+  }
+
+  /** Creates a result that was compared with neither a baseline nor a merge base. */
+  public LintResult(
+      Path root,
+      List<Finding> findings,
+      List<SuppressedFinding> suppressed,
+      List<Notice> notices,
+      List<RuleDescription> rules,
+      LintSummary summary,
+      SourceTree sources,
+      Coverage coverage,
+      Optional<DocsUrl> docsUrl) {
+    this(
+        root,
+        findings,
+        suppressed,
+        notices,
+        rules,
+        summary,
+        sources,
+        coverage,
+        docsUrl,
+        KnownFindings.NONE);
   }
 
   /** Creates a result without coverage and without links to rule pages. */
@@ -64,7 +96,12 @@ public record LintResult(
 
   /** Returns whether something that matters was not analysed. */
   public boolean incomplete() {
-    return notices.stream().anyMatch(notice -> notice.level() == Notice.Level.INCOMPLETE);
+    return !failures().isEmpty();
+  }
+
+  /** Returns the notices that make the analysis incomplete. */
+  public List<Notice> failures() {
+    return notices.stream().filter(notice -> notice.level() == Notice.Level.INCOMPLETE).toList();
   }
 
   /** Returns how many open findings have {@code severity}. */
@@ -75,5 +112,45 @@ public record LintResult(
   /** Returns whether an open finding is at or above {@code level}. */
   public boolean hasFindingsAtLeast(Severity level) {
     return findings.stream().anyMatch(finding -> finding.severity().isAtLeast(level));
+  }
+
+  /** Returns this result with the {@code accepted} findings no longer open, and further notices. */
+  public LintResult withKnown(KnownFindings accepted, List<Notice> notes) {
+    Set<Finding> closed = accepted.all().collect(Collectors.toSet());
+    return new LintResult(
+        root,
+        findings.stream().filter(finding -> !closed.contains(finding)).toList(),
+        suppressed,
+        Stream.of(notices, notes, accepted.staleEntries()).flatMap(List::stream).sorted().toList(),
+        rules,
+        summary,
+        sources,
+        coverage,
+        docsUrl,
+        accepted);
+  }
+
+  /** Returns this result with only the findings, notices and gaps at the given sites. */
+  public LintResult restrictedTo(Predicate<Site> sites) {
+    return filter(finding -> sites.test(finding.site()), sites);
+  }
+
+  /** Returns this result without the findings of lower confidence. */
+  public LintResult withMinimumConfidence(Confidence minimum) {
+    return filter(finding -> finding.confidence().isAtLeast(minimum), site -> true);
+  }
+
+  private LintResult filter(Predicate<Finding> kept, Predicate<Site> sites) {
+    return new LintResult(
+        root,
+        findings.stream().filter(kept).toList(),
+        suppressed.stream().filter(each -> kept.test(each.finding())).toList(),
+        notices.stream().filter(notice -> sites.test(notice.site())).toList(),
+        rules,
+        summary,
+        sources,
+        coverage.withGaps(coverage.gaps().stream().filter(gap -> sites.test(gap.site())).toList()),
+        docsUrl,
+        known.filter(kept));
   }
 }

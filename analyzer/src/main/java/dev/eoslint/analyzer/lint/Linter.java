@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.RuleSet;
+import dev.eoslint.analyzer.source.DeepStack;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.TriggerWords;

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.project;
 
+import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.project.gradle.GradleProjects;
@@ -83,6 +84,13 @@ public final class BuildFiles {
         .filter(filter -> filter.appliesTo(file.path()))
         .findFirst()
         .map(filter -> filter::apply);
+  }
+
+  /** Returns the Kafka version that the build file in a folder states or implies. */
+  public Optional<KafkaVersion> kafkaVersionIn(String folder) {
+    return projectsIn(folder).stream()
+        .flatMap(project -> project.libraries().kafkaVersion().stream())
+        .findFirst();
   }
 
   SourceLayout layout() {

@@ -1,13 +1,12 @@
-package dev.eoslint.analyzer.lint;
+package dev.eoslint.analyzer.source;
 
-import dev.eoslint.analyzer.source.Workers;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
 /** Runs work on a thread whose stack is deep enough for deeply nested sources. */
-final class DeepStack {
+public final class DeepStack {
 
   private DeepStack() {}
 
@@ -16,7 +15,7 @@ final class DeepStack {
    *
    * @throws IllegalStateException when the calling thread is interrupted
    */
-  static <T> T call(Supplier<T> work) {
+  public static <T> T call(Supplier<T> work) {
     Callable<T> callable = work::get;
     FutureTask<T> task = new FutureTask<>(callable);
     Thread thread = new Thread(null, task, "eoslint", Workers.STACK_BYTES);

@@ -1,0 +1,199 @@
+package dev.eoslint.analyzer.baseline;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import dev.eoslint.analyzer.source.SourceText;
+import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.source.path.AtomicFiles;
+import dev.eoslint.analyzer.source.path.FileNames;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The stored baseline, in JSON Lines: a header with the version, then one sorted line per finding,
+ * so that Git can merge it. Every release must read all earlier versions; {@code docs/ci.md}
+ * specifies them.
+ */
+public final class BaselineFile {
+
+  /** The name of the file in the root. */
+  public static final String NAME = ".eoslint-baseline.jsonl";
+
+  private static final int VERSION = 1;
+  private static final String VERSION_FIELD = "eoslintBaseline";
+  private static final String HEADER = "{\"" + VERSION_FIELD + "\": " + VERSION + "}";
+  private static final List<String> FIELDS = List.of("file", "rule", "symbol", "checksum");
+  private static final Pattern MERGE_MARKER = Pattern.compile("<{7}|={7}|>{7}|\\|{7}");
+  private static final Pattern VERSION_NUMBER = Pattern.compile("[1-9]\\d{0,8}");
+  private static final String RESTORE =
+      " Restore the file, or delete it and create a new baseline.";
+
+  private final Path path;
+
+  /** Refers to the baseline of a project, which need not exist. */
+  public BaselineFile(Path root) {
+    this.path = root.resolve(NAME);
+  }
+
+  /** Returns the absolute path of the file. */
+  public Path path() {
+    return path;
+  }
+
+  /** Returns the entries by line number; none if there is no file. */
+  public Map<Integer, FindingKey> read() throws BaselineException {
+    if (!Files.exists(path)) {
+      return Map.of();
+    }
+    SourceText text = text();
+    List<Integer> lines =
+        IntStream.rangeClosed(1, text.lineCount())
+            .filter(line -> !text.line(line).isBlank())
+            .boxed()
+            .toList();
+    if (lines.isEmpty()) {
+      throw error(1, "The baseline is empty." + RESTORE);
+    }
+    JsonFactory json = new JsonFactory();
+    requireKnownVersion(fields(json, text, lines.get(0)), lines.get(0));
+    Map<Integer, FindingKey> entries = new LinkedHashMap<>();
+    for (int line : lines.subList(1, lines.size())) {
+      entries.put(line, entry(fields(json, text, line), line));
+    }
+    return Collections.unmodifiableMap(entries);
+  }
+
+  /** Replaces the file atomically. */
+  public void write(List<FindingKey> entries) throws BaselineException {
+    byte[] content =
+        entries.stream()
+            .sorted()
+            .map(BaselineFile::line)
+            .collect(Collectors.joining("", HEADER + "\n", ""))
+            .getBytes(StandardCharsets.UTF_8);
+    requireSizeWithinLimit(content.length);
+    try {
+      AtomicFiles.write(path, out -> out.write(content));
+    } catch (IOException failure) {
+      throw error("The baseline cannot be written: " + AtomicFiles.reason(failure) + ".");
+    }
+  }
+
+  private static String line(FindingKey key) {
+    return "{\"file\": %s, \"rule\": %s, \"symbol\": %s, \"checksum\": %s}\n"
+        .formatted(
+            quoted(key.file()), quoted(key.rule()), quoted(key.symbol()), quoted(key.checksum()));
+  }
+
+  private static String quoted(String text) {
+    return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+  }
+
+  private SourceText text() throws BaselineException {
+    if (!Files.isRegularFile(path)) {
+      throw error("The baseline is not a regular file.");
+    }
+    try {
+      requireSizeWithinLimit(Files.size(path));
+      return SourceText.read(path);
+    } catch (IOException failure) {
+      throw error("The baseline cannot be read: " + AtomicFiles.reason(failure) + ".");
+    }
+  }
+
+  private void requireSizeWithinLimit(long bytes) throws BaselineException {
+    if (bytes > SourceTree.MAXIMAL_SIZE) {
+      throw error("The baseline exceeds the limit of " + (SourceTree.MAXIMAL_SIZE >> 20) + " MiB.");
+    }
+  }
+
+  private Map<String, String> fields(JsonFactory json, SourceText text, int line)
+      throws BaselineException {
+    if (MERGE_MARKER.matcher(text.line(line)).lookingAt()) {
+      throw error(
+          line,
+          "The baseline has a merge conflict. Delete the marker lines, then prune the baseline.");
+    }
+    return parseObject(json, text.line(line))
+        .orElseThrow(
+            () -> error(line, "Each line of the baseline must be one JSON object." + RESTORE));
+  }
+
+  /**
+   * Returns the scalar fields. Others are skipped, so that a newer header still shows its version.
+   */
+  private static Optional<Map<String, String>> parseObject(JsonFactory json, String line) {
+    try (JsonParser parser =
+        json.createParser(line).enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)) {
+      if (parser.nextToken() != JsonToken.START_OBJECT) {
+        return Optional.empty();
+      }
+      Map<String, String> fields = new HashMap<>();
+      for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        parser.nextToken();
+        String value = parser.getValueAsString();
+        if (value != null) {
+          fields.put(name, value);
+        }
+        parser.skipChildren();
+      }
+      return parser.nextToken() == null ? Optional.of(fields) : Optional.empty();
+    } catch (IOException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  private void requireKnownVersion(Map<String, String> header, int line) throws BaselineException {
+    String version = header.getOrDefault(VERSION_FIELD, "");
+    if (!VERSION_NUMBER.matcher(version).matches()) {
+      throw error(line, "The baseline must start with " + HEADER + "." + RESTORE);
+    }
+    if (Integer.parseInt(version) > VERSION) {
+      throw error(
+          line,
+          "The baseline has version %s, but this release reads up to version %s. Upgrade eoslint."
+              .formatted(version, VERSION));
+    }
+  }
+
+  private FindingKey entry(Map<String, String> fields, int line) throws BaselineException {
+    if (!fields.keySet().equals(Set.copyOf(FIELDS))) {
+      throw error(
+          line,
+          "A baseline entry needs exactly these fields: "
+              + String.join(", ", FIELDS)
+              + "."
+              + RESTORE);
+    }
+    List<String> values = FIELDS.stream().map(fields::get).toList();
+    FindingKey key = new FindingKey(values.get(0), values.get(1), values.get(2), values.get(3));
+    if (Stream.of(key.file().split("/", -1))
+        .anyMatch(name -> name.isEmpty() || name.equals(".."))) {
+      throw error(line, "The file of a baseline entry must be a relative path inside the project.");
+    }
+    return key;
+  }
+
+  private BaselineException error(int line, String message) {
+    return new BaselineException(FileNames.toString(path) + ":" + line + ": " + message);
+  }
+
+  private BaselineException error(String message) {
+    return new BaselineException(FileNames.toString(path) + ": " + message);
+  }
+}

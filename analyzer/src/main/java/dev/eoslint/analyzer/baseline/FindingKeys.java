@@ -1,0 +1,127 @@
+package dev.eoslint.analyzer.baseline;
+
+import dev.eoslint.analyzer.config.ConfigEntry;
+import dev.eoslint.analyzer.config.ConfigReaders;
+import dev.eoslint.analyzer.frontend.java.parse.JavaFileParser;
+import dev.eoslint.analyzer.frontend.java.scan.Span;
+import dev.eoslint.analyzer.frontend.java.scan.Tokens;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.source.DeepStack;
+import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceText;
+import dev.eoslint.analyzer.source.SourceTree;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+
+/** Computes the keys of findings from their sources. */
+public final class FindingKeys {
+
+  private static final Pattern WHITESPACE = Pattern.compile("\\s+");
+  private static final Pattern LIST_INDEX = Pattern.compile("\\[\\d+]");
+
+  /** Any other key, such as a URL, could contain a credential. */
+  private static final Pattern PLAIN_KEY = Pattern.compile("[\\w.\\[\\]-]{1,200}");
+
+  private FindingKeys() {}
+
+  /** Returns the key of each finding, in the order of the findings. */
+  public static Map<Finding, FindingKey> of(List<Finding> findings, SourceTree sources) {
+    return DeepStack.call(
+        () -> {
+          Map<String, Function<Site, Anchor>> anchors = new HashMap<>();
+          Map<Finding, FindingKey> keys = new LinkedHashMap<>();
+          for (Finding finding : findings) {
+            Site site = finding.site();
+            Anchor anchor =
+                anchors.computeIfAbsent(site.file(), path -> anchorsIn(path, sources)).apply(site);
+            keys.put(
+                finding,
+                new FindingKey(site.file(), finding.rule(), anchor.symbol(), anchor.checksum()));
+          }
+          return Collections.unmodifiableMap(keys);
+        });
+  }
+
+  private static Function<Site, Anchor> anchorsIn(String path, SourceTree sources) {
+    Optional<SourceFile> file = sources.file(path);
+    if (file.isEmpty()) {
+      return site -> new Anchor("", "");
+    }
+    SourceText text = sources.text(file.get());
+    if (file.get().kind() == FileKind.JAVA) {
+      List<TypeDeclaration> types =
+          new JavaFileParser().parseDeclarations(text, notice -> {}).file().types();
+      return site -> new Anchor(symbolIn(types, site).orElse(""), withoutComments(text, site));
+    }
+    List<ConfigEntry> entries =
+        ConfigReaders.read(file.get(), text).stream()
+            .flatMap(content -> content.documents().stream())
+            .flatMap(document -> document.entries().stream())
+            .toList();
+    return site ->
+        entries.stream()
+            .filter(entry -> entry.site().contains(site))
+            .findFirst()
+            .map(FindingKeys::anchorOf)
+            .orElseGet(() -> new Anchor("", text.line(site.startLine())));
+  }
+
+  private static Anchor anchorOf(ConfigEntry entry) {
+    String key = LIST_INDEX.matcher(entry.key()).replaceAll("");
+    return new Anchor(PLAIN_KEY.matcher(key).matches() ? key : "", key + "=" + entry.value());
+  }
+
+  private static Optional<String> symbolIn(List<TypeDeclaration> types, Site site) {
+    return types.stream()
+        .filter(type -> type.site().contains(site))
+        .findFirst()
+        .map(
+            type ->
+                type.name()
+                    + symbolIn(type.memberTypes(), site)
+                        .or(() -> memberOf(type, site))
+                        .map("."::concat)
+                        .orElse(""));
+  }
+
+  private static Optional<String> memberOf(TypeDeclaration type, Site site) {
+    return Stream.concat(
+            type.methods().stream()
+                .filter(method -> !method.isGenerated() && method.site().contains(site))
+                .map(Method::name),
+            type.fields().stream().filter(field -> field.site().contains(site)).map(Variable::name))
+        .findFirst();
+  }
+
+  private static String withoutComments(SourceText text, Site site) {
+    int start = text.offset(site.startLine(), site.startColumn());
+    int end = text.offset(site.endLine(), site.endColumn());
+    Tokens tokens = Tokens.of(text, new Span(start, end));
+    return IntStream.range(0, tokens.count()).mapToObj(tokens::text).collect(Collectors.joining());
+  }
+
+  private record Anchor(String symbol, String code) {
+    String checksum() {
+      CRC32 crc = new CRC32();
+      crc.update(WHITESPACE.matcher(code).replaceAll("").getBytes(StandardCharsets.UTF_8));
+      return HexFormat.of().toHexDigits((short) crc.getValue());
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package dev.eoslint.analyzer.check;
+
+/** The baseline or the merge base is unusable. The message says what to do. */
+public final class CheckException extends Exception {
+
+  private static final long serialVersionUID = 1L;
+
+  CheckException(Exception cause) {
+    super(cause.getMessage(), cause);
+  }
+
+  CheckException(String message, Exception cause) {
+    super(message, cause);
+  }
+
+  CheckException(String message) {
+    super(message);
+  }
+}

@@ -1,0 +1,166 @@
+package dev.eoslint.analyzer.check;
+
+import dev.eoslint.analyzer.baseline.BaselineException;
+import dev.eoslint.analyzer.baseline.BaselineFile;
+import dev.eoslint.analyzer.baseline.FindingKey;
+import dev.eoslint.analyzer.baseline.FindingKeys;
+import dev.eoslint.analyzer.git.GitException;
+import dev.eoslint.analyzer.git.MergeBase;
+import dev.eoslint.analyzer.lint.KnownFindings;
+import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.source.path.AtomicFiles;
+import dev.eoslint.analyzer.source.path.FileNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Lints a project, and compares its findings with its baseline and its history. */
+public final class Checker {
+
+  private final Linter linter;
+  private final LintRequest request;
+  private final Predicate<Path> reported;
+  private final BaselineFile baseline;
+
+  /** Creates a checker for all inputs of the request. */
+  public Checker(Linter linter, LintRequest request) {
+    this(linter, request, file -> true);
+  }
+
+  /**
+   * Creates a checker for a caller that reports only some of the inputs' files, as a partial build
+   * does. No baseline entry is added, dropped or called stale for the others.
+   */
+  public Checker(Linter linter, LintRequest request, Predicate<Path> reported) {
+    this.linter = linter;
+    this.request = request;
+    this.reported = reported;
+    this.baseline = new BaselineFile(request.root());
+  }
+
+  /** Returns a result whose open findings are the new ones. Nothing in the project is written. */
+  public LintResult run(Comparison comparison) throws CheckException {
+    try {
+      Map<Integer, FindingKey> entries = comparison.baseline() ? baseline.read() : Map.of();
+      Optional<MergeBase> base =
+          comparison.changedSince().isPresent()
+              ? Optional.of(MergeBase.find(request.root(), comparison.changedSince().get()))
+              : Optional.empty();
+      return entries.isEmpty() && base.isEmpty() ? linter.lint(request) : compare(entries, base);
+    } catch (BaselineException | GitException unusable) {
+      throw new CheckException(unusable);
+    } catch (IOException failure) {
+      throw new CheckException(
+          "The merge base cannot be copied to the temporary folder: "
+              + AtomicFiles.reason(failure)
+              + ".",
+          failure);
+    }
+  }
+
+  /** Adds the current findings to the baseline and drops its stale entries. */
+  public BaselineUpdate acceptFindings() throws CheckException {
+    return updateBaseline(this::isShown);
+  }
+
+  /** Drops the stale entries of the baseline and adds none. */
+  public BaselineUpdate pruneBaseline() throws CheckException {
+    if (!Files.exists(baseline.path())) {
+      throw new CheckException("There is no baseline '%s' to prune.".formatted(baseline.path()));
+    }
+    return updateBaseline(finding -> false);
+  }
+
+  private LintResult compare(Map<Integer, FindingKey> entries, Optional<MergeBase> base)
+      throws GitException, IOException {
+    LintResult result = linter.lint(atAnyConfidence());
+    Map<Finding, FindingKey> keys = keysOf(result);
+    BaselineMatch match = match(entries, keys, result);
+    List<Finding> open =
+        result.findings().stream()
+            .filter(finding -> isShown(finding) && !match.accepts(finding))
+            .toList();
+    MergeBaseRun.Outcome earlier =
+        base.isEmpty() || open.isEmpty()
+            ? MergeBaseRun.Outcome.NONE
+            : new MergeBaseRun(linter, request, result).compare(base.get(), keys);
+    KnownFindings known =
+        new KnownFindings(
+            result.findings().stream().filter(match::accepts).toList(),
+            open.stream().filter(earlier.preexisting()::contains).toList(),
+            match.staleEntries());
+    return result
+        .withKnown(known, earlier.notes())
+        .withMinimumConfidence(request.settings().minimumConfidence());
+  }
+
+  private BaselineUpdate updateBaseline(Predicate<Finding> toAdd) throws CheckException {
+    try {
+      Map<Integer, FindingKey> entries = baseline.read();
+      LintResult result = linter.lint(atAnyConfidence());
+      Map<Finding, FindingKey> keys = keysOf(result);
+      BaselineMatch match = match(entries, keys, result);
+      List<FindingKey> added =
+          keys.keySet().stream()
+              .filter(finding -> toAdd.test(finding) && !match.accepts(finding))
+              .map(keys::get)
+              .toList();
+      List<FindingKey> updated =
+          Stream.concat(match.remainingEntries().stream(), added.stream()).toList();
+      baseline.write(updated);
+      return new BaselineUpdate(
+          baseline.path(), updated.size(), added.size(), match.staleEntries().size(), result);
+    } catch (BaselineException unusable) {
+      throw new CheckException(unusable);
+    }
+  }
+
+  /** An entry is not stale just because this run hides findings of its confidence. */
+  private LintRequest atAnyConfidence() {
+    return new LintRequest(
+        request.root(),
+        request.inputs(),
+        request.settings().withMinimumConfidence(Confidence.LOW),
+        request.modules());
+  }
+
+  /** Shown findings come first, so that a hidden one does not use up their entry. */
+  private Map<Finding, FindingKey> keysOf(LintResult result) {
+    return FindingKeys.of(
+        result.findings().stream()
+            .sorted(Comparator.comparing(finding -> !isShown(finding)))
+            .toList(),
+        result.sources());
+  }
+
+  private BaselineMatch match(
+      Map<Integer, FindingKey> entries, Map<Finding, FindingKey> keys, LintResult result) {
+    return new BaselineMatch(
+        entries, keys, request.root(), new RunScope(result, linter.catalogue(), this::isReported));
+  }
+
+  private boolean isShown(Finding finding) {
+    return finding.confidence().isAtLeast(request.settings().minimumConfidence())
+        && isReported(finding.site().file());
+  }
+
+  private boolean isReported(String file) {
+    try {
+      Path location = FileNames.resolve(request.root(), file);
+      return request.inputs().stream().anyMatch(location::startsWith) && reported.test(location);
+    } catch (InvalidPathException fromAnotherPlatform) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package dev.eoslint.analyzer.check;
+
+import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.project.BuildFiles;
+import dev.eoslint.analyzer.source.Folders;
+import dev.eoslint.analyzer.source.ResolvedModule;
+import dev.eoslint.analyzer.source.SourceRequest;
+import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.source.TriggerWords;
+import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.path.FileNames;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Translates a request so that it applies to a copy of an earlier revision. */
+final class EarlierRequest {
+
+  private final LintRequest request;
+  private final LintResult current;
+  private final Path copy;
+  private final List<String> files;
+
+  /** Prepares the translation to the folder {@code copy}, which holds {@code files}. */
+  EarlierRequest(LintRequest request, LintResult current, Path copy, List<String> files) {
+    this.request = request;
+    this.current = current;
+    this.copy = copy;
+    this.files = files;
+  }
+
+  LintRequest create(Map<String, String> renames) {
+    return new LintRequest(copy, inputs(renames), request.settings(), modules());
+  }
+
+  /** Returns the same inputs, and the files that may have been moved into them since. */
+  private List<Path> inputs(Map<String, String> renames) {
+    List<Path> inputs =
+        inCopy(request.inputs()).stream()
+            .filter(input -> Files.exists(input, LinkOption.NOFOLLOW_LINKS))
+            .toList();
+    Set<String> namesWithFindings =
+        current.findings().stream()
+            .map(finding -> Folders.name(finding.site().file()))
+            .collect(Collectors.toSet());
+    Stream<Path> moved =
+        files.stream()
+            .filter(
+                file -> namesWithFindings.contains(Folders.name(renames.getOrDefault(file, file))))
+            .filter(file -> !Files.exists(FileNames.resolve(request.root(), file)))
+            .map(file -> FileNames.resolve(copy, file))
+            .filter(file -> inputs.stream().noneMatch(file::startsWith));
+    return Stream.concat(inputs.stream(), moved).toList();
+  }
+
+  /**
+   * The build tool has resolved only the current dependencies. They hold for the earlier revision
+   * too, unless the module's POM showed another Kafka version then.
+   */
+  private List<ResolvedModule> modules() {
+    if (request.modules().isEmpty()) {
+      return List.of();
+    }
+    List<Path> poms =
+        files.stream()
+            .filter(file -> Folders.name(file).equals("pom.xml"))
+            .map(file -> FileNames.resolve(copy, file))
+            .toList();
+    BuildFiles before =
+        BuildFiles.read(
+            SourceTree.read(
+                new SourceRequest(
+                    copy,
+                    poms,
+                    request.settings().excludes(),
+                    TriggerWords.of(List.of(), List.of()),
+                    false)));
+    BuildFiles now = BuildFiles.read(current.sources());
+    Predicate<String> sameVersion =
+        folder -> before.kafkaVersionIn(folder).equals(now.kafkaVersionIn(folder));
+    return request.modules().stream()
+        .filter(module -> sameVersion.test(TreePath.of(request.root(), module.folder()).toString()))
+        .map(this::inCopy)
+        .toList();
+  }
+
+  private ResolvedModule inCopy(ResolvedModule module) {
+    return new ResolvedModule(
+        inCopy(module.folder()),
+        inCopy(module.sourceRoots()),
+        inCopy(module.testRoots()),
+        inCopy(module.output()),
+        module.dependencies(),
+        module.managedVersions());
+  }
+
+  private List<Path> inCopy(List<Path> paths) {
+    return paths.stream().map(this::inCopy).toList();
+  }
+
+  private Path inCopy(Path path) {
+    return path.startsWith(request.root()) ? copy.resolve(request.root().relativize(path)) : path;
+  }
+}

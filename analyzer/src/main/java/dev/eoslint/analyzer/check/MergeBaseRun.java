@@ -1,0 +1,89 @@
+package dev.eoslint.analyzer.check;
+
+import dev.eoslint.analyzer.baseline.FindingKey;
+import dev.eoslint.analyzer.baseline.FindingKeys;
+import dev.eoslint.analyzer.baseline.Matching;
+import dev.eoslint.analyzer.git.GitException;
+import dev.eoslint.analyzer.git.MergeBase;
+import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.source.Notice;
+import dev.eoslint.analyzer.source.RelevantFiles;
+import dev.eoslint.analyzer.source.path.FileNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Lints a copy of the merge base to learn which findings were there before. A diff cannot tell: a
+ * change in one file causes findings in others.
+ */
+final class MergeBaseRun {
+
+  private final Linter linter;
+  private final LintRequest request;
+  private final LintResult current;
+
+  /**
+   * The result of a comparison.
+   *
+   * @param preexisting the current findings that the merge base has with at least the same severity
+   * @param notes what could not be analyzed in the merge base
+   */
+  record Outcome(Set<Finding> preexisting, List<Notice> notes) {
+    static final Outcome NONE = new Outcome(Set.of(), List.of());
+  }
+
+  MergeBaseRun(Linter linter, LintRequest request, LintResult current) {
+    this.linter = linter;
+    this.request = request;
+    this.current = current;
+  }
+
+  Outcome compare(MergeBase base, Map<Finding, FindingKey> keys) throws GitException, IOException {
+    Map<String, String> renames = base.renames();
+    try (TemporaryFolder temporary = new TemporaryFolder()) {
+      // Deployments are matched to the root module by the name of its folder.
+      Path copy =
+          Files.createDirectories(
+              FileNames.resolve(temporary.path(), FileNames.name(request.root())));
+      List<String> files = base.exportTo(copy, RelevantFiles::includes);
+      EarlierRequest earlier = new EarlierRequest(request, current, copy, files);
+      return match(linter.lint(earlier.create(renames)), renames, keys);
+    }
+  }
+
+  private Outcome match(
+      LintResult earlier, Map<String, String> renames, Map<Finding, FindingKey> keys) {
+    Map<Finding, FindingKey> earlierKeys =
+        new LinkedHashMap<>(FindingKeys.of(earlier.findings(), earlier.sources()));
+    earlierKeys.replaceAll(
+        (finding, key) -> key.withFile(renames.getOrDefault(key.file(), key.file())));
+    Matching<Finding> matching = new Matching<>(earlierKeys, keys, request.root());
+    Predicate<Finding> isNoWorse =
+        finding ->
+            matching
+                .counterpartOf(finding)
+                .filter(old -> old.severity().isAtLeast(finding.severity()))
+                .isPresent();
+    return new Outcome(
+        keys.keySet().stream().filter(isNoWorse).collect(Collectors.toUnmodifiableSet()),
+        earlier.failures().stream().map(MergeBaseRun::note).distinct().toList());
+  }
+
+  private static Notice note(Notice failure) {
+    return new Notice(
+        Notice.Level.NOTE,
+        Site.startOf(failure.site().file()),
+        "This could not be analyzed in the merge base, so older findings may be reported as new.");
+  }
+}

@@ -1,0 +1,43 @@
+package dev.eoslint.analyzer.check;
+
+import dev.eoslint.analyzer.baseline.FindingKey;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.RuleCatalogue;
+import dev.eoslint.analyzer.rule.RuleDescription;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Decides whether a run would have seen the finding of a baseline entry if it still existed. */
+final class RunScope {
+
+  /** Its findings disappear when the suppressed rule does not run. */
+  private static final String UNUSED_SUPPRESSION = "unused-suppression";
+
+  private final LintResult result;
+  private final Predicate<String> reported;
+  private final Set<String> rules;
+  private final boolean complete;
+
+  RunScope(LintResult result, RuleCatalogue catalogue, Predicate<String> reported) {
+    this.result = result;
+    this.complete = !result.incomplete();
+    this.reported = reported;
+    this.rules =
+        result.rules().stream()
+            .map(RuleDescription::name)
+            .collect(Collectors.toCollection(HashSet::new));
+    if (!rules.containsAll(catalogue.onByDefault())) {
+      rules.remove(UNUSED_SUPPRESSION);
+    }
+  }
+
+  boolean covers(FindingKey entry) {
+    // A file that could not be analyzed may hold the other half of any finding.
+    return complete
+        && rules.contains(entry.rule())
+        && reported.test(entry.file())
+        && (result.sources().file(entry.file()).isPresent() || entry.isFileGone(result.root()));
+  }
+}

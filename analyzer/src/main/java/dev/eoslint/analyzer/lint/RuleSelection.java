@@ -1,0 +1,47 @@
+package dev.eoslint.analyzer.lint;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The rules chosen for one run, on the command line or in the build.
+ *
+ * @param select the only rules to run; empty to leave that to the settings
+ * @param ignore rules not to run
+ */
+public record RuleSelection(List<String> select, List<String> ignore) {
+
+  /** Leaves the choice to the settings. */
+  public static final RuleSelection NONE = new RuleSelection(List.of(), List.of());
+
+  /** Accepts comma-separated names in each element. */
+  public RuleSelection {
+    select = names(select);
+    ignore = names(ignore);
+  }
+
+  /** Returns the error message for the first name that is not a rule. */
+  public Optional<String> unknownRule(RuleCatalogue catalogue) {
+    return Stream.concat(select.stream(), ignore.stream())
+        .filter(name -> !catalogue.contains(name))
+        .findFirst()
+        .map(catalogue::unknown);
+  }
+
+  /** Returns {@code settings} with this selection applied. */
+  public LintSettings over(LintSettings settings, RuleCatalogue catalogue) {
+    return (select.isEmpty() ? settings : settings.withOnlyRules(select, catalogue))
+        .withoutRules(ignore);
+  }
+
+  /** Maven passes an empty XML element as null. */
+  private static List<String> names(List<String> lists) {
+    return lists.stream()
+        .filter(Objects::nonNull)
+        .flatMap(list -> Stream.of(list.split(",")))
+        .map(String::strip)
+        .toList();
+  }
+}

@@ -1,0 +1,88 @@
+package dev.eoslint.cli;
+
+import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.lint.NearestName;
+import dev.eoslint.analyzer.lint.ProjectRoot;
+import dev.eoslint.analyzer.lint.SettingsException;
+import dev.eoslint.analyzer.lint.SettingsFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Turns the paths and options of a command line into a request. */
+final class RequestReader {
+
+  private final Supplier<Linter> linter;
+  private final Surroundings surroundings;
+
+  RequestReader(Supplier<Linter> linter, Surroundings surroundings) {
+    this.linter = linter;
+    this.surroundings = surroundings;
+  }
+
+  LintRequest read(Arguments arguments) throws UsageException, SettingsException {
+    List<Path> inputs = inputs(arguments.parameters());
+    Path root = root(inputs);
+    SettingsOptions options = new SettingsOptions(arguments);
+    LintSettings settings =
+        options.over(settingsFile(options.configFile(), root), linter.get().catalogue());
+    return new LintRequest(root, inputs, settings);
+  }
+
+  private List<Path> inputs(List<String> paths) throws UsageException {
+    List<Path> inputs = new ArrayList<>();
+    for (String path : paths.isEmpty() ? List.of("") : paths) {
+      inputs.add(input(path));
+    }
+    return inputs;
+  }
+
+  /** Links are resolved, so that the root is the one of the files and not of the link. */
+  private Path input(String path) throws UsageException {
+    try {
+      Path given = surroundings.workingFolder().resolve(path);
+      if (Files.exists(given)) {
+        return given.toRealPath();
+      }
+    } catch (IOException | InvalidPathException unusable) {
+      // The JVM has already replaced the characters that the locale cannot express.
+      String hint = path.contains("\uFFFD") ? " Use a UTF-8 locale, such as LC_ALL=C.UTF-8." : "";
+      throw new UsageException("The path '%s' cannot be read.%s".formatted(path, hint));
+    }
+    throw new UsageException("There is no file or folder '%s'.%s".formatted(path, command(path)));
+  }
+
+  /** A misspelt command looks like a path. */
+  private static String command(String path) {
+    return NearestName.to(path, CommandRun.COMMANDS)
+        .map(" Did you mean the command '%s'?"::formatted)
+        .orElse("");
+  }
+
+  private static Path root(List<Path> inputs) throws UsageException {
+    try {
+      return ProjectRoot.of(inputs);
+    } catch (IllegalArgumentException differentDrives) {
+      throw new UsageException(String.valueOf(differentDrives.getMessage()));
+    }
+  }
+
+  private LintSettings settingsFile(Optional<String> named, Path root)
+      throws UsageException, SettingsException {
+    if (named.isEmpty()) {
+      return SettingsFile.readIn(root, linter.get().catalogue());
+    }
+    Path file = input(named.get());
+    if (!Files.isRegularFile(file)) {
+      throw new UsageException("The settings file '%s' is not a file.".formatted(named.get()));
+    }
+    return SettingsFile.read(file, linter.get().catalogue());
+  }
+}

@@ -1,0 +1,141 @@
+package dev.eoslint.cli;
+
+import static dev.eoslint.cli.ScratchProject.HARDCODED;
+import static dev.eoslint.cli.ScratchProject.MANIFEST;
+import static dev.eoslint.cli.ScratchProject.RELAY;
+import static dev.eoslint.cli.ScratchProject.REPLICAS;
+import static dev.eoslint.cli.ScratchProject.relay;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ChangedSinceTest {
+
+  private static final String SINCE_MAIN = "--changed-since=main";
+
+  private ScratchProject project;
+
+  @BeforeEach
+  void branchOffMain(@TempDir Path folder) throws Exception {
+    project = ScratchProject.create(folder);
+    project.deploy(1);
+    project.git("init", "-qb", "main");
+    project.commit();
+    project.git("checkout", "-qb", "topic");
+  }
+
+  @Test
+  void leavesOutWhatTheMergeBaseHasEvenIfMainFixedItSince() throws Exception {
+    project.git("checkout", "-q", "main");
+    project.write(RELAY, "class Relay {}");
+    project.commit();
+    project.git("checkout", "-q", "topic");
+
+    assertThat(project.run(SINCE_MAIN).err())
+        .contains("No new findings, 1 from before this change.");
+  }
+
+  @Test
+  void uncommittedManifestFlagsUntouchedCodeAndTheRepositoryStaysAsItIs() throws Exception {
+    project.deploy(3);
+    Path index = project.root().resolve(".git/index");
+    byte[] before = Files.readAllBytes(index);
+
+    assertThat(project.findings(SINCE_MAIN)).containsExactly(RELAY + " " + REPLICAS);
+    assertThat(index).hasBinaryContent(before);
+    assertThat(project.git("status", "--porcelain", "--ignored"))
+        .isEqualTo(" M " + MANIFEST + "\n");
+  }
+
+  @Test
+  void findingThatBecameMoreSevereIsNew() throws Exception {
+    Files.delete(project.root().resolve(MANIFEST));
+
+    assertThat(project.findings(SINCE_MAIN)).containsExactly(RELAY + " " + HARDCODED);
+  }
+
+  @Test
+  void untrackedFolderIsNew() throws Exception {
+    String added = "billing/src/main/java/Relay.java";
+    project.write(added, relay("billing-tx"));
+
+    assertThat(project.findings(SINCE_MAIN, "billing")).containsExactly(added + " " + HARDCODED);
+  }
+
+  @Test
+  void followsARenameWithEditsIntoTheSelectedPath() throws Exception {
+    String renamed = "orders/src/main/java/new one/Forwarder.java";
+    project.replace(RELAY, "orders-tx", "forwarder-tx");
+    project.move(RELAY, renamed);
+    project.commit();
+
+    assertThat(project.run(SINCE_MAIN, renamed).err()).contains("No new findings, 1 from before");
+  }
+
+  @Test
+  void followsAMoveThatGitDoesNotKnowYet() throws Exception {
+    project.move(RELAY, "orders/src/main/java/kafka/Relay.java");
+
+    assertThat(project.run(SINCE_MAIN).err()).contains("No new findings, 1 from before");
+  }
+
+  @Test
+  void worksInASubfolderOfALinkedWorkTreeDespiteExportIgnore() throws Exception {
+    project.write("orders/.eoslint.yml", "");
+    project.write(".gitattributes", "*.java export-ignore\n");
+    project.commit();
+    project.git("worktree", "add", "-q", "../linked");
+
+    assertThat(project.run("--changed-since=HEAD", "../linked/orders").err())
+        .contains("No new findings, 1 from before");
+  }
+
+  @Test
+  void comparesSubmodulesAtTheirRecordedCommit() throws Exception {
+    ScratchProject outer = new ScratchProject(project.root().resolve("..").normalize());
+    outer.git("init", "-qb", "main");
+    outer.commit();
+    assertThat(outer.run(SINCE_MAIN).err()).contains("No new findings, 1 from before");
+
+    project.deploy(3);
+    project.commit();
+    assertThat(outer.findings(SINCE_MAIN)).containsExactly("shop/" + RELAY + " " + REPLICAS);
+  }
+
+  @Test
+  void saysWhatCouldNotBeAnalyzedInTheMergeBase() throws Exception {
+    project.replace(RELAY, "class Relay", "class");
+    project.commit();
+    project.write(RELAY, relay("orders-tx"));
+
+    assertThat(project.run("--changed-since=HEAD").err())
+        .contains("Relay.java:1:1: note: This could not be analyzed in the merge base");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mian", "--all", ""})
+  void unknownRevisionIsAnError(String revision) {
+    Call.Outcome outcome = project.run("--changed-since=" + revision);
+
+    assertThat(outcome.exitCode()).isEqualTo(2);
+    assertThat(outcome.err()).contains("Git knows no revision '" + revision + "'", "git fetch");
+  }
+
+  @Test
+  void shallowCloneIsAnErrorWithTheRemedy() throws Exception {
+    project.deploy(3);
+    project.commit();
+    project.git("clone", "-q", "--no-local", "--depth=1", "--no-single-branch", ".", "../shallow");
+
+    Call.Outcome outcome = project.run("--changed-since=origin/main", "../shallow");
+
+    assertThat(outcome.exitCode()).isEqualTo(2);
+    assertThat(outcome.err()).contains("shallow clone", "fetch-depth: 0");
+  }
+}

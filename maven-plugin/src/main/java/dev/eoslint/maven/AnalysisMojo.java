@@ -1,0 +1,105 @@
+package dev.eoslint.maven;
+
+import dev.eoslint.analyzer.check.Comparison;
+import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.lint.RuleSelection;
+import dev.eoslint.analyzer.rule.Confidence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.maven.plugin.AbstractMojo;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters that decide what is found, which all analyzing goals share. */
+public abstract class AnalysisMojo extends AbstractMojo {
+
+  private static final List<String> CONFIDENCES =
+      List.of(Confidence.HIGH.word(), Confidence.MEDIUM.word(), Confidence.LOW.word());
+
+  /**
+   * The lowest confidence that is reported: <code>high</code>, <code>medium</code> or <code>low
+   * </code>; what the settings file says, else <code>medium</code>.
+   *
+   * @since 0.1.0
+   */
+  @Parameter(property = "eoslint.minimumConfidence")
+  private @Nullable String minimumConfidence;
+
+  /**
+   * Whether test sources are analysed; what the settings file says, else <code>false</code>.
+   *
+   * @since 0.1.0
+   */
+  @Parameter(property = "eoslint.includeTests")
+  private @Nullable Boolean includeTests;
+
+  /**
+   * What not to read, in addition to what the settings file says: patterns relative to the root of
+   * the project, such as <code>**&#47;legacy/**</code>.
+   *
+   * @since 0.1.0
+   */
+  @Parameter(property = "eoslint.excludes")
+  private List<String> excludes = new ArrayList<>();
+
+  /**
+   * The settings file, relative to the folder where Maven starts or to the root of the project;
+   * <code>.eoslint.yml</code> or <code>eoslint.yml</code> in the root when it is not set.
+   *
+   * @since 0.1.0
+   */
+  @Parameter(property = "eoslint.config")
+  private @Nullable String config;
+
+  /**
+   * The version of the Kafka clients that the application runs with, such as <code>3.9</code>; what
+   * the settings file says, else the newest version that eoslint knows.
+   *
+   * @since 0.1.0
+   */
+  @Parameter(property = "eoslint.kafkaVersion")
+  private @Nullable String kafkaVersion;
+
+  /**
+   * Runs only these rules.
+   *
+   * @since 0.1.0
+   */
+  @Parameter(property = "eoslint.select")
+  private List<String> select = new ArrayList<>();
+
+  /**
+   * Does not run these rules.
+   *
+   * @since 0.1.0
+   */
+  @Parameter(property = "eoslint.ignore")
+  private List<String> ignore = new ArrayList<>();
+
+  final AnalysisOptions options(Comparison comparison) throws MojoExecutionException {
+    return new AnalysisOptions(
+        Optional.ofNullable(config),
+        excludes,
+        Optional.ofNullable(includeTests),
+        ParameterWord.read("minimumConfidence", minimumConfidence, CONFIDENCES, Confidence::of),
+        version(),
+        new RuleSelection(select, ignore),
+        comparison);
+  }
+
+  private Optional<KafkaVersion> version() throws MojoExecutionException {
+    if (kafkaVersion == null) {
+      return Optional.empty();
+    }
+    Optional<KafkaVersion> version = KafkaVersion.parse(kafkaVersion);
+    if (version.isEmpty()) {
+      throw new MojoExecutionException(
+          ("'%s', the value of the parameter 'kafkaVersion' (property 'eoslint.kafkaVersion'), is"
+                  + " not a version of Apache Kafka such as '3.9' or '4.0.1'.")
+              .formatted(kafkaVersion));
+    }
+    return version;
+  }
+}

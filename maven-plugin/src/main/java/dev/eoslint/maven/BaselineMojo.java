@@ -1,0 +1,47 @@
+package dev.eoslint.maven;
+
+import dev.eoslint.analyzer.check.BaselineUpdate;
+import dev.eoslint.analyzer.check.Comparison;
+import dev.eoslint.reports.MavenConsoleLines;
+import dev.eoslint.reports.Printable;
+import javax.inject.Inject;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.plugin.MojoExecution;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugins.annotations.Mojo;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.project.ProjectDependenciesResolver;
+
+/**
+ * Accepts the current findings, so that <code>check</code> reports only new ones. Writes <code>
+ * .eoslint-baseline.jsonl</code> in the root of the project; commit that file. The entries of
+ * modules that are skipped or not built, and of rules that do not run, are kept.
+ */
+@Mojo(name = "baseline", aggregator = true, threadSafe = true)
+public final class BaselineMojo extends AnalysisMojo {
+
+  private final Build build;
+
+  /**
+   * Only removes the entries whose finding is gone.
+   *
+   * @since 0.1.0
+   */
+  @Parameter(property = "eoslint.baseline.prune", defaultValue = "false")
+  private boolean prune;
+
+  /** Creates the goal for one build. */
+  @Inject
+  public BaselineMojo(
+      MavenSession session, MojoExecution execution, ProjectDependenciesResolver resolver) {
+    this.build = new Build(session, execution, resolver);
+  }
+
+  @Override
+  public void execute() throws MojoExecutionException {
+    BaselineUpdate update = Analyzer.of(build).updateBaseline(options(Comparison.BASELINE), prune);
+    MavenConsoleLines lines = new MavenConsoleLines(update.result());
+    update.result().failures().forEach(failure -> getLog().warn(lines.of(failure)));
+    getLog().info(Printable.lines(update.summary()));
+  }
+}
