@@ -1,13 +1,16 @@
 package dev.eoslint.rules.identity;
 
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
+import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
+import dev.eoslint.rules.DevelopmentNames;
 import dev.eoslint.rules.setting.Keys;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The identities of an application, sorted by the strongest thing that can be said of them, so that
@@ -103,6 +107,32 @@ final class Identities {
           && identity.value().text().filter(String::isBlank).isEmpty();
     }
 
+    /**
+     * Returns whether it holds only in development or without a profile, and production has
+     * another.
+     */
+    boolean isReplacedInProduction() {
+      return configsWith(identity).findAny().isPresent()
+          && configsWith(identity)
+              .allMatch(config -> config.profile().map(DevelopmentNames::isOne).orElse(true))
+          && producer.identities().stream()
+              .filter(
+                  other -> !other.site().equals(identity.site()) && other.value().text().isEmpty())
+              .flatMap(this::configsWith)
+              .anyMatch(config -> config.profile().filter(DevelopmentNames::isOne).isEmpty());
+    }
+
+    private Stream<ClientConfig> configsWith(TransactionalIdentity id) {
+      return producer.configs().stream()
+          .filter(
+              config ->
+                  config
+                      .lastSetting(Keys.TRANSACTIONAL_ID)
+                      .map(Setting::site)
+                      .filter(id.site()::equals)
+                      .isPresent());
+    }
+
     ApplicationModule module() {
       return producer.module();
     }
@@ -161,6 +191,7 @@ final class Identities {
   private static Optional<Identified> twinAmong(List<Identified> candidates, Identified later) {
     return candidates.stream()
         .filter(earlier -> earlier.identity().value().sameMeaning(later.identity().value()))
+        .filter(earlier -> earlier.identity().prefix() == later.identity().prefix())
         .filter(earlier -> bothLive(earlier.producer(), later.producer()))
         .findFirst();
   }
@@ -267,6 +298,9 @@ final class Identities {
 
   /** Returns the deployment that runs several instances of the module of this identity. */
   Optional<Deployment> scaledDeployment(Identified identified) {
+    if (identified.isReplacedInProduction()) {
+      return Optional.empty();
+    }
     return scaledDeployment(identified.module(), application);
   }
 
