@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 /** Describes the hazards of listeners whose offsets a container commits. */
 public final class ListenerProblems {
   private static final String DEAD_LETTERS =
-      "a DefaultErrorHandler with a DeadLetterPublishingRecoverer";
+      "a DeadLetterPublishingRecoverer in a DefaultErrorHandler (with Kafka transactions, in a"
+          + " DefaultAfterRollbackProcessor)";
   private static final String AFTER_ROLLBACK =
       "a DefaultAfterRollbackProcessor with a DeadLetterPublishingRecoverer";
 
