@@ -47,8 +47,11 @@ record DependentSteps(Trace trace, FactCollector facts) {
     } else if (step.is(Operation.Basic.ACKNOWLEDGE_OTHER_BROKER)) {
       return Optional.of(Kind.ACKNOWLEDGMENT);
     }
+    // A commit without arguments covers everything that was polled.
     boolean commitsInput =
-        !Collections.disjoint(step.sources(), send.sources())
+        (step.sources().isEmpty()
+                ? !send.sources().isEmpty()
+                : !Collections.disjoint(step.sources(), send.sources()))
             && facts.loops().commits().stream()
                 .anyMatch(commit -> commit.site().equals(step.site()));
     return commitsInput ? Optional.of(Kind.OFFSET_COMMIT) : Optional.empty();

@@ -30,7 +30,7 @@ final class IceReports implements Runnable {
       ConsumerRecords<String, String> records = consumer.poll(Duration.ofSeconds(1));
       for (ConsumerRecord<String, String> report : records) {
         try {
-          producer.send(new ProducerRecord<>("ice-charts", report.key(), report.value()));
+          producer.send(new ProducerRecord<>("ice-charts", report.key(), report.value())); // expect: unchecked-send
           consumer.commitSync(); // expect: commit-before-processing
         } catch (KafkaException e) {
           LOG.error("Report at {} is not on the chart", report.offset(), e);

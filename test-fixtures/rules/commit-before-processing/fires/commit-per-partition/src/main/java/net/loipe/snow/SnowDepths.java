@@ -30,7 +30,7 @@ final class SnowDepths implements Runnable {
       ConsumerRecords<String, String> records = consumer.poll(Duration.ofSeconds(1));
       for (TopicPartition partition : records.partitions()) {
         for (ConsumerRecord<String, String> depth : records.records(partition)) {
-          producer.send(new ProducerRecord<>("groomed-tracks", depth.key(), depth.value()));
+          producer.send(new ProducerRecord<>("groomed-tracks", depth.key(), depth.value())); // expect: unchecked-send
         }
         consumer.commitSync(); // expect: commit-before-processing
       }

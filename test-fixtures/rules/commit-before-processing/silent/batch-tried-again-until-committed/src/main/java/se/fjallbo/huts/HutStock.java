@@ -32,7 +32,7 @@ final class HutStock implements Runnable {
       while (!done) {
         try {
           for (ConsumerRecord<String, String> stock : records) {
-            producer.send(new ProducerRecord<>("hut-orders", stock.key(), stock.value()));
+            producer.send(new ProducerRecord<>("hut-orders", stock.key(), stock.value())); // expect: unchecked-send
           }
           producer.flush();
           consumer.commitSync();

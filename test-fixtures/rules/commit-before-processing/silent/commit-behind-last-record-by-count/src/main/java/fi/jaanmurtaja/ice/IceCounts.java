@@ -29,7 +29,7 @@ final class IceCounts implements Runnable {
       ConsumerRecords<String, String> records = consumer.poll(Duration.ofSeconds(1));
       int done = 0;
       for (ConsumerRecord<String, String> count : records) {
-        producer.send(new ProducerRecord<>("ice-sums", count.key(), count.value()));
+        producer.send(new ProducerRecord<>("ice-sums", count.key(), count.value())); // expect: unchecked-send
         done++;
         if (done == records.count()) {
           consumer.commitSync();

@@ -31,7 +31,7 @@ final class IceReports implements Runnable {
       Iterator<ConsumerRecord<String, String>> reports = records.iterator();
       while (reports.hasNext()) {
         ConsumerRecord<String, String> report = reports.next();
-        producer.send(new ProducerRecord<>("ice-charts", report.key(), report.value()));
+        producer.send(new ProducerRecord<>("ice-charts", report.key(), report.value())); // expect: unchecked-send
         if (!reports.hasNext()) {
           producer.flush();
           consumer.commitSync();

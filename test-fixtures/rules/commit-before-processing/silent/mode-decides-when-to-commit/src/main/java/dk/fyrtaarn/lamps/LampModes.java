@@ -26,7 +26,7 @@ final class LampModes {
         consumer.commitSync();
       }
       lamps.forEach(
-          lamp -> producer.send(new ProducerRecord<>("lamp-states", lamp.key(), lamp.value())));
+          lamp -> producer.send(new ProducerRecord<>("lamp-states", lamp.key(), lamp.value()))); // expect: unchecked-send
       if (!atMostOnce) {
         producer.flush();
         consumer.commitSync();

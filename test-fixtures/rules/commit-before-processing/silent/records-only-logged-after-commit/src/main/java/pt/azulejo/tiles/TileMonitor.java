@@ -28,7 +28,7 @@ final class TileMonitor implements Runnable {
     while (!Thread.currentThread().isInterrupted()) {
       ConsumerRecords<String, String> records = consumer.poll(Duration.ofSeconds(1));
       records.forEach(
-          order -> producer.send(new ProducerRecord<>("tile-plans", order.key(), order.value())));
+          order -> producer.send(new ProducerRecord<>("tile-plans", order.key(), order.value()))); // expect: unchecked-send
       producer.flush();
       consumer.commitSync();
       for (ConsumerRecord<String, String> order : records) {

@@ -23,7 +23,7 @@ final class LampSwitches {
     while (true) {
       ConsumerRecords<String, String> lamps = consumer.poll(Duration.ofSeconds(1));
       lamps.forEach(
-          lamp -> producer.send(new ProducerRecord<>("lamp-states", lamp.key(), lamp.value())));
+          lamp -> producer.send(new ProducerRecord<>("lamp-states", lamp.key(), lamp.value()))); // expect: unchecked-send
       producer.flush();
       consumer.commitSync();
       lamps.forEach(lamp -> observer.committed(lamp.key()));

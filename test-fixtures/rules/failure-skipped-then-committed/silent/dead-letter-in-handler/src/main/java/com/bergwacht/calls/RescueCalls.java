@@ -39,7 +39,7 @@ final class RescueCalls implements Runnable {
           store(record);
         } catch (SQLException e) {
           LOG.error("Call {} is not stored", record.key(), e);
-          producer.send(new ProducerRecord<>("rescue-calls-failed", record.key(), record.value()));
+          producer.send(new ProducerRecord<>("rescue-calls-failed", record.key(), record.value())); // expect: unchecked-send
         }
       }
       producer.flush();

@@ -46,7 +46,7 @@ final class HiveWeights implements Runnable {
       }
       failed.forEach(
           record ->
-              producer.send(new ProducerRecord<>("hive-failures", record.key(), record.value())));
+              producer.send(new ProducerRecord<>("hive-failures", record.key(), record.value()))); // expect: unchecked-send
       producer.flush();
       consumer.commitSync();
     }

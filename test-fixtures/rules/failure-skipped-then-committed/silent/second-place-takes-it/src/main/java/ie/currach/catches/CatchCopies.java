@@ -40,7 +40,7 @@ final class CatchCopies implements Runnable {
         } catch (SQLException e) {
           LOG.warn("Report {} goes to the second place", record.key(), e);
         }
-        producer.send(new ProducerRecord<>("catch-copies", record.key(), record.value()));
+        producer.send(new ProducerRecord<>("catch-copies", record.key(), record.value())); // expect: unchecked-send
       }
       producer.flush();
       consumer.commitSync();

@@ -36,7 +36,7 @@ final class AmberAttempts implements Runnable {
       ConsumerRecords<String, String> records = consumer.poll(Duration.ofSeconds(1));
       for (ConsumerRecord<String, String> record : records) {
         if (!attempt(record)) {
-          producer.send(new ProducerRecord<>("amber-finds-failed", record.key(), record.value()));
+          producer.send(new ProducerRecord<>("amber-finds-failed", record.key(), record.value())); // expect: unchecked-send
         }
       }
       producer.flush();
