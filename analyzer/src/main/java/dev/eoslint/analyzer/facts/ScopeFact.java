@@ -130,7 +130,7 @@ public final class ScopeFact implements Frame.WatchedScope {
     consumers.add(id);
   }
 
-  /** Records that it commits offsets, which may be those of the consumers {@code ids}. */
+  /** Records that it commits offsets, which are shown to belong to the consumers {@code ids}. */
   public void addOffsetOwners(List<Integer> ids) {
     sendsOffsets = true;
     offsetOwners.addAll(ids);

@@ -2,6 +2,7 @@ package dev.eoslint.rules.protocol;
 
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.TransactionEnd;
 import dev.eoslint.analyzer.model.TransactionEnd.Outcome;
 import dev.eoslint.analyzer.model.TransactionScope;
@@ -92,7 +93,14 @@ public final class TransactionNotCompleted implements Rule {
                             .formatted(caught.simpleName()))
                     .withWhy(BLOCKS_CONSUMERS + " The next beginTransaction() fails.")
                     .withFix(ABORT_ON_FAILURE)
+                    .withSeverity(mayBeClosedNext(scope) ? Severity.WARNING : Severity.ERROR)
                     .withRelated(caught.handler(), "the handler"));
+  }
+
+  /** The method that creates the producer also closes it, perhaps after a task has failed. */
+  private static boolean mayBeClosedNext(TransactionScope scope) {
+    return scope.ends(Outcome.BEGUN_AGAIN).isEmpty()
+        && scope.producer().filter(Producer::shortLived).isPresent();
   }
 
   private static boolean isLeftOpen(TransactionEnd end, TransactionScope scope) {

@@ -17,12 +17,15 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.OffsetsFact;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.GroupReference;
+import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** {@code sendOffsetsToTransaction}: whose offsets, and how their group is named. */
 public final class OffsetTransfers {
@@ -47,12 +50,12 @@ public final class OffsetTransfers {
         new Action.OffsetCommit(
             invocation.site(), means(group, invocation), invocation.frame().path());
     List<Integer> polling = new ArrayList<>();
+    List<Integer> owners = owners(group, invocation);
     for (InTransaction transaction : open) {
       transaction.scope().add(OpenTransactions.relativeTo(commit, transaction));
       TransactionClock.start(transaction.scope(), invocation.state());
       polling.addAll(polling(transaction, group, invocation));
-      transaction.scope().addOffsetOwners(polling);
-      transaction.scope().addOffsetOwners(consumersBehind(metadata, polling));
+      transaction.scope().addOffsetOwners(owners);
       for (int consumer : consumersBehind(metadata, polling)) {
         pipelines.join(consumer, transaction, invocation);
       }
@@ -70,7 +73,9 @@ public final class OffsetTransfers {
                 reference(group, metadata, invocation),
                 facts.client(producer),
                 polled.size() == 1 ? facts.client(polled.get(0)) : Optional.empty(),
-                polled.size() == 1 && isFromGroup(polled.get(0), invocation.state()),
+                polled.size() == 1
+                    && owners.containsAll(polled)
+                    && isFromGroup(polled.get(0), invocation.state()),
                 isForeign(metadata, polled),
                 invocation.frame().path()));
     LastOffsets.committed(invocation, facts);
@@ -206,18 +211,39 @@ public final class OffsetTransfers {
     if (!metadata.isEmpty()) {
       return metadata.stream().anyMatch(each -> each.consumer() == consumer);
     }
-    Optional<String> named =
-        state
-            .object(group, LibraryObject.class)
-            .flatMap(bare -> bare.attribute(OffsetSemantics.GROUP_ID))
-            .orElse(group)
-            .text();
+    Optional<String> named = namedGroup(group, state).text();
     return named.isEmpty()
-        || facts.client(consumer).stream()
-            .flatMap(client -> client.configs().stream())
-            .flatMap(config -> config.lastSetting("group.id").stream())
-            .flatMap(setting -> setting.value().text().stream())
-            .allMatch(named.get()::equals);
+        || groupIds(consumer).flatMap(id -> id.text().stream()).allMatch(named.get()::equals);
+  }
+
+  /** The consumers that the offsets are shown to belong to, by data flow or by their group. */
+  private List<Integer> owners(AbstractValue group, Invocation invocation) {
+    State state = invocation.state();
+    Set<Integer> shown = Sources.ofAll(invocation.argument(0).stream().toList(), state);
+    metadata(group, state).forEach(each -> shown.add(each.consumer()));
+    Value named = namedGroup(group, state);
+    return state.objectsWithStatus().stream()
+        .filter(
+            id ->
+                shown.contains(id)
+                    || (!named.hasPart(Value.Unknown.class)
+                        && groupIds(id).anyMatch(named::sameMeaning)))
+        .toList();
+  }
+
+  private static Value namedGroup(AbstractValue group, State state) {
+    return state
+        .object(group, LibraryObject.class)
+        .flatMap(bare -> bare.attribute(OffsetSemantics.GROUP_ID))
+        .orElse(group)
+        .asValue();
+  }
+
+  private Stream<Value> groupIds(int consumer) {
+    return facts.client(consumer).stream()
+        .flatMap(client -> client.configs().stream())
+        .flatMap(config -> config.lastSetting("group.id").stream())
+        .map(Setting::value);
   }
 
   /** The group metadata names the consumer; else it is the only one that can be meant. */
