@@ -261,14 +261,27 @@ public record Frame(
 
   /** Returns this frame on another thread or at a later time: outside of all scopes. */
   public Frame elsewhere() {
+    int awaited =
+        scopes.stream()
+            .mapToInt(scope -> scope instanceof Awaited wait ? wait.loops() : 0)
+            .max()
+            .orElse(0);
+    List<Site> concurrent = loops.stream().skip(awaited).toList();
     return changed(
-        loops,
+        concurrent,
         conditions,
-        conditionsAroundLoop,
+        concurrent.isEmpty() ? 0 : conditionsAroundLoop,
         List.of(),
         Set.of(),
         detachments + 1,
-        !loops.isEmpty());
+        !concurrent.isEmpty());
+  }
+
+  private record Awaited(int loops) implements EnclosingScope {}
+
+  /** Returns this frame where a task is awaited at once, so the current loops never run two. */
+  public Frame awaited() {
+    return inScope(new Awaited(loops.size()));
   }
 
   private Frame changed(

@@ -40,7 +40,7 @@ final class Calls {
     if (type.isPresent()) {
       return callStatic(type.get(), evaluated(call, at), at);
     }
-    ExecutionContext before = isAwaited(call) ? at.with(at.frame().outOfLoops()) : at;
+    ExecutionContext before = isAwaited(call) ? at.with(at.frame().awaited()) : at;
     AbstractValue receiver = interpreter.evaluate(scope, before);
     EvaluatedCall evaluated = evaluated(call, at);
     if (!at.state().isReachable()) {
