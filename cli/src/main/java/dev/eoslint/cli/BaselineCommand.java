@@ -49,9 +49,11 @@ final class BaselineCommand implements Command {
   public ExitCode run(Arguments arguments)
       throws UsageException, SettingsException, CheckException, IOException {
     LintRequest request = new RequestReader(linter, surroundings).read(arguments);
-    Checker checker = new Checker(linter.get(), request);
-    BaselineUpdate update =
-        arguments.has(PRUNE) ? checker.pruneBaseline() : checker.acceptFindings();
+    BaselineUpdate update;
+    try (ProgressLine progress = ProgressLine.start(surroundings)) {
+      Checker checker = new Checker(linter.get(), request).withProgress(progress);
+      update = arguments.has(PRUNE) ? checker.pruneBaseline() : checker.acceptFindings();
+    }
     for (Notice failure : update.result().failures()) {
       print(failure.site() + ": incomplete: " + failure.message());
     }

@@ -94,7 +94,10 @@ final class CheckCommand implements Command {
         new Comparison(!arguments.has(NO_BASELINE), arguments.value(CHANGED_SINCE));
     LintRequest request = new RequestReader(linter, surroundings).read(arguments);
     LintSettings settings = request.settings();
-    LintResult result = new Checker(linter.get(), request).run(comparison);
+    LintResult result;
+    try (ProgressLine progress = ProgressLine.start(surroundings)) {
+      result = new Checker(linter.get(), request).withProgress(progress).run(comparison);
+    }
     ReportWriter writer =
         new ReportWriter(
             surroundings,

@@ -5,7 +5,8 @@ import dev.eoslint.analyzer.lint.SettingsException;
 import java.io.IOException;
 
 /** One of the commands of {@code eoslint}. */
-sealed interface Command permits BaselineCommand, CheckCommand, ExplainCommand, RulesCommand {
+sealed interface Command
+    permits BaselineCommand, CheckCommand, ExplainCommand, RulesCommand, SchemaCommand {
 
   /** Returns how it is called and what it takes. */
   Usage usage();

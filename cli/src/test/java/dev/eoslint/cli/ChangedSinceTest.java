@@ -61,6 +61,13 @@ final class ChangedSinceTest {
   }
 
   @Test
+  void raisingInstancesInTheSettingsIsAChange() throws Exception {
+    project.write(".eoslint.yml", "instances: 2");
+
+    assertThat(project.findings(SINCE_MAIN)).containsExactly(RELAY + " " + REPLICAS);
+  }
+
+  @Test
   void untrackedFolderIsNew() throws Exception {
     String added = "billing/src/main/java/Relay.java";
     project.write(added, relay("billing-tx"));

@@ -109,7 +109,7 @@ final class Analyzer {
   }
 
   private Checker checker(LintRequest request) {
-    return new Checker(linter, request, file -> reactor.reporterOf(file).isPresent());
+    return new Checker(linter, request).restrictedTo(file -> reactor.reporterOf(file).isPresent());
   }
 
   private Path root() throws MojoExecutionException {

@@ -13,11 +13,13 @@ import dev.eoslint.analyzer.infra.broker.BrokerReader;
 import dev.eoslint.analyzer.infra.broker.BrokerSettings;
 import dev.eoslint.analyzer.infra.deployment.DeploymentReader;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
+import dev.eoslint.analyzer.infra.deployment.StatedDeployments;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.link.Linker;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.KafkaVersions;
+import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.project.BuildFiles;
 import dev.eoslint.analyzer.project.ModuleFiles;
 import dev.eoslint.analyzer.project.ModuleVersions;
@@ -69,7 +71,7 @@ public final class ApplicationReader {
         libraries,
         new Project(sources, BuildFiles.read(sources)),
         sources.files(),
-        kafkaVersion,
+        new ReadOptions(kafkaVersion),
         clients);
   }
 
@@ -80,14 +82,14 @@ public final class ApplicationReader {
       KnownLibraries libraries,
       Project project,
       List<SourceFile> reported,
-      Optional<KafkaVersion> kafkaVersion,
+      ReadOptions options,
       List<DeclaredClient> clients) {
     return read(
         Dialects.builtIn(new Deferred<>(() -> libraries.effects().with(clients))),
         libraries,
         project,
         reported,
-        kafkaVersion);
+        options);
   }
 
   static ReadApplication read(
@@ -95,16 +97,18 @@ public final class ApplicationReader {
       KnownLibraries libraries,
       Project project,
       List<SourceFile> reported,
-      Optional<KafkaVersion> kafkaVersion) {
+      ReadOptions options) {
     SourceTree sources = project.sources();
     BuildFiles buildFiles = project.buildFiles();
     ConfigurationFiles files = new ConfigurationFiles(sources, buildFiles::filterOf);
     JavaFrontend frontend = new JavaFrontend(sources);
     Modules modules = ImportedModules.addTo(Modules.of(buildFiles, files), sources, frontend);
     Deployments deployments = DeploymentReader.read(files, modules);
+    RuntimeFacts runtime = options.runtime();
+    StatedDeployments stated = new StatedDeployments(runtime.instances(), modules);
     KafkaVersions versions =
         ModuleVersions.read(buildFiles, modules)
-            .versions(kafkaVersion, libraries.keys().newestRelease());
+            .versions(options.kafkaVersion(), libraries.keys().newestRelease());
 
     Workspace workspace =
         new Workspace(
@@ -113,10 +117,11 @@ public final class ApplicationReader {
             files,
             frontend,
             deployments.environment(),
+            runtime.activeProfiles().stream().map(RuntimeFacts.Profile::name).toList(),
             versions,
             libraries,
             dialects);
-    List<UnitFacts> units = new Scheduler(workspace).factsFor(reported);
+    List<UnitFacts> units = new Scheduler(workspace, options.progress()).factsFor(reported);
 
     Map<SourceFile, ConfigFile> aboutKafka = new LinkedHashMap<>();
     sources.files().stream()
@@ -128,12 +133,14 @@ public final class ApplicationReader {
             units.stream().map(UnitFacts::model).toList(),
             libraries.keys(),
             versions,
-            deployments.all(),
+            stated.addTo(deployments.all()),
             BrokerReader.read(files, deployments.containers(), modules),
-            BrokerSettings.in(aboutKafka));
+            BrokerSettings.in(aboutKafka),
+            runtime.transactionalTopics());
 
     Set<Notice> notices = new TreeSet<>(sources.notices());
     notices.addAll(frontend.notices());
+    notices.addAll(stated.notes());
     aboutKafka
         .values()
         .forEach(content -> notices.addAll(deployments.withoutGaps(content.notices())));

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.analysis;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.AnalysisUnits;
+import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.Workers;
@@ -16,11 +17,13 @@ import java.util.Set;
 /** Analyses units in parallel. The result does not depend on the number of threads. */
 final class Scheduler {
   private final Workspace workspace;
+  private final Progress progress;
   private final Map<AnalysisUnit, UnitFacts> analysed = new HashMap<>();
   private final Set<String> claimed = new HashSet<>();
 
-  Scheduler(Workspace workspace) {
+  Scheduler(Workspace workspace, Progress progress) {
     this.workspace = workspace;
+    this.progress = progress;
   }
 
   /**
@@ -54,8 +57,15 @@ final class Scheduler {
 
   private void inParallel(List<AnalysisUnit> units, Set<String> covered) {
     List<AnalysisUnit> open = units.stream().filter(unit -> !analysed.containsKey(unit)).toList();
-    Workers.map(open, 1, unit -> Map.entry(unit, new UnitAnalysis(unit, workspace, covered).run()))
+    progress.modulesScheduled(open.size());
+    Workers.map(open, 1, unit -> Map.entry(unit, run(unit, covered)))
         .forEach(result -> analysed.put(result.getKey(), result.getValue()));
+  }
+
+  private UnitFacts run(AnalysisUnit unit, Set<String> covered) {
+    UnitFacts facts = new UnitAnalysis(unit, workspace, covered).run();
+    progress.moduleAnalyzed();
+    return facts;
   }
 
   private boolean launches(ApplicationModule module) {

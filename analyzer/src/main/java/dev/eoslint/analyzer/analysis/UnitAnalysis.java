@@ -49,6 +49,7 @@ final class UnitAnalysis {
             workspace.files(),
             workspace.configuration(),
             workspace.environment(),
+            workspace.activeProfiles(),
             claimed);
     this.project =
         new JavaProject(

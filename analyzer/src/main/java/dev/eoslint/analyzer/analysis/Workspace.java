@@ -16,6 +16,7 @@ record Workspace(
     ConfigurationFiles configuration,
     Frontend frontend,
     DeploymentEnvironment environment,
+    List<String> activeProfiles,
     KafkaVersions versions,
     KnownLibraries libraries,
     List<Dialect> dialects) {}

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.path.AtomicFiles;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
@@ -31,22 +32,33 @@ public final class Checker {
   private final Linter linter;
   private final LintRequest request;
   private final Predicate<Path> reported;
+  private final Progress progress;
   private final BaselineFile baseline;
 
   /** Creates a checker for all inputs of the request. */
   public Checker(Linter linter, LintRequest request) {
-    this(linter, request, file -> true);
+    this(linter, request, file -> true, Progress.NONE);
   }
 
-  /**
-   * Creates a checker for a caller that reports only some of the inputs' files, as a partial build
-   * does. No baseline entry is added, dropped or called stale for the others.
-   */
-  public Checker(Linter linter, LintRequest request, Predicate<Path> reported) {
+  private Checker(Linter linter, LintRequest request, Predicate<Path> reported, Progress progress) {
     this.linter = linter;
     this.request = request;
     this.reported = reported;
+    this.progress = progress;
     this.baseline = new BaselineFile(request.root());
+  }
+
+  /**
+   * Returns a checker for a caller that reports only some files, as a partial build does. No
+   * baseline entry is added, dropped or called stale for the others.
+   */
+  public Checker restrictedTo(Predicate<Path> files) {
+    return new Checker(linter, request, files, progress);
+  }
+
+  /** Returns a checker that reports its progress. */
+  public Checker withProgress(Progress listener) {
+    return new Checker(linter, request, reported, listener);
   }
 
   /** Returns a result whose open findings are the new ones. Nothing in the project is written. */
@@ -57,7 +69,9 @@ public final class Checker {
           comparison.changedSince().isPresent()
               ? Optional.of(MergeBase.find(request.root(), comparison.changedSince().get()))
               : Optional.empty();
-      return entries.isEmpty() && base.isEmpty() ? linter.lint(request) : compare(entries, base);
+      return entries.isEmpty() && base.isEmpty()
+          ? linter.lint(request, progress)
+          : compare(entries, base);
     } catch (BaselineException | GitException unusable) {
       throw new CheckException(unusable);
     } catch (IOException failure) {
@@ -84,7 +98,7 @@ public final class Checker {
 
   private LintResult compare(Map<Integer, FindingKey> entries, Optional<MergeBase> base)
       throws GitException, IOException {
-    LintResult result = linter.lint(atAnyConfidence());
+    LintResult result = linter.lint(atAnyConfidence(), progress);
     Map<Finding, FindingKey> keys = keysOf(result);
     BaselineMatch match = match(entries, keys, result);
     List<Finding> open =
@@ -94,7 +108,7 @@ public final class Checker {
     MergeBaseRun.Outcome earlier =
         base.isEmpty() || open.isEmpty()
             ? MergeBaseRun.Outcome.NONE
-            : new MergeBaseRun(linter, request, result).compare(base.get(), keys);
+            : new MergeBaseRun(linter, request, result).compare(base.get(), keys, progress);
     KnownFindings known =
         new KnownFindings(
             result.findings().stream().filter(match::accepts).toList(),
@@ -108,7 +122,7 @@ public final class Checker {
   private BaselineUpdate updateBaseline(Predicate<Finding> toAdd) throws CheckException {
     try {
       Map<Integer, FindingKey> entries = baseline.read();
-      LintResult result = linter.lint(atAnyConfidence());
+      LintResult result = linter.lint(atAnyConfidence(), progress);
       Map<Finding, FindingKey> keys = keysOf(result);
       BaselineMatch match = match(entries, keys, result);
       List<FindingKey> added =
@@ -147,7 +161,10 @@ public final class Checker {
   private BaselineMatch match(
       Map<Integer, FindingKey> entries, Map<Finding, FindingKey> keys, LintResult result) {
     return new BaselineMatch(
-        entries, keys, request.root(), new RunScope(result, linter.catalogue(), this::isReported));
+        entries,
+        keys,
+        request.root(),
+        new RunScope(result, linter.catalogue(), request.settings(), this::isReported));
   }
 
   private boolean isShown(Finding finding) {

@@ -2,6 +2,10 @@ package dev.eoslint.analyzer.check;
 
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.RuleCatalogue;
+import dev.eoslint.analyzer.lint.SettingsException;
+import dev.eoslint.analyzer.lint.SettingsFile;
 import dev.eoslint.analyzer.project.BuildFiles;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.ResolvedModule;
@@ -36,8 +40,26 @@ final class EarlierRequest {
     this.files = files;
   }
 
-  LintRequest create(Map<String, String> renames) {
-    return new LintRequest(copy, inputs(renames), request.settings(), modules());
+  LintRequest create(Map<String, String> renames, RuleCatalogue catalogue) {
+    return new LintRequest(copy, inputs(renames), settings(catalogue), modules());
+  }
+
+  /**
+   * Both revisions are judged by the current rules. The facts in the root's settings file are part
+   * of a revision, though: raising {@code instances} is like raising {@code replicas}.
+   */
+  private LintSettings settings(RuleCatalogue catalogue) {
+    LintSettings settings = request.settings();
+    try {
+      boolean fromRoot =
+          SettingsFile.readIn(request.root(), catalogue).runtime().equals(settings.runtime());
+      return fromRoot
+          ? settings.withRuntime(SettingsFile.readIn(copy, catalogue).runtime())
+          : settings;
+    } catch (SettingsException invalid) {
+      // Failing would block the very change that repairs the file.
+      return settings;
+    }
   }
 
   /** Returns the same inputs, and the files that may have been moved into them since. */

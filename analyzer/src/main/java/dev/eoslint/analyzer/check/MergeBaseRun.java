@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.Notice;
+import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.RelevantFiles;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
@@ -49,7 +50,8 @@ final class MergeBaseRun {
     this.current = current;
   }
 
-  Outcome compare(MergeBase base, Map<Finding, FindingKey> keys) throws GitException, IOException {
+  Outcome compare(MergeBase base, Map<Finding, FindingKey> keys, Progress progress)
+      throws GitException, IOException {
     Map<String, String> renames = base.renames();
     try (TemporaryFolder temporary = new TemporaryFolder()) {
       // Deployments are matched to the root module by the name of its folder.
@@ -58,7 +60,8 @@ final class MergeBaseRun {
               FileNames.resolve(temporary.path(), FileNames.name(request.root())));
       List<String> files = base.exportTo(copy, RelevantFiles::includes);
       EarlierRequest earlier = new EarlierRequest(request, current, copy, files);
-      return match(linter.lint(earlier.create(renames)), renames, keys);
+      return match(
+          linter.lint(earlier.create(renames, linter.catalogue()), progress), renames, keys);
     }
   }
 

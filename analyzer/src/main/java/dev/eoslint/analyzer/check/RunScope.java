@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.check;
 
 import dev.eoslint.analyzer.baseline.FindingKey;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import java.util.HashSet;
@@ -16,14 +17,21 @@ final class RunScope {
   private static final String UNUSED_SUPPRESSION = "unused-suppression";
 
   private final LintResult result;
-  private final Predicate<String> reported;
+  private final Predicate<FindingKey> reported;
   private final Set<String> rules;
   private final boolean complete;
 
-  RunScope(LintResult result, RuleCatalogue catalogue, Predicate<String> reported) {
+  RunScope(
+      LintResult result,
+      RuleCatalogue catalogue,
+      LintSettings settings,
+      Predicate<String> reported) {
     this.result = result;
     this.complete = !result.incomplete();
-    this.reported = reported;
+    this.reported =
+        entry ->
+            reported.test(entry.file())
+                && catalogue.reportsIn(entry.rule(), entry.file(), settings);
     this.rules =
         result.rules().stream()
             .map(RuleDescription::name)
@@ -37,7 +45,7 @@ final class RunScope {
     // A file that could not be analyzed may hold the other half of any finding.
     return complete
         && rules.contains(entry.rule())
-        && reported.test(entry.file())
+        && reported.test(entry)
         && (result.sources().file(entry.file()).isPresent() || entry.isFileGone(result.root()));
   }
 }

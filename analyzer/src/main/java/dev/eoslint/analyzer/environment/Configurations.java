@@ -36,6 +36,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
   private final ModuleFiles moduleFiles;
   private final ConfigurationFiles reader;
   private final DeploymentEnvironment deployments;
+  private final List<String> activeProfiles;
   private final Set<String> claimed;
   private final Deferred<SpringEnvironment> springEnvironment =
       new Deferred<>(this::readSpringEnvironment);
@@ -52,12 +53,14 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
       ModuleFiles moduleFiles,
       ConfigurationFiles reader,
       DeploymentEnvironment deployments,
+      List<String> activeProfiles,
       Set<String> claimed) {
     this.unit = unit;
     this.modules = modules;
     this.moduleFiles = moduleFiles;
     this.reader = reader;
     this.deployments = deployments;
+    this.activeProfiles = activeProfiles;
     this.claimed = claimed;
   }
 
@@ -83,8 +86,9 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
             : ClassPathResources.visible(unit, moduleFiles, Configurations::isRelevant);
     SpringEnvironment environment =
         SpringEnvironment.of(
-            files.stream().flatMap(file -> reader.read(file).stream()).toList(),
-            deployments.variables(unit.main()));
+                files.stream().flatMap(file -> reader.read(file).stream()).toList(),
+                deployments.variables(unit.main()))
+            .withActiveProfiles(activeProfiles);
     return library ? environment.incomplete() : environment;
   }
 

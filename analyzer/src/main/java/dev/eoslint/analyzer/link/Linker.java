@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.model.DeliveryDependency;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.DroppingHandler;
+import dev.eoslint.analyzer.model.ExternalTopic;
 import dev.eoslint.analyzer.model.GroupCall;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.KafkaVersions;
@@ -65,7 +66,8 @@ public final class Linker {
       KafkaVersions versions,
       List<Deployment> deployments,
       BrokerSide brokers,
-      List<Setting> brokerSettings) {
+      List<Setting> brokerSettings,
+      List<ExternalTopic> externalTopics) {
     Parts<KafkaApplication> parts = new Parts<>(units);
     return new KafkaApplication(
         keys,
@@ -87,7 +89,8 @@ public final class Linker {
         brokers.transactionVersions(),
         parts.merge(KafkaApplication::createdTopics, CreatedTopic::site),
         brokerSettings,
-        parts.merge(KafkaApplication::hazards, DeliveryHazard::site));
+        parts.merge(KafkaApplication::hazards, DeliveryHazard::site),
+        externalTopics);
   }
 
   private static TransactionProtocol protocol(Parts<TransactionProtocol> parts) {

@@ -96,7 +96,8 @@ public final class ModelAssembly {
         /* transactionVersions= */ List.of(),
         new CreatedTopics(modules).of(facts.topics()),
         /* brokerSettings= */ List.of(),
-        facts.hazards());
+        facts.hazards(),
+        /* externalTopics= */ List.of());
   }
 
   private Resend resend(ResendFact seen) {

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.config.ConfigEntry;
-import dev.eoslint.analyzer.config.ValueStyle;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Site;
@@ -25,7 +24,7 @@ final class ClientSettings {
   private static final Pattern LISTED = Pattern.compile("([A-Za-z]+)\\[\\d+]");
   private static final Pattern IDENTIFIER = Pattern.compile("[\\p{L}_$][\\p{L}\\p{Nd}_$]*");
   private static final Pattern POSITION = Pattern.compile("[1-9]\\d?");
-  private static final List<String> METHODS = List.of("adds", "repeats", "reads", "remembers");
+  static final List<String> METHODS = List.of("adds", "repeats", "reads", "remembers");
   private static final List<String> KEYS =
       List.of("adds", "keyArgument", "kind", "reads", "remembers", "repeats", "type");
 
@@ -65,11 +64,6 @@ final class ClientSettings {
    * @param rest its key behind {@code effects}
    */
   void read(String rest, ConfigEntry entry) {
-    boolean nothing =
-        entry.style() == ValueStyle.NULL || entry.style() == ValueStyle.EMPTY_COLLECTION;
-    if (rest.isEmpty() && nothing) {
-      return;
-    }
     Matcher matcher = ITEM.matcher(rest);
     if (!matcher.matches() || matcher.group(2) == null) {
       complaints.accept(
@@ -88,7 +82,8 @@ final class ClientSettings {
     if (!KEYS.contains(name)) {
       complain(
           entry.keySite(),
-          "An effect has no setting '%s'.%s".formatted(name, nearestOrAll(name, KEYS)),
+          "An effect has no setting '%s'.%s"
+              .formatted(name, SettingsSyntax.nearestOrAll(name, KEYS)),
           item);
     } else if (METHODS.contains(name)) {
       method(name, entry, item);
@@ -130,7 +125,7 @@ final class ClientSettings {
           complain(
               entry.valueSite(),
               "'%s' is not a kind of effect.%s"
-                  .formatted(value, nearestOrAll(value, DeclaredClient.kindWords())),
+                  .formatted(value, SettingsSyntax.nearestOrAll(value, DeclaredClient.kindWords())),
               item);
         }
       }
@@ -199,10 +194,5 @@ final class ClientSettings {
   private void complain(Site site, String message, Item item) {
     item.flawed = true;
     complaints.accept(site, message);
-  }
-
-  private static String nearestOrAll(String written, List<String> words) {
-    String question = NearestName.question(written, words);
-    return question.isEmpty() ? " Allowed: %s.".formatted(String.join(", ", words)) : question;
   }
 }

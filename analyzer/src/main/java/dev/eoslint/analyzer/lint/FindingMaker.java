@@ -5,14 +5,12 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.rule.RuleDescription;
-import dev.eoslint.analyzer.rule.Severity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Turns what a rule says into findings. */
 final class FindingMaker {
@@ -45,7 +43,10 @@ final class FindingMaker {
   private Finding finding(RuleDescription rule, Problem problem) {
     return new Finding(
         rule.name(),
-        severityOf(rule.name()).orElseGet(() -> problem.severity().orElse(rule.severity())),
+        settings
+            .ruleIn(rule.name(), problem.site().file())
+            .flatMap(RuleSetting::severity)
+            .orElseGet(() -> problem.severity().orElse(rule.severity())),
         problem.confidence().orElse(rule.confidence()),
         problem.message(),
         problem.site(),
@@ -53,10 +54,6 @@ final class FindingMaker {
         problem.path(),
         problem.why(),
         problem.fix());
-  }
-
-  private Optional<Severity> severityOf(String rule) {
-    return Optional.ofNullable(settings.rules().get(rule)).flatMap(RuleSetting::severity);
   }
 
   private static Finding merged(Finding worst, Finding other) {

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Notice;
+import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceRequest;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -52,12 +53,12 @@ final class LintRun {
     this.reading = reading;
     this.request = request;
     this.selection = new Selection(request);
-    this.settings = request.settings();
+    this.settings = SettingsFile.relativeTo(request.root(), request.settings());
     this.active = catalogue.active(settings);
     this.findings = new FindingMaker(settings);
   }
 
-  LintResult result() {
+  LintResult result(Progress progress) {
     Project project =
         Project.read(
             new SourceRequest(
@@ -70,10 +71,11 @@ final class LintRun {
     SourceTree sources = project.sources();
     List<SourceFile> reported =
         sources.files().stream().filter(file -> selection.contains(file.path())).toList();
-    ReadApplication read = reading.read(project, reported, settings);
+    ReadApplication read = reading.read(project, reported, settings, progress);
     List<Finding> judged = judge(read.application());
     notices.addAll(sources.notices());
     notices.addAll(read.notices());
+    notices.addAll(IneffectiveSettings.in(settings, sources));
     Suppressions.Divided divided = divide(judged, sources);
     notices.removeIf(
         notice -> !notice.site().equals(NO_FILE) && !selection.contains(notice.site().file()));
@@ -160,6 +162,7 @@ final class LintRun {
 
   private boolean isReported(Finding finding) {
     return selection.contains(finding.site().file())
+        && catalogue.reportsIn(finding.rule(), finding.site().file(), settings)
         && finding.confidence().isAtLeast(settings.minimumConfidence());
   }
 

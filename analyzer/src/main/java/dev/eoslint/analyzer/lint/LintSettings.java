@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.rule.Confidence;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * What a user can choose about a run.
@@ -26,6 +28,8 @@ import java.util.Optional;
  * @param clients what is said about classes with effects outside of Kafka
  * @param failOnGaps whether coverage gaps make the run fail
  * @param docsUrl where the rule pages are published; empty if they are not
+ * @param runtime what the sources cannot show
+ * @param overrides rule settings for some paths; the last that matches wins
  */
 public record LintSettings(
     List<String> excludes,
@@ -36,16 +40,19 @@ public record LintSettings(
     Map<String, RuleSetting> rules,
     List<DeclaredClient> clients,
     boolean failOnGaps,
-    Optional<DocsUrl> docsUrl) {
+    Optional<DocsUrl> docsUrl,
+    RuntimeFacts runtime,
+    List<PathOverride> overrides) {
 
   /** Copies the collections. */
   public LintSettings {
     excludes = List.copyOf(excludes);
     rules = Map.copyOf(rules);
     clients = List.copyOf(clients);
+    overrides = List.copyOf(overrides);
   }
 
-  /** Creates settings with the defaults for {@code failOnGaps} and {@code docsUrl}. */
+  /** Creates settings with the defaults for the remaining components. */
   public LintSettings(
       List<String> excludes,
       boolean includeTests,
@@ -63,7 +70,9 @@ public record LintSettings(
         rules,
         clients,
         false,
-        Optional.empty());
+        Optional.empty(),
+        RuntimeFacts.NONE,
+        List.of());
   }
 
   /** Returns the settings of a project that says nothing. */
@@ -80,126 +89,47 @@ public record LintSettings(
 
   /** Returns these settings with more excludes. */
   public LintSettings withExcludes(Collection<String> more) {
-    List<String> all = new ArrayList<>(excludes);
-    all.addAll(more);
-    return new LintSettings(
-        all,
-        includeTests,
-        failOn,
-        minimumConfidence,
-        kafkaVersion,
-        rules,
-        clients,
-        failOnGaps,
-        docsUrl);
+    return with(copy -> copy.excludes.addAll(more));
   }
 
   /** Returns these settings with or without test sources. */
   public LintSettings withIncludeTests(boolean include) {
-    return new LintSettings(
-        excludes,
-        include,
-        failOn,
-        minimumConfidence,
-        kafkaVersion,
-        rules,
-        clients,
-        failOnGaps,
-        docsUrl);
+    return with(copy -> copy.includeTests = include);
   }
 
   /** Returns these settings with another failing level. */
   public LintSettings withFailOn(FailingLevel level) {
-    return new LintSettings(
-        excludes,
-        includeTests,
-        level,
-        minimumConfidence,
-        kafkaVersion,
-        rules,
-        clients,
-        failOnGaps,
-        docsUrl);
+    return with(copy -> copy.failOn = level);
   }
 
   /** Returns these settings with another minimum of confidence. */
   public LintSettings withMinimumConfidence(Confidence minimum) {
-    return new LintSettings(
-        excludes, includeTests, failOn, minimum, kafkaVersion, rules, clients, failOnGaps, docsUrl);
+    return with(copy -> copy.minimumConfidence = minimum);
   }
 
   /** Returns these settings for an application that runs with this version of Kafka's clients. */
   public LintSettings withKafkaVersion(KafkaVersion version) {
-    return new LintSettings(
-        excludes,
-        includeTests,
-        failOn,
-        minimumConfidence,
-        Optional.of(version),
-        rules,
-        clients,
-        failOnGaps,
-        docsUrl);
+    return with(copy -> copy.kafkaVersion = Optional.of(version));
   }
 
   /** Returns these settings with {@code setting} for one rule. */
   public LintSettings withRule(String name, RuleSetting setting) {
-    Map<String, RuleSetting> all = new LinkedHashMap<>(rules);
-    all.put(name, setting);
-    return new LintSettings(
-        excludes,
-        includeTests,
-        failOn,
-        minimumConfidence,
-        kafkaVersion,
-        all,
-        clients,
-        failOnGaps,
-        docsUrl);
+    return with(copy -> copy.rules.put(name, setting));
   }
 
   /** Returns these settings with what is said about one more class. */
   public LintSettings withClient(DeclaredClient client) {
-    List<DeclaredClient> all = new ArrayList<>(clients);
-    all.add(client);
-    return new LintSettings(
-        excludes,
-        includeTests,
-        failOn,
-        minimumConfidence,
-        kafkaVersion,
-        rules,
-        all,
-        failOnGaps,
-        docsUrl);
+    return with(copy -> copy.clients.add(client));
   }
 
   /** Returns these settings with coverage gaps failing the run, or not. */
   public LintSettings withFailOnGaps(boolean fail) {
-    return new LintSettings(
-        excludes,
-        includeTests,
-        failOn,
-        minimumConfidence,
-        kafkaVersion,
-        rules,
-        clients,
-        fail,
-        docsUrl);
+    return with(copy -> copy.failOnGaps = fail);
   }
 
   /** Returns these settings with reports linking to the rule pages at {@code url}. */
   public LintSettings withDocsUrl(DocsUrl url) {
-    return new LintSettings(
-        excludes,
-        includeTests,
-        failOn,
-        minimumConfidence,
-        kafkaVersion,
-        rules,
-        clients,
-        failOnGaps,
-        Optional.of(url));
+    return with(copy -> copy.docsUrl = Optional.of(url));
   }
 
   /** Returns these settings with only the named rules running; severities stay as they are set. */
@@ -207,9 +137,7 @@ public record LintSettings(
     LintSettings selected = this;
     for (String name : catalogue.names()) {
       selected =
-          names.contains(name)
-              ? selected.withRuleOn(name)
-              : selected.withRule(name, RuleSetting.OFF);
+          names.contains(name) ? selected.withRuleOn(name) : selected.withoutRules(List.of(name));
     }
     return selected;
   }
@@ -220,11 +148,63 @@ public record LintSettings(
     for (String name : names) {
       remaining = remaining.withRule(name, RuleSetting.OFF);
     }
-    return remaining;
+    return remaining.withOverrides(
+        overrides.stream().map(override -> override.withoutRules(names)).toList());
+  }
+
+  /** Returns these settings with other facts about production. */
+  public LintSettings withRuntime(RuntimeFacts facts) {
+    return with(copy -> copy.runtime = facts);
+  }
+
+  /** Returns these settings with other overrides. */
+  public LintSettings withOverrides(List<PathOverride> others) {
+    return with(copy -> copy.overrides = others);
+  }
+
+  Optional<RuleSetting> ruleIn(String rule, String file) {
+    RuleSetting setting = rules.get(rule);
+    for (PathOverride override : overrides) {
+      if (override.rules().containsKey(rule) && override.fileMatcher().test(file)) {
+        setting = override.rules().get(rule);
+      }
+    }
+    return Optional.ofNullable(setting);
   }
 
   private LintSettings withRuleOn(String name) {
     RuleSetting known = rules.get(name);
     return known != null && known.on() ? this : withRule(name, RuleSetting.ON);
+  }
+
+  private LintSettings with(Consumer<MutableCopy> change) {
+    MutableCopy copy = new MutableCopy();
+    change.accept(copy);
+    return new LintSettings(
+        copy.excludes,
+        copy.includeTests,
+        copy.failOn,
+        copy.minimumConfidence,
+        copy.kafkaVersion,
+        copy.rules,
+        copy.clients,
+        copy.failOnGaps,
+        copy.docsUrl,
+        copy.runtime,
+        copy.overrides);
+  }
+
+  private final class MutableCopy {
+    final List<String> excludes = new ArrayList<>(excludes());
+    boolean includeTests = includeTests();
+    FailingLevel failOn = failOn();
+    Confidence minimumConfidence = minimumConfidence();
+    Optional<KafkaVersion> kafkaVersion = kafkaVersion();
+    final Map<String, RuleSetting> rules = new LinkedHashMap<>(rules());
+    final List<DeclaredClient> clients = new ArrayList<>(clients());
+    boolean failOnGaps = failOnGaps();
+    Optional<DocsUrl> docsUrl = docsUrl();
+    RuntimeFacts runtime = runtime();
+    List<PathOverride> overrides = overrides();
   }
 }

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.analysis.ApplicationReader;
 import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.analysis.ReadApplication;
+import dev.eoslint.analyzer.analysis.ReadOptions;
 import dev.eoslint.analyzer.coverage.UnsupportedCode;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.rule.Rule;
@@ -11,6 +12,7 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.RuleSet;
 import dev.eoslint.analyzer.source.DeepStack;
 import dev.eoslint.analyzer.source.Deferred;
+import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.TriggerWords;
 import java.util.HashSet;
@@ -78,8 +80,13 @@ public final class Linter {
 
   /** Returns all that there is to tell about the inputs. What fails becomes a notice. */
   public LintResult lint(LintRequest request) {
+    return lint(request, Progress.NONE);
+  }
+
+  /** Like {@link #lint(LintRequest)}, and reports to {@code progress} on the way. */
+  public LintResult lint(LintRequest request, Progress progress) {
     return DeepStack.call(
-        () -> Redaction.of(new LintRun(rules, catalogue, reading, request).result()));
+        () -> Redaction.of(new LintRun(rules, catalogue, reading, request).result(progress)));
   }
 
   /**
@@ -100,7 +107,8 @@ public final class Linter {
     void prepare();
 
     /** Returns the application in {@code project}, as far as the reported files depend on it. */
-    ReadApplication read(Project project, List<SourceFile> reported, LintSettings settings);
+    ReadApplication read(
+        Project project, List<SourceFile> reported, LintSettings settings, Progress progress);
 
     /** The real step. */
     final class OfApplications implements ReadingStep {
@@ -120,9 +128,13 @@ public final class Linter {
 
       @Override
       public ReadApplication read(
-          Project project, List<SourceFile> reported, LintSettings settings) {
+          Project project, List<SourceFile> reported, LintSettings settings, Progress progress) {
         return ApplicationReader.read(
-            libraries.get(), project, reported, settings.kafkaVersion(), settings.clients());
+            libraries.get(),
+            project,
+            reported,
+            new ReadOptions(settings.kafkaVersion(), settings.runtime(), progress),
+            settings.clients());
       }
     }
   }

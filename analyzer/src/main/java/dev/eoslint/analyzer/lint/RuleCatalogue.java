@@ -65,6 +65,11 @@ public final class RuleCatalogue {
     return "There is no rule '%s'.%s".formatted(name, NearestName.question(name, names()));
   }
 
+  /** Returns whether a rule is on for a file, given relative to the root. */
+  public boolean reportsIn(String rule, String file, LintSettings settings) {
+    return settings.ruleIn(rule, file).map(RuleSetting::on).orElse(onByDefault.contains(rule));
+  }
+
   /** Returns the rules that run under {@code settings}, in the order of their names. */
   List<RuleDescription> active(LintSettings settings) {
     return rules.stream().filter(rule -> isActive(rule.name(), settings)).toList();
@@ -72,6 +77,8 @@ public final class RuleCatalogue {
 
   private boolean isActive(String name, LintSettings settings) {
     RuleSetting setting = settings.rules().get(name);
-    return setting == null ? onByDefault.contains(name) : setting.on();
+    return (setting == null ? onByDefault.contains(name) : setting.on())
+        || settings.overrides().stream()
+            .anyMatch(override -> override.rules().getOrDefault(name, RuleSetting.OFF).on());
   }
 }

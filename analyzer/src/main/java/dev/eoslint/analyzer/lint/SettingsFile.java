@@ -4,12 +4,16 @@ import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigReaders;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceText;
+import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The file in which a project says how it wants to be linted. */
 public final class SettingsFile {
@@ -54,6 +58,26 @@ public final class SettingsFile {
     List<ConfigEntry> entries =
         parsed.documents().stream().map(ConfigDocument::entries).flatMap(List::stream).toList();
     return new SettingsReader(text, catalogue).read(entries);
+  }
+
+  /** Rewrites the places in a settings file so that reports can show them like any other. */
+  static LintSettings relativeTo(Path root, LintSettings settings) {
+    UnaryOperator<Site> relative =
+        site -> {
+          Path file = FileNames.resolve(root, site.file());
+          String path =
+              file.startsWith(root) ? TreePath.of(root, file).toString() : FileNames.name(file);
+          return new Site(
+              path, site.startLine(), site.startColumn(), site.endLine(), site.endColumn());
+        };
+    return settings
+        .withRuntime(settings.runtime().mapSites(relative))
+        .withOverrides(
+            settings.overrides().stream()
+                .map(
+                    each ->
+                        new PathOverride(each.paths(), each.rules(), relative.apply(each.site())))
+                .toList());
   }
 
   private static SourceText text(Path file) throws SettingsException {

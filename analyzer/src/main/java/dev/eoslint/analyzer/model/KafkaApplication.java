@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  *     path order
  * @param hazards where a failure loses or duplicates a record under a framework, in the order of
  *     the sites
+ * @param externalTopics the topics that, by the settings, other projects write in transactions
  */
 public record KafkaApplication(
     ConfigKeys keys,
@@ -54,7 +55,8 @@ public record KafkaApplication(
     List<TransactionVersion> transactionVersions,
     List<CreatedTopic> createdTopics,
     List<Setting> brokerSettings,
-    List<DeliveryHazard> hazards) {
+    List<DeliveryHazard> hazards,
+    List<ExternalTopic> externalTopics) {
 
   /** Copies the lists. */
   public KafkaApplication {
@@ -71,6 +73,7 @@ public record KafkaApplication(
     createdTopics = List.copyOf(createdTopics);
     brokerSettings = List.copyOf(brokerSettings);
     hazards = List.copyOf(hazards);
+    externalTopics = List.copyOf(externalTopics);
   }
 
   /** Creates an application without hazards. */
@@ -114,6 +117,7 @@ public record KafkaApplication(
         transactionVersions,
         createdTopics,
         brokerSettings,
+        List.of(),
         List.of());
   }
 

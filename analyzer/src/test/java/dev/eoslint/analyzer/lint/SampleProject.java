@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.RuleSet;
 import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -105,7 +106,8 @@ public final class SampleProject {
     public void prepare() {}
 
     @Override
-    public ReadApplication read(Project project, List<SourceFile> reported, LintSettings settings) {
+    public ReadApplication read(
+        Project project, List<SourceFile> reported, LintSettings settings, Progress progress) {
       SourceTree sources = project.sources();
       texts.clear();
       JavaFrontend frontend = new JavaFrontend(sources);

@@ -172,8 +172,9 @@ final class SettingsFileTest {
   void listsTheKeysWhenNoneIsNear() {
     assertComplaint(
         "profile: strict\n",
-        "eoslint.yml:1:1: There is no setting 'profile'. Allowed: docsUrl, effects, exclude,"
-            + " failOn, failOnGaps, includeTests, kafkaVersion, minimumConfidence, rules.");
+        "eoslint.yml:1:1: There is no setting 'profile'. Allowed: activeProfiles, docsUrl, effects,"
+            + " exclude, failOn, failOnGaps, includeTests, instances, kafkaVersion,"
+            + " minimumConfidence, overrides, rules, transactionalTopics.");
   }
 
   @Test

@@ -2,9 +2,11 @@ package dev.eoslint.rules.pipeline;
 
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Consumer;
+import dev.eoslint.analyzer.model.ExternalTopic;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.TopologyOutput;
 import dev.eoslint.analyzer.model.TransactionScope;
+import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.rules.setting.ExactlyOnce;
 import dev.eoslint.rules.setting.TopicNames;
 import java.util.LinkedHashMap;
@@ -29,6 +31,10 @@ final class Topics {
     for (TopologyOutput output : ExactlyOnce.outputs(application)) {
       Action.Send send = new Action.Send(output.site(), output.topic(), false, List.of());
       TopicNames.of(send.topic()).forEach(topic -> written.putIfAbsent(topic, send));
+    }
+    for (ExternalTopic topic : application.externalTopics()) {
+      Value name = new Value.Known(topic.name(), List.of(topic.site()));
+      written.putIfAbsent(topic.name(), new Action.Send(topic.site(), name, false, List.of()));
     }
     return written;
   }

@@ -56,17 +56,20 @@ public final class SpringEnvironment {
   private final Map<String, List<String>> groups;
   private final boolean complete;
   private final EnvironmentVariables variables;
+  private final List<String> fixedProfiles;
 
   private SpringEnvironment(
       List<RankedLayer> layers,
       ConfigImports imports,
       boolean complete,
-      EnvironmentVariables variables) {
+      EnvironmentVariables variables,
+      List<String> fixedProfiles) {
     this.layers = layers;
     this.imports = imports;
     this.groups = groups(layers);
     this.complete = complete;
     this.variables = variables;
+    this.fixedProfiles = fixedProfiles;
   }
 
   /**
@@ -102,7 +105,7 @@ public final class SpringEnvironment {
     ConfigImports imports = ConfigImports.of(files);
     complete &= layers.stream().allMatch(layer -> isClosed(layer.layer().document(), imports));
     return new SpringEnvironment(
-        List.copyOf(layers), imports, complete, new EnvironmentVariables(variables));
+        List.copyOf(layers), imports, complete, new EnvironmentVariables(variables), List.of());
   }
 
   /**
@@ -111,6 +114,9 @@ public final class SpringEnvironment {
    * as they are written ({@code prod & eu}).
    */
   public List<String> profiles() {
+    if (!fixedProfiles.isEmpty()) {
+      return List.of();
+    }
     Set<String> names = new TreeSet<>();
     layers.forEach(layer -> names.addAll(layer.layer().profileNames()));
     names.addAll(groups.keySet());
@@ -185,7 +191,15 @@ public final class SpringEnvironment {
 
   /** Returns this environment as one to which unknown sources add properties. */
   public SpringEnvironment incomplete() {
-    return new SpringEnvironment(layers, imports, false, variables);
+    return new SpringEnvironment(layers, imports, false, variables, fixedProfiles);
+  }
+
+  /**
+   * Returns this environment with a single, unnamed view in which {@code profiles} are active. With
+   * an empty list, each profile keeps its own view.
+   */
+  public SpringEnvironment withActiveProfiles(List<String> profiles) {
+    return new SpringEnvironment(layers, imports, complete, variables, List.copyOf(profiles));
   }
 
   private static boolean isSpringFile(ConfigFile file) {
@@ -214,7 +228,7 @@ public final class SpringEnvironment {
   }
 
   private ActiveProfiles active(Optional<String> profile) {
-    List<String> requested = new ArrayList<>();
+    List<String> requested = new ArrayList<>(fixedProfiles);
     Optional<String> cloudPlatform = Optional.empty();
     Optional<Layer> named =
         layers.stream()

@@ -1,0 +1,21 @@
+package dev.eoslint.analyzer.analysis;
+
+import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.model.RuntimeFacts;
+import dev.eoslint.analyzer.source.Progress;
+import java.util.Optional;
+
+/**
+ * What a caller adds to the sources.
+ *
+ * @param kafkaVersion the version of the Kafka clients; empty to take it from the build files
+ * @param runtime what the settings state about production
+ * @param progress is told how far the analysis is
+ */
+public record ReadOptions(
+    Optional<KafkaVersion> kafkaVersion, RuntimeFacts runtime, Progress progress) {
+
+  ReadOptions(Optional<KafkaVersion> kafkaVersion) {
+    this(kafkaVersion, RuntimeFacts.NONE, Progress.NONE);
+  }
+}

@@ -1,0 +1,77 @@
+package dev.eoslint.analyzer.lint;
+
+import dev.eoslint.analyzer.config.ConfigEntry;
+import dev.eoslint.analyzer.model.ExternalTopic;
+import dev.eoslint.analyzer.model.RuntimeFacts;
+import dev.eoslint.analyzer.source.Folders;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Reads the settings that state what the sources cannot show. */
+final class RuntimeSettings {
+
+  /** Source: {@code org.apache.kafka.common.internals.Topic}. */
+  static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}");
+
+  /** A single profile, neither a list nor an expression. */
+  static final Pattern PROFILE = Pattern.compile("[^\\s,&|!()]+");
+
+  private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,8}");
+
+  private final SettingsSyntax syntax;
+  private final Map<String, RuntimeFacts.Instances> instances = new LinkedHashMap<>();
+  private final List<RuntimeFacts.Profile> profiles = new ArrayList<>();
+  private final List<ExternalTopic> topics = new ArrayList<>();
+
+  RuntimeSettings(SettingsSyntax syntax) {
+    this.syntax = syntax;
+  }
+
+  void readInstances(String rest, ConfigEntry entry) {
+    Optional<String> folder = Folders.resolve("", rest.isEmpty() ? "" : rest.substring(1));
+    if (rest.contains("[") || !COUNT.matcher(entry.value()).matches()) {
+      syntax.complain(
+          entry.valueSite(),
+          "'instances' takes a positive number, or one per folder, as in 'orders: 3'.");
+    } else if (folder.isEmpty()) {
+      syntax.complain(
+          entry.keySite(), "A folder under 'instances' must be a relative path inside the root.");
+    } else if (instances.containsKey(folder.get())) {
+      syntax.complain(entry.keySite(), "The instances of this folder are set twice.");
+    } else {
+      instances.put(
+          folder.get(),
+          new RuntimeFacts.Instances(folder.get(), Integer.parseInt(entry.value()), entry.site()));
+    }
+  }
+
+  void readProfile(String rest, ConfigEntry entry) {
+    name(rest, entry, PROFILE, "'activeProfiles' takes a list of names such as '[prod, eu]'.")
+        .ifPresent(name -> profiles.add(new RuntimeFacts.Profile(name, entry.valueSite())));
+  }
+
+  void readTopic(String rest, ConfigEntry entry) {
+    name(
+            rest,
+            entry,
+            TOPIC,
+            "'transactionalTopics' takes a list of exact names such as '[payments]'.")
+        .ifPresent(name -> topics.add(new ExternalTopic(name, entry.valueSite())));
+  }
+
+  RuntimeFacts facts() {
+    return new RuntimeFacts(List.copyOf(instances.values()), profiles, topics);
+  }
+
+  private Optional<String> name(String rest, ConfigEntry entry, Pattern form, String error) {
+    if (!form.matcher(entry.value()).matches()) {
+      syntax.complain(entry.valueSite(), error);
+      return Optional.empty();
+    }
+    return syntax.listItem(rest, entry, error);
+  }
+}

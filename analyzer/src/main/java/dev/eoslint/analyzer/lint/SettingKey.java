@@ -1,0 +1,55 @@
+package dev.eoslint.analyzer.lint;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The top-level keys of the settings file, shared by its reader and its schema. */
+enum SettingKey {
+  ACTIVE_PROFILES("activeProfiles", "The Spring profiles that are active together in production."),
+  DOCS_URL("docsUrl", "Where the rule pages are published."),
+  EFFECTS("effects", "Classes whose calls have effects outside Kafka."),
+  EXCLUDE("exclude", "Patterns of paths that are not read."),
+  FAIL_ON("failOn", "The lowest severity that fails the run."),
+  FAIL_ON_GAPS("failOnGaps", "Whether a coverage gap fails the run."),
+  INCLUDE_TESTS("includeTests", "Whether test sources are analyzed."),
+  INSTANCES("instances", "How many instances run at once: one number, or one per folder."),
+  KAFKA_VERSION("kafkaVersion", "The version of the Kafka clients."),
+  MINIMUM_CONFIDENCE("minimumConfidence", "Findings of lower confidence are hidden."),
+  OVERRIDES("overrides", "Rule settings for some paths. The last match wins."),
+  RULES("rules", "Turns rules on or off, or sets their severity."),
+  TRANSACTIONAL_TOPICS("transactionalTopics", "Topics that other projects write in transactions.");
+
+  private final String word;
+  private final String description;
+
+  SettingKey(String word, String description) {
+    this.word = word;
+    this.description = description;
+  }
+
+  static Optional<SettingKey> of(String word) {
+    return Stream.of(values()).filter(key -> key.word.equals(word)).findFirst();
+  }
+
+  static List<String> words() {
+    return Stream.of(values()).map(SettingKey::word).toList();
+  }
+
+  String word() {
+    return word;
+  }
+
+  String description() {
+    return description;
+  }
+
+  boolean isScalar() {
+    return switch (this) {
+      case DOCS_URL, FAIL_ON, FAIL_ON_GAPS, INCLUDE_TESTS, KAFKA_VERSION, MINIMUM_CONFIDENCE ->
+          true;
+      case ACTIVE_PROFILES, EFFECTS, EXCLUDE, INSTANCES, OVERRIDES, RULES, TRANSACTIONAL_TOPICS ->
+          false;
+    };
+  }
+}
