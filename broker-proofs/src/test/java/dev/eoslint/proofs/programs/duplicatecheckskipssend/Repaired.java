@@ -46,10 +46,9 @@ public final class Repaired {
     Properties output = new Properties();
     output.put("bootstrap.servers", brokers);
     output.put("transactional.id", group + "-" + System.getenv("HOSTNAME"));
+    var producer = new KafkaProducer<>(output, new StringSerializer(), new StringSerializer());
     try (var consumer =
-            new KafkaConsumer<>(input, new StringDeserializer(), new StringDeserializer());
-        var producer =
-            new KafkaProducer<>(output, new StringSerializer(), new StringSerializer())) {
+        new KafkaConsumer<>(input, new StringDeserializer(), new StringDeserializer())) {
       producer.initTransactions();
       consumer.subscribe(List.of(from));
       while (running.getAsBoolean()) {
@@ -69,6 +68,9 @@ public final class Repaired {
         producer.commitTransaction();
         records.forEach(record -> step.accept(record.value()));
       }
+    } finally {
+      // Without a timeout, closing stalls if the open transaction is still empty.
+      producer.close(Duration.ofMillis(500));
     }
   }
 
