@@ -36,5 +36,20 @@
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.apache.maven.surefire</groupId>
+      <artifactId>surefire-report-parser</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-autolink</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>se.bjurr.violations</groupId>
+      <artifactId>violations-lib</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -81,6 +81,7 @@ final class JUnitReport implements Report {
           .attribute("file", file)
           .attribute("line", entry.site().startLine())
           .addChild(test.status().name().toLowerCase(Locale.ROOT))
+          .attribute("type", entry.name())
           .attribute("message", entry.message())
           .setText(entry.text(paths));
     }

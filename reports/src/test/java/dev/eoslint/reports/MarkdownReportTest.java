@@ -1,0 +1,78 @@
+package dev.eoslint.reports;
+
+import static dev.eoslint.reports.ResultBuilder.finding;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.Notice;
+import java.nio.file.Path;
+import java.util.List;
+import org.commonmark.ext.autolink.AutolinkExtension;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.html.HtmlRenderer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Renders the reports with commonmark-java. */
+final class MarkdownReportTest {
+  @TempDir private Path root;
+
+  private static String html(ResultBuilder result) {
+    Parser parser = Parser.builder().extensions(List.of(AutolinkExtension.create())).build();
+    return HtmlRenderer.builder()
+        .build()
+        .render(parser.parse(Written.text(new MarkdownReport(), result.build())));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "<img src=x> <!-- a",
+        "![a](b) [c]: d",
+        "`a ``b` ``` c`",
+        "*a* __b__ ~~c~~ $d$ | e\\",
+        "https://a.example me@b.example",
+        "&amp; ... ; ()"
+      })
+  void userTextStaysText(String text) {
+    String escaped = text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+    String html =
+        html(new ResultBuilder(root).finding(finding("a-rule", Site.startOf(text), text)));
+
+    assertThat(html.replaceAll("</?code>", ""))
+        .contains("<li><strong>a-rule</strong> at " + escaped + ":1:1: " + escaped + "</li>");
+  }
+
+  @Test
+  void mentionsReferencesAndEmojiAreCode() {
+    assertThat(MarkdownText.prose("Add @Transactional, see #12 or :x: now."))
+        .isEqualTo("Add `@Transactional`, see `#12` or `:x`: now.");
+  }
+
+  @Test
+  void listsAnUnreadableFileOnce() {
+    ResultBuilder result =
+        new ResultBuilder(root)
+            .gap("B.java")
+            .notice(Notice.Level.INCOMPLETE, Site.startOf("B.java"), "Broken.");
+
+    assertThat(html(result))
+        .containsOnlyOnce("B.java")
+        .contains("<h3>Not checked", "Fix: Review it.");
+  }
+
+  @Test
+  void fitsIntoACommentAndCountsTheRest() {
+    ResultBuilder result = new ResultBuilder(root);
+    for (int index = 0; index < 100; index++) {
+      result.finding(finding("a-rule", Site.startOf("A.java"), "a".repeat(1000)));
+    }
+    String page = Written.text(new MarkdownReport(), result.build());
+    long shown = page.lines().filter(line -> line.startsWith("- ")).count();
+
+    assertThat(shown).isPositive();
+    assertThat(page).hasSizeLessThan(65_536).contains("Not shown: " + (100 - shown) + " more.");
+  }
+}
