@@ -13,6 +13,10 @@
   <name>eoslint test fixtures</name>
   <description>Small projects per rule and whole sample applications, with the tests that lint them.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
