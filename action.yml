@@ -1,0 +1,37 @@
+name: eoslint
+description: Finds what breaks exactly-once semantics and delivery guarantees in Apache Kafka applications.
+
+inputs:
+  path:
+    description: The folder or file to report on.
+    default: .
+  changed-since:
+    description: Report only findings that the merge base with this Git ref does not have. Needs fetch-depth 0.
+  fail-on:
+    description: error, warning, info or never. Defaults to the settings file, or else warning.
+  sarif-file:
+    description: Where to write a SARIF report, if any.
+  arguments:
+    description: More arguments for 'eoslint check', one per line.
+  command:
+    description: An installed eoslint launcher. Without it, the action builds eoslint with Maven.
+
+outputs:
+  exit-code:
+    description: 0 for success, 1 for findings, 2 for invalid usage, 3 for an incomplete analysis.
+    value: ${{ steps.check.outputs.exit-code }}
+
+runs:
+  using: composite
+  steps:
+    - id: check
+      shell: bash
+      run: bash "$GITHUB_ACTION_PATH/integrations/github/check.sh"
+      # Through the environment, so that the shell never interprets an input.
+      env:
+        INPUT_PATH: ${{ inputs.path }}
+        INPUT_CHANGED_SINCE: ${{ inputs.changed-since }}
+        INPUT_FAIL_ON: ${{ inputs.fail-on }}
+        INPUT_SARIF_FILE: ${{ inputs.sarif-file }}
+        INPUT_ARGUMENTS: ${{ inputs.arguments }}
+        INPUT_COMMAND: ${{ inputs.command }}

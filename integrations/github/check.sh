@@ -1,0 +1,22 @@
+#!/usr/bin/env bash
+# The step of action.yml: prints annotations, writes the job summary and exits as eoslint does.
+set -euo pipefail
+
+summary=$(mktemp "$RUNNER_TEMP/eoslint-XXXXXX")
+arguments=(--format=github "--format=markdown=$summary")
+[[ -z ${INPUT_CHANGED_SINCE:-} ]] || arguments+=("--changed-since=$INPUT_CHANGED_SINCE")
+[[ -z ${INPUT_FAIL_ON:-} ]] || arguments+=("--fail-on=$INPUT_FAIL_ON")
+[[ -z ${INPUT_SARIF_FILE:-} ]] || arguments+=("--format=sarif=$INPUT_SARIF_FILE")
+while read -r argument; do
+  [[ -z $argument ]] || arguments+=("$argument")
+done <<<"${INPUT_ARGUMENTS:-}"
+
+# A single run does not repay making the class-data archive.
+export EOSLINT_CACHE=${EOSLINT_CACHE:-off}
+exit_code=0
+"${INPUT_COMMAND:-$GITHUB_ACTION_PATH/eoslint}" check "${arguments[@]}" -- "${INPUT_PATH:-.}" ||
+  exit_code=$?
+
+cat "$summary" >>"$GITHUB_STEP_SUMMARY"
+echo "exit-code=$exit_code" >>"$GITHUB_OUTPUT"
+exit "$exit_code"

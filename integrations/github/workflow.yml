@@ -1,0 +1,27 @@
+# Copy to .github/workflows/eoslint.yml, and replace YOUR-ORG and YOUR-TAG.
+name: eoslint
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+
+permissions:
+  contents: read
+
+jobs:
+  eoslint:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - uses: YOUR-ORG/eoslint@YOUR-TAG
+        with:
+          # Empty on a push, which reports all findings.
+          changed-since: ${{ github.base_ref && format('origin/{0}', github.base_ref) }}

@@ -1,0 +1,19 @@
+# Copy into .gitlab-ci.yml, and replace YOUR-MAVEN-REPOSITORY and VERSION.
+eoslint:
+  image: eclipse-temurin:17
+  variables:
+    EOSLINT_JAR_URL: https://YOUR-MAVEN-REPOSITORY/dev/eoslint/eoslint-cli/VERSION/eoslint-cli-VERSION-all.jar
+  script:
+    - curl --fail --silent --show-error --location --output eoslint.jar "$EOSLINT_JAR_URL"
+    - >-
+      java -jar eoslint.jar check --format text
+      --format gitlab=gl-code-quality-report.json --format junit=eoslint-junit.xml
+  artifacts:
+    when: always
+    reports:
+      codequality: gl-code-quality-report.json
+      junit: eoslint-junit.xml
+  # The merge request widget compares with the report of the target branch.
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
