@@ -82,10 +82,10 @@ public final class SpeedCommand implements Callable<Integer> {
       Path service = work.resolve("service");
       new ServiceGenerator(files, kafkaFiles).write(service);
       if (!withoutService) {
-        race("Generated service", service, Targets.SERVICE);
+        race("Generated service", service);
       }
       if (tree.isPresent()) {
-        race("Tree " + tree.get(), tree.get().toRealPath(), Targets.LARGE_TREE);
+        race("Tree " + tree.get(), tree.get().toRealPath());
       }
       if (!withoutCopies) {
         grow(tree.isPresent() ? tree.get().toRealPath() : service, work.resolve("copies"));
@@ -96,11 +96,10 @@ public final class SpeedCommand implements Callable<Integer> {
     return 0;
   }
 
-  private void race(String title, Path root, Targets targets)
-      throws IOException, InterruptedException {
+  private void race(String title, Path root) throws IOException, InterruptedException {
     out.printf("%n== %s: %d Java files, %d rounds%n", title, Copies.javaFiles(root), rounds);
     Map<String, Series> measured = Race.run(competitors(), root, rounds);
-    out.print(SpeedReport.race(measured, targets));
+    out.print(SpeedReport.race(measured));
     out.flush();
   }
 

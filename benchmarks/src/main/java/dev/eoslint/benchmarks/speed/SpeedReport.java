@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What was measured, as text, beside the targets. */
+/** What was measured, as text. */
 final class SpeedReport {
 
   /** The names that the measured programs have. */
@@ -34,8 +34,8 @@ final class SpeedReport {
     }
   }
 
-  /** Returns the times of all programs, and how eoslint stands beside the targets. */
-  static String race(Map<String, Series> measured, Targets targets) {
+  /** Returns the times of all programs, and their ratios. */
+  static String race(Map<String, Series> measured) {
     TextTable times = new TextTable(1, "program", "median s", "fastest s", "slowest s", "peak MiB");
     measured.forEach(
         (name, series) ->
@@ -45,39 +45,20 @@ final class SpeedReport {
                 decimal(series.fastest(), 3),
                 decimal(series.slowest(), 3),
                 decimal(series.peakMebibytes(), 0)));
-    return times.render() + "\n" + standing(measured, targets);
+    return times.render() + "\n" + ratio(measured, EOSLINT, SCAN) + ratio(measured, PMD, EOSLINT);
   }
 
-  private static String standing(Map<String, Series> measured, Targets targets) {
-    TextTable table = new TextTable(1, "figure", "measured", "target", "aim", "met");
-    Series eoslint = measured.getOrDefault(EOSLINT, new Series());
-    Series scan = measured.get(SCAN);
-    if (scan != null) {
-      double ratio = Statistics.medianRatio(eoslint.seconds(), scan.seconds());
-      table.row(
-          "eoslint / byte scan",
-          decimal(ratio, 1) + "x",
-          "<= " + decimal(targets.timesScan(), 1) + "x",
-          decimal(targets.timesScanAim(), 1) + "x",
-          met(ratio <= targets.timesScan()));
-    }
-    Series pmd = measured.get(PMD);
-    if (pmd != null) {
-      double ratio = Statistics.medianRatio(pmd.seconds(), eoslint.seconds());
-      table.row(
-          "PMD / eoslint",
-          decimal(ratio, 1) + "x",
-          ">= " + decimal(targets.fasterThanPmd(), 1) + "x",
-          decimal(targets.fasterThanPmdAim(), 1) + "x",
-          met(ratio >= targets.fasterThanPmd()));
-    }
-    table.row(
-        "peak memory of eoslint",
-        decimal(eoslint.peakMebibytes(), 0) + " MiB",
-        "<= " + decimal(Targets.PEAK_MEBIBYTES, 0) + " MiB",
-        "",
-        met(eoslint.peakMebibytes() <= Targets.PEAK_MEBIBYTES));
-    return table.render();
+  private static String ratio(Map<String, Series> measured, String slower, String faster) {
+    Series numerator = measured.get(slower);
+    Series denominator = measured.get(faster);
+    return numerator == null || denominator == null
+        ? ""
+        : slower
+            + " / "
+            + faster
+            + ": "
+            + decimal(Statistics.medianRatio(numerator.seconds(), denominator.seconds()), 1)
+            + "x\n";
   }
 
   /** Returns what a file costs in more and more copies of a tree. */
@@ -106,16 +87,11 @@ final class SpeedReport {
   private static String growthLine(String what, double growth, Step first, Step last) {
     return String.format(
         Locale.ROOT,
-        "%s per file, %dx against %dx: %.2fx; it must not grow: %s%n",
+        "%s per file, %dx against %dx: %.2fx%n",
         what,
         last.copies(),
         first.copies(),
-        growth,
-        growth <= Targets.GROWTH ? "met" : "NOT MET");
-  }
-
-  private static String met(boolean met) {
-    return met ? "yes" : "NO";
+        growth);
   }
 
   private static String decimal(double value, int digits) {

@@ -29,11 +29,11 @@ final class SpeedReportTest {
   }
 
   @Test
-  void showsFiguresBesideTheirTargets() {
+  void showsTimesAndRatios() {
     Map<String, Series> measured =
         measured(series(40, 0.1, 0.2, 0.1), series(90, 0.2, 0.6, 0.25), series(900, 11, 12, 9.5));
 
-    assertThat(SpeedReport.race(measured, Targets.SERVICE))
+    assertThat(SpeedReport.race(measured))
         .isEqualTo(
             """
             program        median s  fastest s  slowest s  peak MiB
@@ -41,26 +41,16 @@ final class SpeedReportTest {
             eoslint           0.250      0.200      0.600        90
             PMD, one rule    11.000      9.500     12.000       900
 
-            figure                  measured      target    aim  met
-            eoslint / byte scan         2.5x     <= 3.0x   1.5x  yes
-            PMD / eoslint              38.0x    >= 25.0x  55.0x  yes
-            peak memory of eoslint    90 MiB  <= 256 MiB         yes
+            eoslint / byte scan: 2.5x
+            PMD, one rule / eoslint: 38.0x
             """);
-  }
-
-  @Test
-  void tellsTargetsThatAreMissed() {
-    Map<String, Series> measured = measured(series(40, 0.1), series(300, 0.4), series(900, 8));
-
-    assertThat(SpeedReport.race(measured, Targets.SERVICE).lines().filter(l -> l.endsWith("NO")))
-        .hasSize(3);
   }
 
   @Test
   void leavesOutWhatWasNotMeasured() {
     Map<String, Series> measured = Map.of(SpeedReport.EOSLINT, series(90, 0.2));
 
-    assertThat(SpeedReport.race(measured, Targets.SERVICE)).doesNotContain("PMD", "byte scan");
+    assertThat(SpeedReport.race(measured)).doesNotContain("PMD", "byte scan");
   }
 
   @Test
@@ -74,8 +64,8 @@ final class SpeedReportTest {
             copies  Java files  median s  ms per file  peak MiB  KiB per file
                  1         100     0.500        5.000       100        1024.0
                  2         200     0.800        4.000       400        2048.0
-            time per file, 2x against 1x: 0.80x; it must not grow: met
-            memory per file, 2x against 1x: 2.00x; it must not grow: NOT MET
+            time per file, 2x against 1x: 0.80x
+            memory per file, 2x against 1x: 2.00x
             """);
   }
 }
