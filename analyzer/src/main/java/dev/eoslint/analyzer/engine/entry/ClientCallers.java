@@ -41,11 +41,15 @@ public final class ClientCallers {
     this.words = words;
   }
 
-  /** Extends the search to the members of {@code types}, which may use those found before. */
-  void include(List<TypeSymbol> types) {
+  /**
+   * Extends the search to the members of {@code types}, which may use those found before.
+   *
+   * @param seeds the words that make one of these members lead by itself
+   */
+  void include(List<TypeSymbol> types, RelevanceFilter seeds) {
     types.forEach(this::addRelatives);
     open.addAll(leading);
-    types.forEach(this::addMembers);
+    types.forEach(type -> addMembers(type, seeds));
     while (!open.isEmpty()) {
       passOn(open.remove());
     }
@@ -83,27 +87,27 @@ public final class ClientCallers {
     return relatives.computeIfAbsent(type, first -> new HashSet<>());
   }
 
-  private void addMembers(TypeSymbol type) {
-    boolean isClient = words.describe(type);
-    add(new Member(type, Method.CONSTRUCTOR), Mentions.inInitialisers(type));
+  private void addMembers(TypeSymbol type, RelevanceFilter seeds) {
+    boolean isClient = seeds.describe(type);
+    add(new Member(type, Method.CONSTRUCTOR), Mentions.inInitialisers(type), seeds);
     for (Variable field : type.declaration().fields()) {
       Mentions mentions = Mentions.in(field, type);
-      add(new Member(type, field.name()), mentions);
+      add(new Member(type, field.name()), mentions, seeds);
       if (field.initialiser().isPresent()) {
-        add(new Member(type, Method.CONSTRUCTOR), mentions);
+        add(new Member(type, Method.CONSTRUCTOR), mentions, seeds);
       }
     }
     for (Method method : type.declaration().methods()) {
       Member member = new Member(type, method.name());
-      add(member, Mentions.in(new MethodSymbol(type, method)));
+      add(member, Mentions.in(new MethodSymbol(type, method)), seeds);
       if (isClient) {
         lead(member);
       }
     }
   }
 
-  private void add(Member member, Mentions mentions) {
-    if (words.areAmong(mentions.words(), member.owner())) {
+  private void add(Member member, Mentions mentions, RelevanceFilter seeds) {
+    if (seeds.areAmong(mentions.words(), member.owner())) {
 
       lead(member);
     } else {

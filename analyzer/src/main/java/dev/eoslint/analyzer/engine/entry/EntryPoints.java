@@ -25,9 +25,12 @@ public final class EntryPoints {
   private final JavaProject project;
   private final ClientCallers callers;
   private final Map<SourceFile, List<TypeSymbol>> files = new LinkedHashMap<>();
+  private final Set<TypeSymbol> outer = new HashSet<>();
+  private final RelevanceFilter filter;
 
   private EntryPoints(JavaProject project, RelevanceFilter filter) {
     this.project = project;
+    this.filter = filter;
     this.callers = new ClientCallers(filter);
   }
 
@@ -41,19 +44,20 @@ public final class EntryPoints {
     EntryPoints entries = new EntryPoints(project, filter);
     ClientUsers users = new ClientUsers(project, entries.callers);
     Predicate<SourceFile> unseen = own.and(file -> !entries.files.containsKey(file));
-    entries.include(filter.filesOf(project).stream());
-    entries.include(users.direct(entries.types(), unseen));
+    entries.include(filter.filesOf(project).stream(), filter);
+    entries.include(users.direct(entries.types(), unseen), filter.withoutHints());
     // Callers further out matter only if they add something, such as a transaction around the call.
     Predicate<SourceFile> hinted = unseen.and(filter.hinted(project));
     List<TypeSymbol> added = entries.types();
     while (!added.isEmpty()) {
-      added = entries.include(users.virtual(added, hinted));
+      added = entries.include(users.virtual(added, hinted), filter.withoutHints());
+      entries.outer.addAll(added);
     }
     return entries;
   }
 
   @CanIgnoreReturnValue
-  private List<TypeSymbol> include(Stream<SourceFile> found) {
+  private List<TypeSymbol> include(Stream<SourceFile> found, RelevanceFilter seeds) {
     List<SourceFile> sorted =
         found.distinct().sorted(Comparator.comparing(SourceFile::path)).toList();
     project.parseAhead(sorted);
@@ -62,7 +66,7 @@ public final class EntryPoints {
       types.addAll(files.computeIfAbsent(file, project::typesIn));
     }
     if (!types.isEmpty()) {
-      callers.include(types);
+      callers.include(types, seeds);
     }
     return types;
   }
@@ -93,7 +97,11 @@ public final class EntryPoints {
                 type.declaration().methods().stream()
                     .filter(method -> hasCode(method) && !isDead(method, mentioned))
                     .map(method -> new MethodSymbol(type, method)))
-        .filter(this::isNearClient)
+        .filter(
+            method ->
+                outer.contains(method.owner())
+                    ? callers.contains(method) && filter.marks(method)
+                    : isNearClient(method))
         .toList();
   }
 

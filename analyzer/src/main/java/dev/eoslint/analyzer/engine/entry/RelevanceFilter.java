@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.entry;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Collections;
 import java.util.HashSet;
@@ -76,5 +77,15 @@ public record RelevanceFilter(List<String> ofFiles, List<String> ofMethods) {
         .sources()
         .perhapsContaining(types)
         .and(file -> project.frontend().usesOneOf(file, words));
+  }
+
+  /** Returns this filter for files without clients, where a hint alone says nothing. */
+  RelevanceFilter withoutHints() {
+    return new RelevanceFilter(ofFiles, List.of());
+  }
+
+  /** Returns whether a method or its class has one of the words. */
+  boolean marks(MethodSymbol method) {
+    return describe(method.owner()) || areAmong(Mentions.in(method).words(), method.owner());
   }
 }

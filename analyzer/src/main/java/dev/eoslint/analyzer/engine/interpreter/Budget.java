@@ -11,7 +11,7 @@ public final class Budget {
   public static final int STEPS = 30_000;
 
   /** Its first steps, in which no call is pruned. */
-  static final int UNPRUNED_STEPS = 10_000;
+  static final int UNPRUNED_STEPS = 5_000;
 
   private static final int UNLIMITED = Integer.MAX_VALUE;
 

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  */
 final class CallPruning {
   /** The steps of such a call. */
-  static final int STEPS = 2_000;
+  static final int STEPS = 500;
 
   private final Budget budget;
   private final ClientCallers callers;
