@@ -48,10 +48,11 @@ public final class EntryPoints {
     entries.include(users.direct(entries.types(), unseen), filter.withoutHints());
     // Callers further out matter only if they add something, such as a transaction around the call.
     Predicate<SourceFile> hinted = unseen.and(filter.hinted(project));
-    List<TypeSymbol> added = entries.types();
+    List<TypeSymbol> added =
+        entries.include(users.virtual(entries.types(), hinted), filter.withoutHints());
     while (!added.isEmpty()) {
-      added = entries.include(users.virtual(added, hinted), filter.withoutHints());
       entries.outer.addAll(added);
+      added = entries.include(users.direct(added, hinted), filter.withoutHints());
     }
     return entries;
   }

@@ -61,4 +61,12 @@ public final class Budget {
   void refill() {
     taken = 0;
   }
+
+  int taken() {
+    return taken;
+  }
+
+  void charge(int steps) {
+    taken += steps;
+  }
 }

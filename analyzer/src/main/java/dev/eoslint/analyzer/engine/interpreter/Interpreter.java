@@ -65,6 +65,7 @@ public final class Interpreter {
 
   private final LaterChanges laterChanges;
   private final SymbolicInputs symbolicInputs;
+  private final InitialStates initialStates;
   private final EnumConstants enumConstants = new EnumConstants(this);
   private final EnclosingInstances enclosingInstances = new EnclosingInstances(this);
   private final ObtainedObjects obtainedObjects;
@@ -99,6 +100,7 @@ public final class Interpreter {
     FieldChanges fieldChanges = new FieldChanges(framework.annotations(AnnotationRole.INITIALISER));
     this.methodRuns = new MethodRuns(this, new CallHavoc(fieldChanges));
     this.symbolicInputs = new SymbolicInputs(this, fieldChanges);
+    this.initialStates = new InitialStates(symbolicInputs, budget);
     this.tries = new Tries(this, this.semantics);
     this.laterChanges = new LaterChanges(fieldChanges, this.semantics);
     this.callTargets = new CallTargets(project, this.semantics, framework);
@@ -132,9 +134,13 @@ public final class Interpreter {
 
   private void follow(MethodSymbol method, List<Frame.EnclosingScope> scopes) {
     startEntryPoint();
-    State state = new State();
     Frame outside = Frame.root(method.owner(), Optional.empty(), new AbstractValue.Null());
     boolean known = entered.contains(method);
+    State state =
+        method.declaration().isStatic()
+            ? new State()
+            : initialStates.withInstanceOf(method.owner(), outside);
+    pruning.reset();
     AbstractValue self =
         method.declaration().isStatic()
             ? new AbstractValue.Null()
