@@ -45,9 +45,13 @@ public final class InitTransactionsRepeated implements Rule {
     return call.producer().isEmpty() && !call.before(ProducerState.Initialised.class).isEmpty();
   }
 
-  /** A loop comes back to the call when a transaction is over. */
+  /**
+   * A loop comes back to the call when a transaction is over. A commit on only some paths, of a
+   * producer from outside, may be one that a flag rules out.
+   */
   private static boolean isAfterTransaction(ProducerCall call) {
     return !call.conditional()
+        && call.before(ProducerState.Unseen.class).isEmpty()
         && call.before(ProducerState.Ready.class).stream()
             .anyMatch(ready -> ready.by() != ProducerCall.Kind.INITIALISE);
   }
