@@ -1,0 +1,54 @@
+# shellcheck shell=bash disable=SC2034
+# Shared by the scripts that try eoslint from outside, as its users get it.
+set -euo pipefail
+
+home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$home/pom.xml")
+# Outside of the checkout, whose .git and .mvn would become the root of the sample projects.
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+readonly home version scratch
+readonly release=$home/target/ci/release
+readonly output=$scratch/output
+readonly finding=auto-commit-in-transactional-loop
+# Every Java process here is too short for the optimizing compiler to pay off.
+export JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS:-} -XX:TieredStopAtLevel=1"
+
+fail() {
+  printf 'FAILED: %s\n' "$1" >&2
+  exit 1
+}
+
+step() {
+  printf '== %s (at %d s)\n' "$1" "$SECONDS"
+}
+
+# expect EXIT_CODE COMMAND...: keeps what the command prints in $output.
+expect() {
+  local expected=$1 actual=0
+  shift
+  "$@" >"$output" 2>&1 || actual=$?
+  ((actual != expected)) || return 0
+  cat "$output" >&2
+  fail "'$*' exited with $actual instead of $expected"
+}
+
+# contains FILE REGEX
+contains() {
+  grep -Eq -- "$2" "$1" && return
+  tail -n 40 "$1" >&2
+  fail "$1 does not match '$2'"
+}
+
+commit() {
+  git add --all
+  git -c user.name=CI -c user.email=ci@example.com -c commit.gpgsign=false commit --quiet --message "$1"
+}
+
+# enter_sample NAME: changes to a new Git repository that holds a sample application.
+enter_sample() {
+  cd "$(mktemp -d "$scratch/$1 XXXXXX")"
+  cp -R "$home/test-fixtures/applications/$1/." .
+  git init --quiet
+  commit 'Add the application'
+}

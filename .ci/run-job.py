@@ -1,0 +1,37 @@
+"""Runs the script of our GitHub action or GitLab job in the current folder, in place of a runner.
+
+Usage: run-job.py github|gitlab FILE [INPUT=VALUE...]
+"""
+
+import os
+import re
+import sys
+from pathlib import Path
+
+import yaml
+
+
+def github(file, given):
+    action = yaml.safe_load(file.read_text())
+    inputs = {name: spec.get("default", "") for name, spec in action["inputs"].items()} | given
+    (step,) = action["runs"]["steps"]
+    variables = {
+        name: re.sub(r"\$\{\{ inputs\.(\S+) }}", lambda use: inputs[use[1]], value)
+        for name, value in step["env"].items()
+    }
+    return step["run"], variables | {"GITHUB_ACTION_PATH": str(file.parent)}
+
+
+def gitlab(file, given):
+    job = yaml.safe_load(file.read_text())["eoslint"]
+    return "\n".join(job["script"]), job["variables"] | given
+
+
+def main(server, file, *assignments):
+    read = {"github": github, "gitlab": gitlab}[server]
+    script, variables = read(Path(file), dict(each.split("=", 1) for each in assignments))
+    os.execvpe("bash", ["bash", "-eo", "pipefail", "-c", script], os.environ | variables)
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
