@@ -131,7 +131,7 @@ public final class UnsupportedCode {
       addFirst(
           framework,
           framework.settings().stream()
-              .filter(marker -> marker.mayOccurIn(text.content()))
+              .filter(marker -> marker.mayOccurIn(text.content(), file.kind()))
               .filter(marker -> !marker.brokerNeutral() || connectsToKafka(framework, file))
               .flatMap(marker -> entries.get().stream().filter(marker::matches))
               .map(ConfigEntry::keySite));

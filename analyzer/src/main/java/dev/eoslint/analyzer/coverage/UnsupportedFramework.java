@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.coverage;
 
 import dev.eoslint.analyzer.config.ConfigEntry;
+import dev.eoslint.analyzer.source.FileKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -62,16 +63,16 @@ record UnsupportedFramework(
    *
    * @param key consecutive segments of the entry's key
    * @param value how the entry's value starts
-   * @param words what a file must contain to be worth parsing for this marker
+   * @param segments the parts of {@code key}
    */
-  record SettingMarker(String key, String value, List<String> words, boolean brokerNeutral) {
+  record SettingMarker(String key, String value, List<String> segments, boolean brokerNeutral) {
     private static SettingMarker parse(String item) {
       String entry = item.replace(BROKER_NEUTRAL, "");
       String[] parts = entry.split("=", 2);
       return new SettingMarker(
           parts[0],
           parts.length > 1 ? parts[1] : "",
-          List.of(entry.replace('=', '.').split("\\.", -1)),
+          List.of(parts[0].split("\\.", -1)),
           item.startsWith(BROKER_NEUTRAL));
     }
 
@@ -79,8 +80,18 @@ record UnsupportedFramework(
       return (key + value).toLowerCase(Locale.ROOT).contains("kafka");
     }
 
-    boolean mayOccurIn(String text) {
-      return words.stream().allMatch(text::contains);
+    /**
+     * Returns whether a file is worth parsing. Only YAML spreads these keys over several levels.
+     */
+    boolean mayOccurIn(String text, FileKind kind) {
+      return text.contains(value)
+          && (text.contains(key)
+              || (kind == FileKind.YAML
+                  && segments.stream().allMatch(segment -> isYamlKey(segment, text))));
+    }
+
+    private static boolean isYamlKey(String segment, String text) {
+      return Stream.of(":", ".", " :", "\":", "':").anyMatch(end -> text.contains(segment + end));
     }
 
     /** Logger names repeat the packages of frameworks that an application need not use. */

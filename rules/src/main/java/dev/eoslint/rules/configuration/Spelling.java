@@ -51,7 +51,12 @@ final class Spelling {
     if (alias != null) {
       return Optional.of(alias);
     }
-    List<String> nearest = nearest(letters(written));
+    String letters = letters(written);
+    if (GuaranteeKeys.of(role).stream()
+        .allMatch(key -> edits(letters, letters(key)) > MOST_EDITS)) {
+      return Optional.empty();
+    }
+    List<String> nearest = nearest(letters);
     return nearest.size() == 1 && GuaranteeKeys.of(role).contains(nearest.get(0))
         ? Optional.of(nearest.get(0))
         : Optional.empty();
@@ -73,7 +78,7 @@ final class Spelling {
   }
 
   private static String letters(String key) {
-    return key.toLowerCase(Locale.ROOT).replaceAll("[._-]", "");
+    return key.toLowerCase(Locale.ROOT).replace(".", "").replace("_", "").replace("-", "");
   }
 
   /** The Levenshtein distance, or a number above {@link #MOST_EDITS} when it is greater. */

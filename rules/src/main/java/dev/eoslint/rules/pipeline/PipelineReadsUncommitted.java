@@ -32,9 +32,10 @@ public final class PipelineReadsUncommitted implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     Set<String> transactional = Topics.writtenInTransactions(application).keySet();
+    Set<String> plain = Topics.writtenOnlyPlainly(application);
     List<Problem> problems = new ArrayList<>();
     for (Pipeline pipeline : application.pipelines()) {
-      boolean plainInput = Topics.allWrittenPlainly(pipeline.consumer(), application);
+      boolean plainInput = Topics.readsOnly(pipeline.consumer(), plain);
       Optional<TransactionScope> output = Output.transaction(pipeline);
       if (!plainInput && output.isPresent()) {
         isolations(pipeline, application)

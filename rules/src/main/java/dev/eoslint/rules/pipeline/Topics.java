@@ -40,18 +40,19 @@ final class Topics {
   }
 
   /**
-   * Returns whether every topic that {@code consumer} reads is known and is written by this project
-   * outside of transactions, and never inside one.
+   * Returns the known topics that this project writes outside transactions, and never inside one.
    */
-  static boolean allWrittenPlainly(Consumer consumer, KafkaApplication application) {
+  static Set<String> writtenOnlyPlainly(KafkaApplication application) {
     Set<String> plain = new TreeSet<>();
     application.plainSends().forEach(send -> plain.addAll(TopicNames.of(send.topic())));
-    Set<String> transactional = writtenInTransactions(application).keySet();
-    boolean allKnown = consumer.topics().stream().allMatch(topic -> topic.text().isPresent());
-    return allKnown
-        && !consumer.topics().isEmpty()
+    plain.removeAll(writtenInTransactions(application).keySet());
+    return plain;
+  }
+
+  /** Returns whether every topic of {@code consumer} is known and among {@code topics}. */
+  static boolean readsOnly(Consumer consumer, Set<String> topics) {
+    return !consumer.topics().isEmpty()
         && consumer.topics().stream()
-            .flatMap(topic -> topic.text().stream())
-            .allMatch(topic -> plain.contains(topic) && !transactional.contains(topic));
+            .allMatch(topic -> topic.text().filter(topics::contains).isPresent());
   }
 }

@@ -10,9 +10,6 @@ public final class Budget {
   /** The steps of each entry point. */
   public static final int STEPS = 30_000;
 
-  /** Its first steps, in which no call is pruned. */
-  static final int UNPRUNED_STEPS = 5_000;
-
   private static final int UNLIMITED = Integer.MAX_VALUE;
 
   private int taken;
@@ -43,7 +40,7 @@ public final class Budget {
   }
 
   void limitCall(int steps) {
-    callLimit = Math.max(taken + steps, UNPRUNED_STEPS);
+    callLimit = taken + steps;
   }
 
   void liftCallLimit() {

@@ -25,6 +25,14 @@ final class CallPruning {
   /** The steps of such a call. */
   static final int STEPS = 500;
 
+  /** The first steps of an entry point, in which no call is pruned. */
+  static final int UNPRUNED_STEPS = 5_000;
+
+  /**
+   * The steps to construct an injected object without clients, which can pull in a whole container.
+   */
+  private static final int CONSTRUCTION_STEPS = 1_000;
+
   private final Budget budget;
   private final ClientCallers callers;
   private final Set<Site> pruned = new HashSet<>();
@@ -43,7 +51,12 @@ final class CallPruning {
     boolean wanted =
         callers.contains(method)
             || (!budget.limitsCall() && holdCodeOrClient(arguments, at.state()));
-    return run(method.declaration().nameSite(), wanted, at, body);
+    return run(
+        method.declaration().nameSite(),
+        wanted,
+        Math.max(STEPS, UNPRUNED_STEPS - budget.taken()),
+        at,
+        body);
   }
 
   private static boolean holdCodeOrClient(List<AbstractValue> arguments, State state) {
@@ -60,7 +73,7 @@ final class CallPruning {
   /** Runs the construction of an object from outside; changes nothing if that is pruned. */
   void construct(TypeSymbol type, ExecutionContext at, Supplier<AbstractValue> construction) {
     boolean wanted = callers.containsMemberOf(type);
-    run(type.declaration().nameSite(), wanted, at, construction);
+    run(type.declaration().nameSite(), wanted, CONSTRUCTION_STEPS, at, construction);
   }
 
   /** Says that a method of a library is about to be called. */
@@ -71,7 +84,11 @@ final class CallPruning {
   }
 
   private Optional<AbstractValue> run(
-      Site code, boolean wanted, ExecutionContext at, Supplier<AbstractValue> execution) {
+      Site code,
+      boolean wanted,
+      int steps,
+      ExecutionContext at,
+      Supplier<AbstractValue> execution) {
     if (wanted || at.frame().isWatched() || at.state().watches(at.frame())) {
       budget.liftCallLimit();
       return Optional.of(execution.get());
@@ -80,13 +97,13 @@ final class CallPruning {
     }
     return budget.limitsCall()
         ? Optional.of(execution.get())
-        : attempt(code, at.state(), execution);
+        : attempt(code, steps, at.state(), execution);
   }
 
   private Optional<AbstractValue> attempt(
-      Site code, State state, Supplier<AbstractValue> execution) {
+      Site code, int steps, State state, Supplier<AbstractValue> execution) {
     State before = state.fork();
-    budget.limitCall(STEPS);
+    budget.limitCall(steps);
     try {
       return Optional.of(execution.get());
     } catch (Budget.CallTooLong tooLong) {

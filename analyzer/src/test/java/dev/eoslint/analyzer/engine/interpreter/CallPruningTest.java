@@ -32,7 +32,7 @@ final class CallPruningTest {
               steps(CallPruning.STEPS),
               steps(CallPruning.STEPS),
               steps(CallPruning.STEPS),
-              steps(Budget.UNPRUNED_STEPS));
+              steps(CallPruning.UNPRUNED_STEPS));
 
   @TempDir private Path root;
 
