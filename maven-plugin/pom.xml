@@ -98,6 +98,14 @@
           <name>!quick</name>
         </property>
       </activation>
+      <dependencies>
+        <!-- Builds the command first, which the test 'adoption' compares the goals with. -->
+        <dependency>
+          <groupId>dev.eoslint</groupId>
+          <artifactId>eoslint-cli</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
@@ -114,6 +122,9 @@
               <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</mavenOpts>
               <mergeUserSettings>true</mergeUserSettings>
               <postBuildHookScript>check-build</postBuildHookScript>
+              <scriptVariables>
+                <commandJar>${project.basedir}/../cli/target/eoslint.jar</commandJar>
+              </scriptVariables>
               <settingsFile>src/it/settings.xml</settingsFile>
             </configuration>
             <executions>

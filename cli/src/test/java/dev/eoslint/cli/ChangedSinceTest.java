@@ -7,12 +7,26 @@ import static dev.eoslint.cli.ScratchProject.REPLICAS;
 import static dev.eoslint.cli.ScratchProject.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.check.Checker;
+import dev.eoslint.analyzer.check.Comparison;
+import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.source.ResolvedModule;
+import dev.eoslint.rules.BuiltInRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ChangedSinceTest {
@@ -113,6 +127,55 @@ final class ChangedSinceTest {
     project.deploy(3);
     project.commit();
     assertThat(outer.findings(SINCE_MAIN)).containsExactly("shop/" + RELAY + " " + REPLICAS);
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void followsSymbolicLinksInTheMergeBase() throws Exception {
+    project.write("shared/kafka.yml", "spring.kafka.producer.acks: most");
+    Path resources = Files.createDirectories(project.root().resolve("orders/src/main/resources"));
+    Files.createSymbolicLink(
+        resources.resolve("application.yml"), Path.of("../../../../shared/kafka.yml"));
+    project.commit();
+
+    assertThat(project.run("--changed-since=HEAD").err())
+        .contains("No new findings, 2 from before");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.9.0, 2.8.2, 1", "${inherited}, ${inherited}, 0"})
+  void resolvedVersionHoldsForTheMergeBaseUnlessThePomChangedIt(
+      String before, String now, int introduced) throws Exception {
+    String pom =
+        """
+        <project><artifactId>orders</artifactId><dependencies><dependency>
+          <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId>
+          <version>%s</version>
+        </dependency></dependencies></project>
+        """;
+    project.replace(RELAY, "transactional.id", "bootstrap.servers");
+    project.replace(RELAY, "initTransactions()", "send(null).get()");
+    project.write("orders/pom.xml", pom.formatted(before));
+    project.commit();
+    project.write("orders/pom.xml", pom.formatted(now));
+    Path orders = project.root().resolve("orders");
+    ResolvedModule module =
+        new ResolvedModule(
+            orders,
+            List.of(),
+            List.of(),
+            orders.resolve("target"),
+            Map.of("org.apache.kafka:kafka-clients", "2.8.2"),
+            Map.of());
+    LintRequest request =
+        new LintRequest(project.root(), List.of(orders), LintSettings.defaults(), List.of(module));
+
+    LintResult result =
+        new Checker(new Linter(BuiltInRules.ruleSet()), request)
+            .run(new Comparison(false, Optional.of("HEAD")));
+
+    assertThat(result.findings()).hasSize(introduced);
+    assertThat(result.known().preexisting()).hasSize(1 - introduced);
   }
 
   @Test

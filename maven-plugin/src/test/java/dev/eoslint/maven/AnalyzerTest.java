@@ -120,20 +120,57 @@ final class AnalyzerTest {
     assertThat(analysis.reported().sources().root()).isEqualTo(root);
   }
 
+  @Test
+  void selectsAndIgnoresRules() throws Exception {
+    List<String> rule = List.of("hardcoded-transactional-id");
+
+    assertThat(rulesFound(analyze(new RuleSelection(rule, List.of())))).isEqualTo(rule);
+    assertThat(rulesFound(analyze(new RuleSelection(List.of("acks-not-all"), List.of()))))
+        .isEmpty();
+    assertThat(rulesFound(analyze(new RuleSelection(List.of(), rule)))).isEmpty();
+    assertThatExceptionOfType(MojoExecutionException.class)
+        .isThrownBy(() -> analyze(new RuleSelection(List.of("ack-not-all"), List.of())))
+        .withMessageContaining("Did you mean 'acks-not-all'?");
+  }
+
+  @Test
+  void partialBuildLeavesTheBaselineOfOtherModulesAlone() throws Exception {
+    write("billing/pom.xml", "<project/>");
+    AnalysisOptions options = options(Optional.empty(), RuleSelection.NONE);
+    assertThat(analyzer("billing").updateBaseline(options, false).added()).isZero();
+    assertThat(analyzer("pricing").updateBaseline(options, false).added()).isOne();
+
+    write("pricing/src/main/java/Writer.java", "class Writer {}");
+
+    assertThat(analyzer("billing").analyze(options).reported().known().staleEntries()).isEmpty();
+    assertThat(analyzer("billing").updateBaseline(options, true).removed()).isZero();
+    assertThat(analyzer("pricing").updateBaseline(options, true).removed()).isOne();
+  }
+
+  private BuildAnalysis analyze(RuleSelection rules) throws MojoExecutionException {
+    return analyzer("pricing").analyze(options(Optional.empty(), rules));
+  }
+
   private BuildAnalysis analyze(String module, Optional<String> config)
       throws MojoExecutionException {
+    return analyzer(module).analyze(options(config, RuleSelection.NONE));
+  }
+
+  private Analyzer analyzer(String module) {
     Path location = root.resolve(module);
     return new Analyzer(
-            new Reactor(List.of(new BuildModule("pricing", location, Role.REPORTS))), location)
-        .analyze(
-            new AnalysisOptions(
-                config,
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                RuleSelection.NONE,
-                Comparison.BASELINE));
+        new Reactor(List.of(new BuildModule("pricing", location, Role.REPORTS))), location);
+  }
+
+  private static AnalysisOptions options(Optional<String> config, RuleSelection rules) {
+    return new AnalysisOptions(
+        config,
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        rules,
+        Comparison.BASELINE);
   }
 
   private static List<String> rulesFound(BuildAnalysis analysis) {
