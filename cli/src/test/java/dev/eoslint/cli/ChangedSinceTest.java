@@ -82,6 +82,21 @@ final class ChangedSinceTest {
   }
 
   @Test
+  void baselineAndMergeBaseDoNotExcuseTwoFindingsForOne() throws Exception {
+    String file = "billing/src/main/resources/application.yml";
+    String profile = "---\nspring.config.activate.on-profile: %s\nspring.kafka.producer.acks: %s\n";
+    project.write(file, profile.formatted("eu", "most"));
+    project.run("baseline");
+    project.replace(file, "most", "many");
+    project.commit();
+    project.write(file, profile.formatted("us", "some") + project.read(file));
+
+    assertThat(project.run("--changed-since=HEAD").out())
+        .hasLineCount(1)
+        .contains("application.yml:3:");
+  }
+
+  @Test
   void untrackedFolderIsNew() throws Exception {
     String added = "billing/src/main/java/Relay.java";
     project.write(added, relay("billing-tx"));

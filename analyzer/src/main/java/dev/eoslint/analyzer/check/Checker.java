@@ -19,7 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,18 +101,17 @@ public final class Checker {
     LintResult result = linter.lint(atAnyConfidence(), progress);
     Map<Finding, FindingKey> keys = keysOf(result);
     BaselineMatch match = match(entries, keys, result);
-    List<Finding> open =
-        result.findings().stream()
-            .filter(finding -> isShown(finding) && !match.accepts(finding))
-            .toList();
-    MergeBaseRun.Outcome earlier =
-        base.isEmpty() || open.isEmpty()
-            ? MergeBaseRun.Outcome.NONE
-            : new MergeBaseRun(linter, request, result).compare(base.get(), keys, progress);
+    MergeBaseRun.Outcome earlier = MergeBaseRun.Outcome.NONE;
+    if (base.isPresent()
+        && !result.findings().stream().filter(this::isShown).allMatch(match::accepts)) {
+      earlier = new MergeBaseRun(linter, request, result).compare(base.get(), keys, progress);
+      // Otherwise a new finding could take the entry of an old one, and both would be left out.
+      match = match(entries, preferring(earlier.preexisting()::contains, keys), result);
+    }
     KnownFindings known =
         new KnownFindings(
             result.findings().stream().filter(match::accepts).toList(),
-            open.stream().filter(earlier.preexisting()::contains).toList(),
+            earlier.preexisting().stream().filter(Predicate.not(match::accepts)).sorted().toList(),
             match.staleEntries());
     return result
         .withKnown(known, earlier.notes())
@@ -151,11 +150,15 @@ public final class Checker {
 
   /** Shown findings come first, so that a hidden one does not use up their entry. */
   private Map<Finding, FindingKey> keysOf(LintResult result) {
-    return FindingKeys.of(
-        result.findings().stream()
-            .sorted(Comparator.comparing(finding -> !isShown(finding)))
-            .toList(),
-        result.sources());
+    return preferring(this::isShown, FindingKeys.of(result.findings(), result.sources()));
+  }
+
+  private static Map<Finding, FindingKey> preferring(
+      Predicate<Finding> first, Map<Finding, FindingKey> keys) {
+    Map<Finding, FindingKey> ordered = new LinkedHashMap<>(keys);
+    ordered.keySet().removeIf(first.negate());
+    ordered.putAll(keys);
+    return ordered;
   }
 
   private BaselineMatch match(
