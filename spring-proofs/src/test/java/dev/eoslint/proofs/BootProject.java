@@ -28,6 +28,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** The sources and properties of a Spring Boot application, which is linted and then started. */
 final class BootProject {
   private static final Path SOURCES = Path.of("src", "test", "java");
+  private static final String READ_COMMITTED =
+      "spring.kafka.consumer.isolation-level=read_committed";
 
   private final Broker broker;
   private final String name = "proof-" + UUID.randomUUID();
@@ -48,7 +50,7 @@ final class BootProject {
             "spring.kafka.bootstrap-servers=" + broker.bootstrapServers(),
             "spring.kafka.template.default-topic=" + name + "-out",
             "spring.kafka.consumer.auto-offset-reset=earliest",
-            "spring.kafka.consumer.isolation-level=read_committed",
+            READ_COMMITTED,
             "spring.kafka.consumer.fetch-max-wait=20ms",
             "spring.kafka.listener.poll-timeout=100ms"));
   }
@@ -66,6 +68,17 @@ final class BootProject {
   BootProject autoCommit() {
     properties.add("spring.kafka.consumer.enable-auto-commit=true");
     return this;
+  }
+
+  BootProject with(String property) {
+    properties.add(property);
+    return this;
+  }
+
+  /** Asks for {@code read_committed} with this key instead of Spring Boot's own. */
+  BootProject isolationLevelAs(String key) {
+    properties.remove(READ_COMMITTED);
+    return with(key + "=read_committed");
   }
 
   BootProject withJpa() {
