@@ -103,6 +103,6 @@ public final class ConfigView {
   private static boolean isDeclared(Site origin, Value value) {
     boolean inDeclaration =
         value.origins().stream().anyMatch(other -> !other.equals(origin) && other.contains(origin));
-    return value instanceof Value.Known || inDeclaration || !origin.file().endsWith(".java");
+    return value instanceof Value.Known || inDeclaration || !origin.isInCode();
   }
 }

@@ -46,6 +46,11 @@ public record Site(String file, int startLine, int startColumn, int endLine, int
         && (endLine > other.endLine || (endLine == other.endLine && endColumn >= other.endColumn));
   }
 
+  /** Returns whether this is in source code, as opposed to a configuration or build file. */
+  public boolean isInCode() {
+    return file.endsWith(".java");
+  }
+
   /** Orders by path, then by position. */
   @Override
   public int compareTo(Site other) {

@@ -126,6 +126,6 @@ final class TransactionalTopics {
         .lastSetting(Keys.BOOTSTRAP_SERVERS)
         .map(Setting::value)
         .map(servers -> !LocalServers.isOne(servers))
-        .orElse(framework != Framework.SPRING_KAFKA);
+        .orElse(!framework.defaultsToLocalBroker());
   }
 }

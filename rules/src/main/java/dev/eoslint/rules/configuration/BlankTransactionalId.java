@@ -1,6 +1,5 @@
 package dev.eoslint.rules.configuration;
 
-import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
@@ -30,7 +29,7 @@ public final class BlankTransactionalId implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     return ConfiguredClient.producers(application).stream()
-        .filter(producer -> producer.client().framework() == Framework.KAFKA_CLIENTS)
+        .filter(producer -> !producer.client().framework().adjustsSettings())
         .flatMap(producer -> problem(producer).stream())
         .toList();
   }

@@ -3,7 +3,6 @@ package dev.eoslint.rules.configuration;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.DeliveryDependency;
-import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
@@ -107,7 +106,7 @@ public final class WeakDefaultsOnOldClient implements Rule {
         .map(producer.creation()::equals)
         .orElseGet(
             () ->
-                producer.client().framework() != Framework.KAFKA_CLIENTS
+                producer.client().framework().managesClients()
                     && producer.client().module().contains(step.send().file()));
   }
 }

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.Deployment;
-import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Setting;
@@ -224,8 +223,8 @@ final class Identities {
 
   /** Plain clients of one file were executed together: what lives together was seen there. */
   private static boolean isDecidedByExecution(Producer left, Producer right) {
-    return left.framework() == Framework.KAFKA_CLIENTS
-        && right.framework() == Framework.KAFKA_CLIENTS
+    return !left.framework().managesClients()
+        && !right.framework().managesClients()
         && left.creation().file().equals(right.creation().file());
   }
 

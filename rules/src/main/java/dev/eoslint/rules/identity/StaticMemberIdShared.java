@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.Deployment;
-import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -62,9 +61,7 @@ public final class StaticMemberIdShared implements Rule {
   /** A consumer that reads without a subscription is assigned its partitions, and no member. */
   private static boolean mayJoinGroup(Consumer consumer, KafkaApplication application) {
     boolean assigned =
-        consumer.framework() == Framework.KAFKA_CLIENTS
-            && consumer.readsRecords()
-            && !consumer.subscribes();
+        !consumer.framework().managesClients() && consumer.readsRecords() && !consumer.subscribes();
     return !assigned
         && application.versions().at(consumer.creation()).isMinorOrLater(FIRST_WITH_KEY);
   }

@@ -3,7 +3,6 @@ package dev.eoslint.rules.offsets;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
-import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.GroupCall;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
@@ -60,8 +59,7 @@ public final class GroupIdMissing implements Rule {
 
   /** A file alone does not show what the code that reads it adds. */
   private static boolean isPlain(Consumer consumer) {
-    return consumer.framework() == Framework.KAFKA_CLIENTS
-        && consumer.creation().file().endsWith(".java");
+    return !consumer.framework().adjustsSettings() && consumer.creation().isInCode();
   }
 
   private static boolean isWithoutGroup(Consumer consumer, KafkaApplication application) {

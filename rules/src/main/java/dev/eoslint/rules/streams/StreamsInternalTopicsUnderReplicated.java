@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.Effective;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
@@ -51,7 +52,7 @@ public final class StreamsInternalTopicsUnderReplicated implements Rule {
     return configured
         .certain(Keys.REPLICATION_FACTOR)
         .filter(setting -> Streams.text(setting).equals("1"))
-        .filter(setting -> !isFileForDevelopment(setting.site().file()))
+        .filter(setting -> !isFileForDevelopment(setting.site()))
         .map(
             setting ->
                 configured.explained(
@@ -96,8 +97,8 @@ public final class StreamsInternalTopicsUnderReplicated implements Rule {
   }
 
   /** The folders of Java code are named after its package and say nothing. */
-  private static boolean isFileForDevelopment(String file) {
-    return !file.endsWith(".java") && DevelopmentNames.isOne(file);
+  private static boolean isFileForDevelopment(Site site) {
+    return !site.isInCode() && DevelopmentNames.isOne(site.file());
   }
 
   private static String fix(Streams.Configured configured) {

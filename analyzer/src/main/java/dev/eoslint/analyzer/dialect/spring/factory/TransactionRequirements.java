@@ -155,7 +155,7 @@ public final class TransactionRequirements implements LibrarySemantics {
 
   private static DeliveryHazard withoutPrefix(Use use) {
     Site configuration = use.factory().creation();
-    boolean fromProperties = !configuration.file().endsWith(".java");
+    boolean fromProperties = !configuration.isInCode();
     String action =
         fromProperties
             ? "Set " + BootSettings.PREFIX + " to"
