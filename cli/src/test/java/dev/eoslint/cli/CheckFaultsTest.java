@@ -2,16 +2,18 @@ package dev.eoslint.cli;
 
 import static dev.eoslint.cli.SampleFolder.LINE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.cli.Call.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code eoslint check} says when it cannot do its work. */
@@ -39,14 +41,26 @@ final class CheckFaultsTest {
     assertThat(outcome.exitCode()).isEqualTo(3);
   }
 
+  /** Permissions do not stop root, but no user can open a path longer than {@code PATH_MAX}. */
   @Test
+  @DisabledOnOs(OS.WINDOWS)
   void unreadableFilesAreIncomplete() throws IOException {
-    Path secret = shop.write("Secret.java", "class Secret { /* KafkaTemplate */ }\n");
-    assumeTrue(secret.toFile().setReadable(false) && !Files.isReadable(secret));
-    Outcome outcome = Call.in(shop.path()).with(SampleRule.silent()).run();
+    String name = "Long".repeat(50);
+    Path folder = Files.createDirectory(shop.path().resolve("near"));
+    Files.writeString(folder.resolve(name + ".java"), "class Far { /* KafkaTemplate */ }");
+    Path deepest = shop.path();
+    while (deepest.resolve(name).toFile().mkdir()) {
+      deepest = deepest.resolve(name);
+    }
+    Files.move(folder, deepest, StandardCopyOption.REPLACE_EXISTING);
+    try {
+      Outcome outcome = Call.in(shop.path()).with(SampleRule.silent()).run();
 
-    assertThat(outcome.err()).contains("Secret.java:1:1", "could not be read");
-    assertThat(outcome.exitCode()).isEqualTo(3);
+      assertThat(outcome.err()).contains("Long.java:1:1", "could not be read");
+      assertThat(outcome.exitCode()).isEqualTo(3);
+    } finally {
+      Files.move(deepest, folder);
+    }
   }
 
   @Test

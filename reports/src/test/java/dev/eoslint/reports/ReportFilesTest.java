@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -93,14 +94,14 @@ final class ReportFilesTest {
 
   @Test
   void refusesAFileThatIsWriteProtected() throws IOException {
-    Path target = Files.writeString(folder.resolve("report.json"), "old");
-    assumeThat(target.toFile().setWritable(false)).isTrue();
-    assumeThat(Files.isWritable(target)).as("the user may write everything").isFalse();
+    // Permissions do not stop root, but the runtime image is a read-only file system for everyone.
+    Path target = Path.of(URI.create("jrt:/java.base/module-info.class"));
+    byte[] old = Files.readAllBytes(target);
 
     assertThatExceptionOfType(ReportNotWritable.class)
         .isThrownBy(() -> ReportFiles.write(target, out -> out.write(1)))
         .satisfies(failure -> assertThat(failure.reason()).isEqualTo("access is denied"));
-    assertThat(target).hasContent("old");
+    assertThat(target).hasBinaryContent(old);
   }
 
   @Test

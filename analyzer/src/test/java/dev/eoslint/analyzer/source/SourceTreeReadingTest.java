@@ -11,14 +11,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -50,21 +48,21 @@ final class SourceTreeReadingTest {
     void withFilesThatCannotBeReadIsNoticed() throws IOException {
       Path file = write(root, "a/A.java", PRODUCER);
       Path folder = write(root, "b/B.java", PRODUCER).getParent();
-      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("---------"));
-      Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("---------"));
-      try {
-        assumeFalse(Files.isReadable(file), "The user can read everything.");
+      Notices notices = new Notices();
+      FolderListings listings =
+          new FolderListings(
+              new SourceRequest(root, List.of(file, folder), List.of(), WORDS, false), notices);
+      var found = listings.inputs();
+      // Permissions do not stop root, so both vanish between being found and being read.
+      Files.delete(file);
+      Files.move(folder, root.resolve("moved"));
 
-        SourceTree tree = read(root);
-
-        assertThat(tree.files()).isEmpty();
-        assertThat(tree.notices())
-            .containsExactly(
-                incomplete("a/A.java", Notices.FILE_UNREADABLE),
-                incomplete("b", Notices.FOLDER_UNREADABLE));
-      } finally {
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-      }
+      assertThat(new TriggerScan(WORDS, notices).read(found.files())).isEmpty();
+      assertThat(listings.of(found.folders().get(0)).files()).isEmpty();
+      assertThat(notices.sorted())
+          .containsExactly(
+              incomplete("a/A.java", Notices.FILE_UNREADABLE),
+              incomplete("b", Notices.FOLDER_UNREADABLE));
     }
 
     @Test
