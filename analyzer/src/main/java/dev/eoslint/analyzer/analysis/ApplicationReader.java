@@ -102,7 +102,10 @@ public final class ApplicationReader {
     BuildFiles buildFiles = project.buildFiles();
     ConfigurationFiles files = new ConfigurationFiles(sources, buildFiles::filterOf);
     JavaFrontend frontend = new JavaFrontend(sources);
-    Modules modules = ImportedModules.addTo(Modules.of(buildFiles, files), sources, frontend);
+    Modules graph = ImportedModules.addTo(Modules.of(buildFiles, files), sources, frontend);
+    ModuleFiles moduleFiles = new ModuleFiles(sources, graph);
+    Modules modules =
+        graph.withServices(module -> launches(moduleFiles.treeOf(List.of(module)), dialects));
     Deployments deployments = DeploymentReader.read(files, modules);
     RuntimeFacts runtime = options.runtime();
     StatedDeployments stated = new StatedDeployments(runtime.instances(), modules);
@@ -113,7 +116,7 @@ public final class ApplicationReader {
     Workspace workspace =
         new Workspace(
             modules,
-            new ModuleFiles(sources, modules),
+            moduleFiles,
             files,
             frontend,
             deployments.environment(),
@@ -158,5 +161,9 @@ public final class ApplicationReader {
                 .filter(file -> parsed.contains(file.path()) || Configurations.isRelevant(file))
                 .count(),
         !sources.mattering(FileKind.JAVA).isEmpty() || !aboutKafka.isEmpty());
+  }
+
+  private static boolean launches(SourceTree module, List<Dialect> dialects) {
+    return dialects.stream().anyMatch(dialect -> dialect.launches(module));
   }
 }

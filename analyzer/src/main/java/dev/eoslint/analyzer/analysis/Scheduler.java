@@ -1,25 +1,20 @@
 package dev.eoslint.analyzer.analysis;
 
-import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.AnalysisUnits;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.SourceFile;
-import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.Workers;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 /** Analyses units in parallel. The result does not depend on the number of threads. */
 final class Scheduler {
   private final Workspace workspace;
   private final Progress progress;
   private final Map<AnalysisUnit, UnitFacts> analysed = new HashMap<>();
-  private final Set<String> claimed = new HashSet<>();
 
   Scheduler(Workspace workspace, Progress progress) {
     this.workspace = workspace;
@@ -32,7 +27,7 @@ final class Scheduler {
    */
   List<UnitFacts> factsFor(List<SourceFile> reported) {
     List<AnalysisUnit> units =
-        AnalysisUnits.of(workspace.modules(), this::launches).stream()
+        AnalysisUnits.of(workspace.modules()).stream()
             .filter(unit -> workspace.files().of(unit.classPath()).anyMatch(SourceFile::matters))
             .toList();
     UnitSelection selection = new UnitSelection(workspace, units);
@@ -47,29 +42,26 @@ final class Scheduler {
   private void analyse(List<AnalysisUnit> units) {
     List<AnalysisUnit> applications =
         units.stream().filter(unit -> unit.kind() == AnalysisUnit.Kind.APPLICATION).toList();
-    inParallel(applications, Set.of());
-    applications.stream()
-        .map(analysed::get)
-        .filter(Objects::nonNull)
-        .forEach(facts -> claimed.addAll(facts.claimed()));
-    inParallel(units, Set.copyOf(claimed));
+    inParallel(applications, Claims.NONE);
+    inParallel(
+        units,
+        Claims.union(
+            analysed.entrySet().stream()
+                .filter(each -> each.getKey().kind() == AnalysisUnit.Kind.APPLICATION)
+                .map(each -> each.getValue().claimed())
+                .toList()));
   }
 
-  private void inParallel(List<AnalysisUnit> units, Set<String> covered) {
+  private void inParallel(List<AnalysisUnit> units, Claims covered) {
     List<AnalysisUnit> open = units.stream().filter(unit -> !analysed.containsKey(unit)).toList();
     progress.modulesScheduled(open.size());
     Workers.map(open, 1, unit -> Map.entry(unit, run(unit, covered)))
         .forEach(result -> analysed.put(result.getKey(), result.getValue()));
   }
 
-  private UnitFacts run(AnalysisUnit unit, Set<String> covered) {
+  private UnitFacts run(AnalysisUnit unit, Claims covered) {
     UnitFacts facts = new UnitAnalysis(unit, workspace, covered).run();
     progress.moduleAnalyzed();
     return facts;
-  }
-
-  private boolean launches(ApplicationModule module) {
-    SourceTree files = workspace.files().treeOf(List.of(module));
-    return workspace.dialects().stream().anyMatch(dialect -> dialect.launches(files));
   }
 }

@@ -2,12 +2,14 @@ package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.engine.entry.ClientCallers;
 import dev.eoslint.analyzer.engine.entry.EntryPoints;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -18,7 +20,8 @@ import java.util.stream.Stream;
  * The client code on a unit's class path that belongs to other units.
  *
  * <p>A unit analyses such a file as a whole once it uses any of it: one method may commit or close
- * what another one began.
+ * what another one began. Static helpers that keep no client are independent, so a unit analyses
+ * only those that it calls.
  */
 final class SharedCode {
   private final JavaProject project;
@@ -26,13 +29,38 @@ final class SharedCode {
   private final Predicate<SourceFile> own;
   private final List<SourceFile> unused;
   private final Set<SourceFile> extended;
+  private final Set<MethodSymbol> helpers = new HashSet<>();
 
-  SharedCode(JavaProject project, EntryPoints entries, Predicate<SourceFile> own) {
+  SharedCode(
+      JavaProject project,
+      EntryPoints entries,
+      Predicate<SourceFile> own,
+      List<String> clientTypes) {
     this.project = project;
     this.callers = entries.callers();
     this.own = own;
     this.unused = new ArrayList<>(entries.files().stream().filter(own.negate()).toList());
     this.extended = unused.stream().filter(this::callsBack).collect(Collectors.toSet());
+    for (SourceFile file : List.copyOf(unused)) {
+      List<MethodSymbol> methods = entries.in(file);
+      if (methods.stream().allMatch(method -> isHelper(method, clientTypes))) {
+        helpers.addAll(methods);
+        unused.remove(file);
+      }
+    }
+  }
+
+  private static boolean isHelper(MethodSymbol method, List<String> clientTypes) {
+    return method.declaration().isStatic()
+        && fieldTypes(method.owner()).map(JavaType::simpleName).noneMatch(clientTypes::contains);
+  }
+
+  /** Returns where the shared static helpers among {@code executed} are declared. */
+  Set<Site> helpersAmong(Set<MethodSymbol> executed) {
+    return helpers.stream()
+        .filter(executed::contains)
+        .map(method -> method.declaration().nameSite())
+        .collect(Collectors.toSet());
   }
 
   /** Returns the files that the unit has called or extends, each of them only once. */

@@ -12,8 +12,10 @@ import dev.eoslint.analyzer.engine.spi.CompositeFramework;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.link.Attribution;
 import dev.eoslint.analyzer.link.ModelAssembly;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -33,14 +35,16 @@ final class UnitAnalysis {
   private final Configurations configurations;
   private final JavaProject project;
   private final Set<SourceFile> own;
+  private final Set<Site> claimedMethods;
   private final ModuleContext context;
 
   /**
    * Prepares the analysis.
    *
-   * @param claimed paths of the files that applications have covered
+   * @param claimed what applications have covered
    */
-  UnitAnalysis(AnalysisUnit unit, Workspace workspace, Set<String> claimed) {
+  UnitAnalysis(AnalysisUnit unit, Workspace workspace, Claims claimed) {
+    this.claimedMethods = claimed.methods();
     this.workspace = workspace;
     this.configurations =
         new Configurations(
@@ -50,7 +54,7 @@ final class UnitAnalysis {
             workspace.configuration(),
             workspace.environment(),
             workspace.activeProfiles(),
-            claimed);
+            claimed.files());
     this.project =
         new JavaProject(
             workspace.files().treeOf(unit.classPath()),
@@ -60,7 +64,7 @@ final class UnitAnalysis {
         workspace
             .files()
             .of(unit.members())
-            .filter(file -> !claimed.contains(file.path()))
+            .filter(file -> !claimed.files().contains(file.path()))
             .collect(Collectors.toSet());
     this.context =
         new ModuleContext(
@@ -93,19 +97,21 @@ final class UnitAnalysis {
         entries.files().stream()
             .filter(own::contains)
             .flatMap(file -> entries.in(file).stream())
+            .filter(method -> !claimedMethods.contains(method.declaration().nameSite()))
             .toList();
     runMains(methods, interpreter);
     sessions.forEach(session -> session.runEntryPoints(interpreter));
     runRemaining(methods, interpreter);
-    Set<String> claimed = runSharedCode(entries, interpreter);
+    SharedCode shared = new SharedCode(project, entries, own::contains, triggers.clients());
+    Set<String> claimed = runSharedCode(shared, entries, interpreter);
     sessions.forEach(DialectSession::finish);
 
     claimed.addAll(configurations.loadedByCode());
     interpreter.exhaustedRoots().forEach(method -> facts.addGap(exhausted(method)));
     return new UnitFacts(
-        new ModelAssembly(facts, workspace.modules())
+        new ModelAssembly(facts, new Attribution(context.unit(), workspace.modules()))
             .assemble(workspace.libraries().keys(), workspace.versions()),
-        Set.copyOf(claimed),
+        new Claims(claimed, shared.helpersAmong(interpreter.enteredMethods())),
         facts.gaps(),
         interpreter.faults());
   }
@@ -124,9 +130,9 @@ final class UnitAnalysis {
   }
 
   /** Returns the paths of the shared files that were run. */
-  private Set<String> runSharedCode(EntryPoints entries, Interpreter interpreter) {
+  private Set<String> runSharedCode(
+      SharedCode shared, EntryPoints entries, Interpreter interpreter) {
     Set<String> paths = new HashSet<>();
-    SharedCode shared = new SharedCode(project, entries, own::contains);
     List<SourceFile> used = shared.takeUsed(interpreter.enteredMethods());
     while (!used.isEmpty()) {
       used.forEach(file -> paths.add(file.path()));

@@ -28,9 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The configuration that the code of one {@link AnalysisUnit} finds at run time. */
 public final class Configurations implements ResourceFiles, EnvironmentModel {
+  private static final Pattern FACTORY = Pattern.compile("(Producer|Consumer|Container)Factory");
+
   private final AnalysisUnit unit;
   private final Modules modules;
   private final ModuleFiles moduleFiles;
@@ -89,7 +92,15 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
                 files.stream().flatMap(file -> reader.read(file).stream()).toList(),
                 deployments.variables(unit.main()))
             .withActiveProfiles(activeProfiles);
-    return library ? environment.incomplete() : environment;
+    return library || hasUnreadFactories() ? environment.incomplete() : environment;
+  }
+
+  /** A bean in a language that is not analysed can set any key. */
+  private boolean hasUnreadFactories() {
+    return moduleFiles
+        .of(unit.classPath())
+        .filter(file -> file.kind() == FileKind.OTHER_JVM_SOURCE && file.matters() && !file.test())
+        .anyMatch(file -> FACTORY.matcher(reader.text(file).content()).find());
   }
 
   /** Returns the unit's files about Kafka that no code was seen to load. */

@@ -11,7 +11,6 @@ import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.project.Modules;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,9 +20,9 @@ import java.util.stream.Collectors;
 final class ClientAssembly {
 
   private final FactCollector facts;
-  private final Modules modules;
+  private final Attribution modules;
 
-  ClientAssembly(FactCollector facts, Modules modules) {
+  ClientAssembly(FactCollector facts, Attribution modules) {
     this.facts = facts;
     this.modules = modules;
   }

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.facts.TopicFacts;
 import dev.eoslint.analyzer.infra.broker.DevelopmentSigns;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.CreatedTopic;
-import dev.eoslint.analyzer.project.Modules;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,10 +11,10 @@ import java.util.Optional;
 /** Makes the model of the topics that code creates or configures. */
 public final class CreatedTopics {
 
-  private final Modules modules;
+  private final Attribution modules;
 
   /** Creates what assigns topics to {@code modules}. */
-  public CreatedTopics(Modules modules) {
+  public CreatedTopics(Attribution modules) {
     this.modules = modules;
   }
 

@@ -15,7 +15,6 @@ import dev.eoslint.analyzer.model.ProtocolFaults;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.SwallowedFencing;
 import dev.eoslint.analyzer.model.UncheckedSend;
-import dev.eoslint.analyzer.project.Modules;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -26,11 +25,11 @@ import java.util.stream.Stream;
 final class FaultAssembly {
 
   private final FactCollector facts;
-  private final Modules modules;
+  private final Attribution modules;
   private final FaultFacts seen;
   private final ClosingFacts closings;
 
-  FaultAssembly(FactCollector facts, Modules modules) {
+  FaultAssembly(FactCollector facts, Attribution modules) {
     this.facts = facts;
     this.modules = modules;
     this.seen = facts.protocol().faults();

@@ -43,7 +43,6 @@ import dev.eoslint.analyzer.model.TransactionProtocol;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.TransactionalOffsets;
 import dev.eoslint.analyzer.model.UnmanagedContainer;
-import dev.eoslint.analyzer.project.Modules;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -55,11 +54,11 @@ import java.util.function.Function;
 public final class ModelAssembly {
 
   private final FactCollector facts;
-  private final Modules modules;
+  private final Attribution modules;
   private final ClientAssembly clients;
   private final IdentityHashMap<ScopeFact, TransactionScope> scopes = new IdentityHashMap<>();
 
-  public ModelAssembly(FactCollector facts, Modules modules) {
+  public ModelAssembly(FactCollector facts, Attribution modules) {
     this.facts = facts;
     this.modules = modules;
     this.clients = new ClientAssembly(facts, modules);

@@ -9,7 +9,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** Partitions the module graph into {@link AnalysisUnit}s. */
 public final class AnalysisUnits {
@@ -21,18 +20,14 @@ public final class AnalysisUnits {
     this.modules = modules;
   }
 
-  /**
-   * Returns the units, in folder order. Each module is a member of exactly one.
-   *
-   * @param launches whether a module starts a process, even though others depend on it
-   */
-  public static List<AnalysisUnit> of(Modules modules, Predicate<ApplicationModule> launches) {
+  /** Returns the units, in folder order. Each module is a member of exactly one. */
+  public static List<AnalysisUnit> of(Modules modules) {
     AnalysisUnits units = new AnalysisUnits(modules);
     modules.applications().forEach(units::addApplication);
     // No application reaches a dependency cycle that nothing else depends on.
     modules.withSources().stream()
         .filter(module -> !units.applications.contains(module))
-        .filter(module -> !units.users.containsKey(module) || launches.test(module))
+        .filter(module -> !units.users.containsKey(module) || modules.isService(module))
         .toList()
         .forEach(units::addApplication);
     return units.partition();

@@ -52,7 +52,14 @@ final class ModuleDiscovery {
     }
     Map<ApplicationModule, Set<ApplicationModule>> dependencies = new HashMap<>();
     modules.forEach((root, module) -> dependencies.put(module, dependencies(root, modules)));
-    return new Modules(List.copyOf(modules.values()), withSources, dependencies, buildFiles);
+    // An application in another language configures and deploys the Java libraries that it uses.
+    for (String root : ownersOf(files.ofKind(FileKind.OTHER_JVM_SOURCE))) {
+      if (!isAggregator(root) && !dependencies(root, modules).isEmpty()) {
+        withSources.add(modules.get(root));
+      }
+    }
+    return new Modules(
+        List.copyOf(modules.values()), withSources, dependencies, Set.of(), buildFiles);
   }
 
   /** Returns the innermost root that holds {@code folder}. */
@@ -65,9 +72,9 @@ final class ModuleDiscovery {
   }
 
   /** Files are many and folders few, so the owner of a folder is looked for once. */
-  private Set<String> ownersOf(List<SourceFile> java) {
+  private Set<String> ownersOf(List<SourceFile> sources) {
     Set<String> folders = new HashSet<>();
-    java.forEach(file -> folders.add(file.folder()));
+    sources.forEach(file -> folders.add(file.folder()));
     Set<String> owners = new TreeSet<>();
     folders.forEach(folder -> owners.add(owner(folder)));
     return owners;

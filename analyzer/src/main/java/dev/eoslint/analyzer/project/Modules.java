@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The modules of the tree: folders with a build file, folders with {@code src/main/java}, and the
@@ -28,6 +29,7 @@ public final class Modules {
   private final List<ApplicationModule> applications;
   private final Map<String, List<ApplicationModule>> applicationsBelow = new HashMap<>();
   private final BuildFiles buildFiles;
+  private final Set<ApplicationModule> services;
   private final Map<ApplicationModule, Set<ApplicationModule>> parts = new HashMap<>();
 
   /**
@@ -36,12 +38,15 @@ public final class Modules {
    * @param modules all modules, one of them at the root
    * @param withSources those that hold Java code other than tests
    * @param dependencies which modules each module is built with directly
+   * @param services those that start a process although others depend on them
    */
   Modules(
       List<ApplicationModule> modules,
       Set<ApplicationModule> withSources,
       Map<ApplicationModule, Set<ApplicationModule>> dependencies,
+      Set<ApplicationModule> services,
       BuildFiles buildFiles) {
+    this.services = services;
     this.buildFiles = buildFiles;
     this.all = modules.stream().sorted(Comparator.comparing(ApplicationModule::root)).toList();
     all.forEach(module -> byRoot.put(module.root(), module));
@@ -93,7 +98,31 @@ public final class Modules {
           used.addAll(added);
           dependencies.put(module, used);
         });
-    return new Modules(all, Set.copyOf(withSources), dependencies, buildFiles);
+    return new Modules(all, Set.copyOf(withSources), dependencies, services, buildFiles);
+  }
+
+  /** Returns this graph with the dependencies marked that start a process of their own. */
+  public Modules withServices(Predicate<ApplicationModule> launches) {
+    Set<ApplicationModule> found = new HashSet<>(withSources);
+    applications.forEach(found::remove);
+    found.removeIf(launches.negate());
+    return found.isEmpty()
+        ? this
+        : new Modules(all, Set.copyOf(withSources), parts, found, buildFiles);
+  }
+
+  /** Returns whether {@code module} starts a process although others depend on it. */
+  public boolean isService(ApplicationModule module) {
+    return services.contains(module);
+  }
+
+  /**
+   * Returns {@code module} and its libraries. A service that it depends on has its own replicas.
+   */
+  public List<ApplicationModule> deployedWith(ApplicationModule module) {
+    return partsOf(module).stream()
+        .filter(part -> part.equals(module) || !isService(part))
+        .toList();
   }
 
   /** Returns the innermost module that {@code file} belongs to. */
@@ -124,8 +153,8 @@ public final class Modules {
   }
 
   /**
-   * Returns the modules that hold Java code other than tests, in the order of their folders. A
-   * project that only holds others together is none of them.
+   * Returns the modules that hold or use Java code other than tests, in the order of their folders.
+   * A project that only holds others together is none of them.
    */
   public List<ApplicationModule> withSources() {
     return withSources;

@@ -263,8 +263,18 @@ final class Identities {
         : same.stream()
             .filter(other -> isAnotherService(other.module(), identified.module()))
             .filter(other -> !isOnlyShown(other.module()))
+            .filter(other -> bothCreate(other, identified))
             .filter(other -> !onDifferentClusters(other.producer(), identified.producer()))
             .findFirst();
+  }
+
+  /** A service may use a shared class without its producer, unless a framework creates that. */
+  private boolean bothCreate(Identified left, Identified right) {
+    return !left.producer().creation().equals(right.producer().creation())
+        || (left.producer().framework().managesClients()
+            && !(left.producer().copies() instanceof Copies.Unclear)
+            && isDeployed(left.module())
+            && isDeployed(right.module()));
   }
 
   /** Modules of one name are versions of one service. */

@@ -44,14 +44,19 @@ public final class TransactionalIdReusedAcrossFiles implements Rule {
   private static Problem problem(
       Identities.Identified identified, Identities.Identified other, boolean deployed) {
     TransactionalIdentity identity = identified.identity();
+    String services =
+        identity.site().equals(other.identity().site())
+            ? "the services in '%s' and '%s'"
+                .formatted(identified.module().root(), other.module().root())
+            : "this service and the one configured in '%s'"
+                .formatted(other.identity().site().file());
     Problem problem =
         Problem.at(
                 identity.site(),
                 "%s is also used by another service.".formatted(IdentityText.subject(identity)))
             .withWhy(
-                ("On one cluster, this service and the one configured in '%s' fence each"
-                        + " other, which aborts their open transactions.")
-                    .formatted(other.identity().site().file()))
+                "On one cluster, %s fence each other, which aborts their open transactions."
+                    .formatted(services))
             .withFix(
                 "Build the id from the service name and a part that is unique to each instance.");
     return problem

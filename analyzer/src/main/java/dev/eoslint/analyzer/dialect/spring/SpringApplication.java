@@ -37,7 +37,7 @@ final class SpringApplication implements DialectSession {
 
   SpringApplication(ModuleContext module) {
     this.module = module;
-    this.beans = new SpringBeans(module.project());
+    this.beans = new SpringBeans(module);
     this.producers = new ProducerFactories(module.facts());
     this.boot = new AutoConfiguration(beans, module.configurations(), producers, module.facts());
     this.deliveries = new Deliveries(module, beans, boot.beanFactory());

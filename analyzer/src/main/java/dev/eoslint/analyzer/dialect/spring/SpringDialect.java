@@ -15,6 +15,8 @@ public final class SpringDialect implements Dialect {
         /* configuration= */ List.of(),
         /* source= */ List.of(
             "org.springframework.kafka",
+            "DefaultKafkaProducerFactoryCustomizer",
+            "DefaultKafkaConsumerFactoryCustomizer",
             "KafkaTemplate",
             "KafkaListener",
             "KafkaTransactionManager"),

@@ -56,7 +56,7 @@ public final class DeploymentReader {
         deployments.add(deployment(workload, Optional.empty()));
         continue;
       }
-      for (ApplicationModule part : modules.partsOf(module)) {
+      for (ApplicationModule part : modules.deployedWith(module)) {
         deployments.add(deployment(workload, Optional.of(part)));
         running.computeIfAbsent(part, unused -> new ArrayList<>()).add(workload);
       }

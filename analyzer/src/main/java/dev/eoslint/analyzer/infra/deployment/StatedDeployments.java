@@ -51,7 +51,7 @@ public final class StatedDeployments {
         .stream()
         .flatMap(
             count ->
-                modules.partsOf(module).stream()
+                modules.deployedWith(module).stream()
                     .map(
                         part ->
                             new Deployment(
@@ -63,9 +63,10 @@ public final class StatedDeployments {
                                 Optional.of(part))));
   }
 
-  /** A module that others depend on runs as often as they do, unless it is named itself. */
+  /** A library runs as often as its users do, unless it is named itself. */
   private boolean applies(RuntimeFacts.Instances count, ApplicationModule module) {
     return count.folder().equals(module.root())
-        || (count.covers(module) && modules.applications().contains(module));
+        || (count.covers(module)
+            && (modules.applications().contains(module) || modules.isService(module)));
   }
 }

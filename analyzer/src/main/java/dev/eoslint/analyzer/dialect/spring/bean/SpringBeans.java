@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.spring.bean;
 
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.model.Site;
@@ -28,10 +29,12 @@ public final class SpringBeans {
   private static final Set<String> QUALIFIERS = Set.of("Qualifier", "Named", "Resource");
 
   private final JavaProject project;
+  private final ComponentScan componentScan;
   private final Deferred<List<Bean>> beans = new Deferred<>(this::scan);
 
-  public SpringBeans(JavaProject project) {
-    this.project = project;
+  public SpringBeans(ModuleContext module) {
+    this.project = module.project();
+    this.componentScan = new ComponentScan(module);
   }
 
   /**
@@ -97,6 +100,7 @@ public final class SpringBeans {
   public List<TypeSymbol> typesMentioning(String word) {
     return project.filesContaining(word).stream()
         .flatMap(file -> project.typesIn(file).stream())
+        .filter(componentScan::mayInclude)
         .toList();
   }
 

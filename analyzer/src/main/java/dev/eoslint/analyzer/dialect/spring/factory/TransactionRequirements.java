@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.facts.ContainerFacts;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.Transactions;
+import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.DeliveryHazard;
@@ -91,9 +92,23 @@ public final class TransactionRequirements implements LibrarySemantics {
 
   private Optional<Use> use(Optional<AbstractValue> holder, Invocation call, String operation) {
     return holder
+        .filter(value -> !mayServeAnotherApplication(call.frame()))
         .flatMap(value -> factories.of(value, Execution.of(call)))
         .filter(factory -> !isConditional(factory) && !ConditionalBeans.isAround(call.frame()))
         .map(factory -> new Use(factory, call.site(), call.frame(), operation));
+  }
+
+  /** A method of a shared class that neither this application nor Spring calls. */
+  private boolean mayServeAnotherApplication(Frame frame) {
+    return frame.entered().stream()
+        .limit(1)
+        .filter(
+            root ->
+                root.declaration().annotations().stream()
+                    .map(Annotation::simpleName)
+                    .allMatch("Override"::equals))
+        .map(root -> module.modules().owning(root.owner().file().path()))
+        .anyMatch(owner -> !module.unit().members().contains(owner));
   }
 
   private static boolean isConditional(ClientFact factory) {
