@@ -1,5 +1,7 @@
 package dev.eoslint.rules.effect;
 
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -9,15 +11,17 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A rule that reports an unguarded external effect in the processing of records outside of Kafka
  * transactions.
  *
  * <p>Source: the delivery semantics of {@code KafkaConsumer}: records whose offsets are not
- * committed are delivered again after a crash or rebalance. Saved objects, messages to other
- * brokers and files are left alone: outside of Kafka transactions they are too common and too often
- * meant to happen at least once.
+ * committed are delivered again after a crash or rebalance. Messages to other brokers and files are
+ * left alone: outside of Kafka transactions they are too common and too often meant to happen at
+ * least once.
  */
 @RuleInfo(
     name = "external-effect-without-idempotency-key",
@@ -36,13 +40,31 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
     List<Problem> problems = new ArrayList<>();
     for (Pipeline pipeline : application.pipelines()) {
       if (pipeline.transaction().isEmpty()) {
-        pipeline.effects().stream()
-            .filter(effect -> !effect.kind().oftenMeantAtLeastOnce())
-            .flatMap(effect -> EFFECTS.problem(effect).stream())
+        Stream.concat(calls(pipeline), inserts(pipeline).stream())
             .map(problem -> problem.withRelated(pipeline.entry(), "reads the records"))
             .forEach(problems::add);
       }
     }
     return problems;
+  }
+
+  private static Stream<Problem> calls(Pipeline pipeline) {
+    return pipeline.effects().stream()
+        .filter(effect -> !effect.kind().oftenMeantAtLeastOnce())
+        .flatMap(effect -> EFFECTS.problem(effect).stream());
+  }
+
+  /** One duplicate check covers all objects that a consumer saves, so they share a finding. */
+  private static Optional<Problem> inserts(Pipeline pipeline) {
+    return pipeline.effects().stream()
+        .filter(
+            effect -> effect.kind() == EffectKind.ENTITY || effect.kind() == EffectKind.DOCUMENT)
+        .filter(Effect::isUnguarded)
+        .flatMap(effect -> EFFECTS.problem(effect).stream())
+        .reduce(
+            (first, next) ->
+                first.site().equals(next.site())
+                    ? first
+                    : first.withRelated(next.site(), "is repeated too"));
   }
 }

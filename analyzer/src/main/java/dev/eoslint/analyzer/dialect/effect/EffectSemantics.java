@@ -12,6 +12,8 @@ import dev.eoslint.analyzer.dialect.effect.persistence.EntityWrites;
 import dev.eoslint.analyzer.dialect.effect.persistence.LoadedEntities;
 import dev.eoslint.analyzer.dialect.effect.persistence.MapStructMappers;
 import dev.eoslint.analyzer.dialect.effect.persistence.MapperStatements;
+import dev.eoslint.analyzer.dialect.effect.persistence.ModelMappers;
+import dev.eoslint.analyzer.dialect.effect.persistence.Pages;
 import dev.eoslint.analyzer.dialect.effect.persistence.SessionStatements;
 import dev.eoslint.analyzer.dialect.effect.persistence.StatementExecutions;
 import dev.eoslint.analyzer.engine.spi.CompositeSemantics;
@@ -42,6 +44,8 @@ final class EffectSemantics {
             new MessageBuilders(project),
             new EntityWrites(catalogue, reporter, mappings, loaded),
             new MapStructMappers(mappings),
+            new ModelMappers(mappings),
+            new Pages(),
             new InterfaceClients(catalogue, reporter, interceptors),
             new MapperStatements(catalogue, executions, files),
             new ExternalInboxes()));

@@ -26,7 +26,9 @@ import java.util.Set;
 public final class EntityWrites implements LibrarySemantics {
 
   private static final Set<String> SAVES =
-      Set.of("save", "saveAll", "saveAndFlush", "saveAllAndFlush", "insert", "persist");
+      Set.of("save", "saveAndFlush", "saveOrUpdate", "updateById", "insert", "persist");
+  private static final Set<String> BATCH_SAVES =
+      Set.of("saveAll", "saveAllAndFlush", "saveBatch", "saveOrUpdateBatch", "updateBatchById");
 
   private static final String[] ASKING = {
     "find", "get", "read", "query", "search", "select", "stream", "list", "count", "exists"
@@ -76,7 +78,9 @@ public final class EntityWrites implements LibrarySemantics {
   @Override
   public boolean provides(TypeSymbol type) {
     return type.declaration().kind() == TypeDeclaration.Kind.INTERFACE
-        && RepositoryType.of(JavaType.of(type), catalogue).isPresent();
+        && RepositoryType.of(JavaType.of(type), catalogue)
+            .filter(repository -> !catalogue.isMarked("service", repository.base().name()))
+            .isPresent();
   }
 
   /**
@@ -172,7 +176,13 @@ public final class EntityWrites implements LibrarySemantics {
     AbstractValue returned =
         modified.isPresent()
             ? happens(target.asUpdate(), modified.get(), result, invocation)
-            : happens(target, written.judgement(), result, invocation);
+            : happens(
+                target,
+                invocation.method().startsWith("update")
+                    ? Judgement.undecided()
+                    : written.judgement(),
+                result,
+                invocation);
     if (!tracked) {
       Write.Kind kind =
           modified.isEmpty() && written.rejectsDuplicate() ? Write.Kind.UNIQUE_ROW : Write.Kind.ROW;
@@ -231,7 +241,8 @@ public final class EntityWrites implements LibrarySemantics {
     Optional<AbstractValue> declared = queries.call(repository, invocation);
     if (declared.isPresent()) {
       return declared;
-    } else if (SAVES.contains(method) && !invocation.arguments().isEmpty()) {
+    } else if ((SAVES.contains(method) || BATCH_SAVES.contains(method))
+        && !invocation.arguments().isEmpty()) {
       return Optional.of(save(repository, invocation));
     } else if (startsWith(method, "delete", "remove")) {
       return Optional.of(delete(targetOf(repository), repository.entity(), invocation));
@@ -258,7 +269,7 @@ public final class EntityWrites implements LibrarySemantics {
 
   private AbstractValue save(RepositoryType repository, Invocation invocation) {
     AbstractValue saved = invocation.arguments().get(0);
-    boolean several = invocation.method().startsWith("saveAll");
+    boolean several = BATCH_SAVES.contains(invocation.method());
     AbstractValue entity = several ? Sequences.element(saved, invocation.state()) : saved;
     return save(targetOf(repository), entity, repository.entity(), saved, invocation);
   }

@@ -54,6 +54,11 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   }
 
   @Override
+  public boolean knowsType(String qualifiedName) {
+    return NUMBERS.contains(qualifiedName);
+  }
+
+  @Override
   public List<FlowTracker> trackers() {
     return List.of(this);
   }

@@ -33,7 +33,11 @@ record RepositoryType(
     return base(type, catalogue, DEEPEST)
         .map(
             base -> {
-              Optional<JavaType> entity = base.arguments().stream().findFirst();
+              // A MyBatis-Plus service names its mapper before its entity.
+              Optional<JavaType> entity =
+                  base.arguments().stream()
+                      .filter(argument -> base(argument, catalogue, DEEPEST).isEmpty())
+                      .findFirst();
               return new RepositoryType(
                   type.simpleName(), type.symbol(), entity, store(base, entity, catalogue), base);
             });

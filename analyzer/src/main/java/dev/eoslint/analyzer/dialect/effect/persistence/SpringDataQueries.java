@@ -132,8 +132,9 @@ final class SpringDataQueries {
     Optional<JavaType> type =
         switch (invocation.method()) {
           case "findById", "findOne" -> Optional.of(generic("java.util.Optional", entity.get()));
-          case "findAll", "findAllById" -> Optional.of(generic("java.util.List", entity.get()));
-          case "getById", "getOne", "getReferenceById" -> entity;
+          case "findAll", "findAllById", "selectList", "listByIds" ->
+              Optional.of(generic("java.util.List", entity.get()));
+          case "getById", "getOne", "getReferenceById", "selectById", "selectOne" -> entity;
           default -> Optional.empty();
         };
     return type.<AbstractValue>map(

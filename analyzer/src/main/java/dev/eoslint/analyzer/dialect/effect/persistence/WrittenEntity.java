@@ -145,7 +145,11 @@ final class WrittenEntity {
 
   /** False for find-or-create, where a retry finds the row. */
   private boolean isCreatedHere() {
-    return instances.size() == entity.alternatives().size()
+    return !instances.isEmpty()
+        && instances.size()
+            == entity.alternatives().stream()
+                .filter(each -> !(each instanceof AbstractValue.Null))
+                .count()
         && instances.stream().allMatch(instance -> instance.creation().isPresent());
   }
 

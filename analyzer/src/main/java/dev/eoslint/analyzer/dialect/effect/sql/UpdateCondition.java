@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import net.sf.jsqlparser.expression.Expression;
 import net.sf.jsqlparser.expression.NotExpression;
 import net.sf.jsqlparser.expression.operators.conditional.AndExpression;
+import net.sf.jsqlparser.expression.operators.conditional.OrExpression;
 import net.sf.jsqlparser.expression.operators.relational.Between;
 import net.sf.jsqlparser.expression.operators.relational.ComparisonOperator;
 import net.sf.jsqlparser.expression.operators.relational.EqualsTo;
@@ -42,7 +43,7 @@ final class UpdateCondition {
         .findFirst();
   }
 
-  /** All of these must hold; one of several alternatives guards nothing. */
+  /** All of these must hold, so one guard among them is enough. */
   private static List<Expression> conjuncts(Expression where) {
     if (where instanceof AndExpression and) {
       List<Expression> all = new ArrayList<>(conjuncts(and.getLeftExpression()));
@@ -58,6 +59,9 @@ final class UpdateCondition {
       Expression condition, String accumulated, Set<String> assigned) {
     if (isAbsence(condition)) {
       return Optional.of(ABSENCE);
+    } else if (condition instanceof OrExpression or) {
+      return guard(or.getLeftExpression(), accumulated, assigned)
+          .filter(column -> guard(or.getRightExpression(), accumulated, assigned).isPresent());
     }
     return compared(condition).stream()
         .filter(

@@ -14,6 +14,6 @@ class AuditListener {
 
     @KafkaListener(topics = "logins", groupId = "audit", containerFactory = "auditListeners")
     void onLogin(String user) {
-        entries.save(new AuditEntry("LOGIN", user));
+        entries.save(new AuditEntry("LOGIN", user)); // expect: external-effect-without-idempotency-key
     }
 }

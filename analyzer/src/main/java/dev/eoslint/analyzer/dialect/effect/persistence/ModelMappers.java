@@ -1,0 +1,58 @@
+package dev.eoslint.analyzer.dialect.effect.persistence;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** {@code ModelMapper.map}, which leaves the id of a new entity unset if the source has none. */
+public final class ModelMappers implements LibrarySemantics {
+  private static final String MAPPER = "org.modelmapper.ModelMapper";
+
+  private final EntityMappings mappings;
+
+  public ModelMappers(EntityMappings mappings) {
+    this.mappings = mappings;
+  }
+
+  @Override
+  public boolean knowsType(String qualifiedName) {
+    return qualifiedName.equals(MAPPER);
+  }
+
+  @Override
+  public Optional<AbstractValue> call(Invocation call) {
+    if (!call.calls(MAPPER, "map")) {
+      return Optional.empty();
+    }
+    Optional<TypeSymbol> source =
+        call.argument(0).flatMap(AbstractValue::typeIfOpaque).flatMap(JavaType::symbol);
+    return call.argument(1)
+        .flatMap(AbstractValue::text)
+        .map(call.frame().type()::named)
+        .flatMap(JavaType::symbol)
+        .filter(target -> source.filter(type -> lacksIdentifier(type, target)).isPresent())
+        .map(
+            target ->
+                call.state().reference(new Instance(target, Map.of(), Optional.of(call.site()))));
+  }
+
+  /** The default strategy matches parts of names, so {@code orderId} can end up in {@code id}. */
+  private boolean lacksIdentifier(TypeSymbol source, TypeSymbol target) {
+    return mappings
+        .of(target)
+        .identifierField()
+        .map(id -> id.toLowerCase(Locale.ROOT))
+        .filter(
+            id ->
+                source.lineage().stream()
+                    .flatMap(type -> type.declaration().fields().stream())
+                    .noneMatch(field -> field.name().toLowerCase(Locale.ROOT).contains(id)))
+        .isPresent();
+  }
+}

@@ -1,0 +1,7 @@
+package example.library;
+
+import com.baomidou.mybatisplus.annotation.TableId;
+
+class Loan {
+  @TableId Long id;
+}

@@ -1,0 +1,15 @@
+package example.library;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.Id;
+
+@Entity
+class Loan {
+  @Id @GeneratedValue Long id;
+  String eventId;
+
+  Loan(String eventId) {
+    this.eventId = eventId;
+  }
+}

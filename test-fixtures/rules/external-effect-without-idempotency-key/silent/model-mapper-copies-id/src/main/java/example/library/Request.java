@@ -1,0 +1,3 @@
+package example.library;
+
+record Request(Long id, String title) {}
