@@ -36,5 +36,6 @@ public record Delivery(
   }
 
   /** An error handler after which the container moves on to the next record. */
-  public record ErrorHandler(Site site, DeliveryHazard.SwallowedFailure.Means means) {}
+  public record ErrorHandler(
+      Site site, DeliveryHazard.SwallowedFailure.Means means, boolean afterRollback) {}
 }

@@ -36,7 +36,7 @@ public sealed interface Operation {
   /**
    * What holds for all sends of a framework in one application.
    *
-   * @param configurationComplete whether no unseen configuration can turn transactions on
+   * @param configurationComplete whether the producer's settings are in the sources
    * @param needsTransaction whether a transactional producer refuses to send without a transaction
    */
   record Template(boolean configurationComplete, boolean needsTransaction) {}

@@ -56,7 +56,8 @@ public final class TransactionManagerMismatch implements Rule {
 
   private static Problem ambiguous(Site annotation) {
     return Problem.at(
-            annotation, "@Transactional names no manager, but both JPA and Kafka have one.")
+            annotation,
+            "@Transactional names no manager, but both the database and Kafka have one.")
         .withWhy("Neither is primary, so each call throws NoUniqueBeanDefinitionException.")
         .withFix(
             "Use Spring's @Transactional(\"transactionManager\") for the database transaction.");

@@ -105,7 +105,7 @@ record DatabaseHazards(Trace trace, Producers producers) {
   private Optional<DeliveryHazard> ofMark(Step mark, Step send) {
     if (send.follows(mark) && commitsBefore(mark, send)) {
       return Optional.of(split(send, mark, SplitWrite.Order.ROW_SETTLED_FIRST));
-    } else if (producers.isPlain(send)) {
+    } else if (producers.isPlainInSources(send)) {
       Confirmations confirmations = new Confirmations(trace);
       return confirmations.isIgnored(send) || confirmations.runsAfterFailure(mark, send)
           ? Optional.of(unconfirmed(send, mark))
@@ -142,13 +142,14 @@ record DatabaseHazards(Trace trace, Producers producers) {
             .filter(write -> write.follows(send) || send.follows(write))
             .filter(write -> sharedTransaction(write, send).isPresent())
             .findFirst();
-    if (shared.isPresent() && (producers.isPlain(send) || send.transactions().kafkaEndsFirst())) {
+    if (shared.isPresent()
+        && (producers.isPlainInSources(send) || send.transactions().kafkaEndsFirst())) {
       return Optional.of(split(send, shared.get(), SplitWrite.Order.SEND_FIRST));
     }
     // Redelivery repeats a lost send, and a later write may record its outcome for a retry.
     if (trace.delivery().isPresent()
         || !Producers.isManaged(send)
-        || (shared.isEmpty() && writes().anyMatch(write -> write.follows(send)))) {
+        || (shared.isEmpty() && mayRecordOutcome(send))) {
       return Optional.empty();
     }
     return shared
@@ -163,6 +164,11 @@ record DatabaseHazards(Trace trace, Producers producers) {
                     .filter(write -> send.follows(write) && commitsBefore(write, send))
                     .findFirst())
         .map(write -> split(send, write, SplitWrite.Order.DATABASE_FIRST));
+  }
+
+  private boolean mayRecordOutcome(Step send) {
+    return !new Confirmations(trace).isIgnored(send)
+        && writes().anyMatch(write -> write.follows(send));
   }
 
   private static Optional<TransactionBoundary> sharedTransaction(Step write, Step send) {

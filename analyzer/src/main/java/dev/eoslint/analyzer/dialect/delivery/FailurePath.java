@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.delivery;
 
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.InertCode;
+import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.ir.Expression;
@@ -110,10 +111,29 @@ final class FailurePath {
 
   private static boolean rethrows(Statement.Catch handler, MethodSymbol method) {
     return handler.body().statements().stream()
-        .dropWhile(statement -> InertCode.is(statement, method.owner()))
+        .dropWhile(
+            statement ->
+                InertCode.is(statement, method.owner()) || passesOnlyException(statement, handler))
         .findFirst()
         .filter(Statement.Throw.class::isInstance)
         .isPresent();
+  }
+
+  /** A call that gets nothing but constants and the exception cannot keep the record. */
+  private static boolean passesOnlyException(Statement statement, Statement.Catch handler) {
+    if (!(statement instanceof Statement.ExpressionStatement only
+        && only.expression() instanceof Expression.Call call)) {
+      return false;
+    }
+    List<Expression> parts = new ArrayList<>();
+    call.arguments().forEach(new TreeWalk(parts::add)::visit);
+    return parts.stream()
+        .filter(Expression.Name.class::isInstance)
+        .map(part -> ((Expression.Name) part).identifier())
+        .filter(name -> !Character.isUpperCase(name.charAt(0)))
+        .distinct()
+        .toList()
+        .equals(List.of(handler.variable()));
   }
 
   /**

@@ -82,7 +82,11 @@ final class ListenerHazards {
   }
 
   private Optional<DeliveryHazard> ofCatch(Site handler) {
-    List<Step> covered = work.stream().filter(step -> handler.equals(swallowed.get(step))).toList();
+    // The finding on an unconfirmed send already asks for its exception to reach the container.
+    List<Step> covered =
+        work.stream()
+            .filter(step -> handler.equals(swallowed.get(step)) && !isUnconfirmed(step))
+            .toList();
     return covered.stream()
         .filter(this::isOutput)
         .findFirst()
@@ -119,7 +123,7 @@ final class ListenerHazards {
     Means means = handler.means();
     Optional<Step> output =
         guarded.stream()
-            .filter(this::isOutput)
+            .filter(step -> !handler.afterRollback() && isOutput(step))
             .filter(send -> means == Means.RETRY_TOPIC || new FailurePath(send).hasSuccessor())
             .findFirst();
     boolean keepsRecord = means == Means.RECOVERER || means == Means.RETRY_TOPIC;
@@ -206,15 +210,18 @@ final class ListenerHazards {
                         || ack.task().filter(task -> task.kind() == Fork.Kind.TASK).isPresent());
   }
 
+  private boolean isUnconfirmed(Step step) {
+    return !delivery.transactional()
+        && !delivery.awaitsResult()
+        && commitsOnListenerThread()
+        && step.isSynchronous()
+        && producers.isPlain(step)
+        && new Confirmations(trace).isIgnored(step);
+  }
+
   private Stream<DeliveryHazard> unconfirmedSends() {
-    if (delivery.transactional() || delivery.awaitsResult() || !commitsOnListenerThread()) {
-      return Stream.empty();
-    }
     return trace
-        .steps(Step::isSend)
-        .filter(Step::isSynchronous)
-        .filter(producers::isPlain)
-        .filter(new Confirmations(trace)::isIgnored)
+        .steps(this::isUnconfirmed)
         .map(
             send ->
                 new DeliveryHazard.UnconfirmedSend(

@@ -38,6 +38,15 @@ final class Producers {
             && send.transactions().kafka().isEmpty());
   }
 
+  /**
+   * Returns whether only unseen configuration could make the send transactional. That would not
+   * make it atomic with a database write either.
+   */
+  boolean isPlainInSources(Step send) {
+    return isPlain(send)
+        || (isManaged(send) && withoutTransactions && send.transactions().kafka().isEmpty());
+  }
+
   /** Returns whether the send throws unless the thread has a transaction. */
   boolean needsTransaction(Step send) {
     return isTransactional(send)

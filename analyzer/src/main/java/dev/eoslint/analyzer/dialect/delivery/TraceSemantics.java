@@ -3,14 +3,17 @@ package dev.eoslint.analyzer.dialect.delivery;
 import dev.eoslint.analyzer.dialect.kafka.KafkaClientSemantics;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.InertCode;
 import dev.eoslint.analyzer.engine.spi.FlowTracker;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Fork;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -127,10 +130,31 @@ final class TraceSemantics implements LibrarySemantics {
             && AWAITABLE.matcher(call.typeName()).matches());
   }
 
-  /** Only lambdas and method references are run, so any other callback may deal with a failure. */
+  /** Only lambdas and method references are run, so a callback object may deal with a failure. */
   private static boolean hasUnseenCallback(Invocation call) {
     return (call.method().equals("addCallback") || call.method().equals("whenComplete"))
         && call.arguments().stream()
-            .anyMatch(callback -> call.state().object(callback, Closure.class).isEmpty());
+            .anyMatch(
+                callback ->
+                    call.state().object(callback, Closure.class).isEmpty()
+                        && call.state()
+                            .object(callback, Instance.class)
+                            .filter(object -> onlyLogs(object.type()))
+                            .isEmpty());
+  }
+
+  private static boolean onlyLogs(TypeSymbol callback) {
+    return callback.lineage().stream()
+        .allMatch(
+            type ->
+                type.declaration().methods().stream()
+                    .filter(method -> !method.isConstructor())
+                    .allMatch(
+                        method ->
+                            !method.isUnreadable()
+                                && method
+                                    .body()
+                                    .filter(body -> InertCode.is(body, type))
+                                    .isPresent()));
   }
 }

@@ -2,9 +2,11 @@ package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.AnnotationValue;
+import dev.eoslint.analyzer.dialect.spring.bean.ConditionalBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
 import dev.eoslint.analyzer.engine.query.CalledNames;
+import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.HashSet;
@@ -93,9 +95,33 @@ final class KafkaManagers {
     if (kinds.size() == 1) {
       return kinds.iterator().next();
     }
-    return declared.isEmpty() && !beans.mentions("TransactionManagementConfigurer")
+    return (declared.isEmpty() || areAllCandidates(declared))
+            && !beans.mentions("TransactionManagementConfigurer")
         ? Manager.AMBIGUOUS
         : Manager.UNKNOWN;
+  }
+
+  /** The lookup is by type, so the name "transactionManager" does not break the tie. */
+  private static boolean areAllCandidates(List<SpringBeans.Bean> declared) {
+    return declared.stream()
+            .map(KafkaManagers::kindOf)
+            .collect(Collectors.toSet())
+            .equals(Set.of(Manager.KAFKA, Manager.DATABASE))
+        && declared.stream().map(bean -> bean.method().owner()).distinct().count() == 1
+        && declared.stream()
+            .map(SpringBeans.Bean::method)
+            .allMatch(
+                method ->
+                    !ConditionalBeans.isConditional(method)
+                        && method.owner().declaration().annotation("Configuration").isPresent()
+                        && method.declaration().annotations().stream()
+                            .allMatch(KafkaManagers::keepsCandidate));
+  }
+
+  private static boolean keepsCandidate(Annotation annotation) {
+    return !annotation.simpleName().equals("Fallback")
+        && annotation.member("autowireCandidate").isEmpty()
+        && annotation.member("defaultCandidate").isEmpty();
   }
 
   private List<SpringBeans.Bean> declared() {

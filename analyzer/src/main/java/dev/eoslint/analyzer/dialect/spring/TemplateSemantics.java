@@ -51,7 +51,11 @@ final class TemplateSemantics implements LibrarySemantics {
             || environment.views().stream()
                 .anyMatch(
                     view -> view.find("spring.kafka.template.allow-non-transactional").isPresent());
-    return new Operation.Template(environment.complete(), !lenient);
+    // Files that configure the producer would also name its prefix; imports then hold secrets.
+    boolean configuredLocally =
+        environment.views().stream()
+            .anyMatch(view -> view.find("spring.kafka.producer.value-serializer").isPresent());
+    return new Operation.Template(environment.complete() || configuredLocally, !lenient);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.query;
 
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
@@ -16,8 +17,12 @@ public final class InertCode {
           "acknowledge",
           "incrementAndGet",
           "getAndIncrement",
+          "interrupt",
           "recordException",
           "captureException");
+
+  private static final Set<String> LOGGED_VALUES =
+      Set.of("String", "Duration", "Throwable", "RecordMetadata");
 
   private final TypeSymbol owner;
   private final int depth;
@@ -41,7 +46,8 @@ public final class InertCode {
       return exit.value().map(InertCode::isNull).orElse(true);
     } else if (code instanceof Statement.LocalVariables locals) {
       return locals.variables().stream()
-          .allMatch(local -> local.type().simpleName().equals("String"));
+          .allMatch(
+              local -> LOGGED_VALUES.contains(local.type().simpleName()) || isArithmetic(local));
     } else if (code instanceof Statement.ExpressionStatement statement) {
       return statement.expression() instanceof Expression.Call call
           ? isInertCall(call)
@@ -79,6 +85,11 @@ public final class InertCode {
             .fieldInScope(name.identifier())
             .flatMap(field -> field.owner().resolve(field.declaration().type()).symbol())
         : Optional.empty();
+  }
+
+  private static boolean isArithmetic(Variable local) {
+    return local.initialiser().orElse(null) instanceof Expression.Binary binary
+        && Set.of("+", "-", "/").contains(binary.operator());
   }
 
   private static boolean isNull(Expression value) {

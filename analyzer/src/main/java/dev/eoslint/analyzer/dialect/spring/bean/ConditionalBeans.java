@@ -15,7 +15,7 @@ public final class ConditionalBeans {
     return frame.entered().stream().anyMatch(ConditionalBeans::isConditional);
   }
 
-  static boolean isConditional(MethodSymbol method) {
+  public static boolean isConditional(MethodSymbol method) {
     return Stream.concat(
             method.declaration().annotations().stream(),
             method.owner().declaration().annotations().stream())

@@ -124,11 +124,21 @@ public final class Deliveries {
                         .map(SpringProperty::site)
                         .findFirst());
     if (retryTopics.isPresent() || !beans.endingWith(".RetryTopicConfiguration").isEmpty()) {
-      return retryTopics.map(site -> new Delivery.ErrorHandler(site, Means.RETRY_TOPIC));
+      return retryTopics.map(site -> new Delivery.ErrorHandler(site, Means.RETRY_TOPIC, false));
     }
     return at.attribute(container.factory(), ErrorHandlerSemantics.HANDLER)
         .or(() -> container.configuredByBoot() ? errorHandlerBean(at) : Optional.empty())
+        .or(() -> container.transactional() ? afterRollback(container, at) : Optional.empty())
         .flatMap(handler -> ErrorHandlerSemantics.describe(handler, at.state()));
+  }
+
+  private Optional<AbstractValue> afterRollback(ListenerContainer container, Execution at) {
+    return at.attribute(container.factory(), ErrorHandlerSemantics.AFTER_ROLLBACK)
+        .or(
+            () ->
+                container.configuredByBoot()
+                    ? create(beans.endingWith("AfterRollbackProcessor"), at)
+                    : Optional.empty());
   }
 
   private Optional<AbstractValue> errorHandlerBean(Execution at) {

@@ -36,11 +36,15 @@ final class ErrorHandlerSemantics implements LibrarySemantics {
   /** Attribute of a container factory: its error handler. */
   static final String HANDLER = "error handler";
 
+  /** Attribute of a container factory: what takes a record whose transaction has rolled back. */
+  static final String AFTER_ROLLBACK = "after-rollback processor";
+
   private static final String MEANS = "means";
   private static final String BOUNDED = "bounded";
   private static final String LISTENER = SpringTypes.KAFKA + "listener.";
+  private static final String PROCESSOR = LISTENER + "DefaultAfterRollbackProcessor";
   private static final Set<String> RETRYING =
-      Set.of(LISTENER + "DefaultErrorHandler", LISTENER + "SeekToCurrentErrorHandler");
+      Set.of(PROCESSOR, LISTENER + "DefaultErrorHandler", LISTENER + "SeekToCurrentErrorHandler");
   private static final Set<String> LOGGING =
       Set.of(LISTENER + "CommonLoggingErrorHandler", LISTENER + "LoggingErrorHandler");
   private static final String FIXED = "org.springframework.util.backoff.FixedBackOff";
@@ -66,6 +70,7 @@ final class ErrorHandlerSemantics implements LibrarySemantics {
   public void observe(Invocation call) {
     switch (call.method()) {
       case "setCommonErrorHandler", "setErrorHandler" -> remember(HANDLER, call);
+      case "setAfterRollbackProcessor" -> remember(AFTER_ROLLBACK, call);
       case "setMaxAttempts", "setMaxElapsedTime" -> remember(BOUNDED, call);
       default -> {}
     }
@@ -164,11 +169,13 @@ final class ErrorHandlerSemantics implements LibrarySemantics {
                     .map(
                         means ->
                             new Delivery.ErrorHandler(
-                                object.creation().orElseThrow(), Means.valueOf(means))))
+                                object.creation().orElseThrow(),
+                                Means.valueOf(means),
+                                object.type().is(PROCESSOR))))
         .or(
             () ->
                 onlyLogs(handler, state)
-                    .map(site -> new Delivery.ErrorHandler(site, Means.LOGGING_HANDLER)));
+                    .map(site -> new Delivery.ErrorHandler(site, Means.LOGGING_HANDLER, false)));
   }
 
   /** Returns the code of a lambda or class of the project that does nothing with a failure. */

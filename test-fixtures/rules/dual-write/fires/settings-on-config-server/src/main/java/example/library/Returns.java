@@ -1,0 +1,20 @@
+package example.library;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+
+@Service
+class Returns {
+  @Autowired JdbcTemplate jdbc;
+  @Autowired KafkaTemplate<String, String> kafka;
+
+  @Transactional
+  public void close(String id) {
+    jdbc.update("UPDATE loans SET returned = TRUE WHERE id = ?", id);
+    // expect: dual-write
+    kafka.send("loans-closed", id);
+  }
+}

@@ -1,0 +1,3 @@
+package example.library;
+
+record Loan(String id) {}

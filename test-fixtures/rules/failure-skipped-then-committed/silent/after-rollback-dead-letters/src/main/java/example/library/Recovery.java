@@ -1,0 +1,17 @@
+package example.library;
+
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.DeadLetterPublishingRecoverer;
+import org.springframework.kafka.listener.DefaultAfterRollbackProcessor;
+import org.springframework.util.backoff.FixedBackOff;
+
+@Configuration
+class Recovery {
+  @Bean
+  DefaultAfterRollbackProcessor<Object, Object> processor(KafkaTemplate<Object, Object> kafka) {
+    return new DefaultAfterRollbackProcessor<>(
+        new DeadLetterPublishingRecoverer(kafka), new FixedBackOff(1000, 3));
+  }
+}
