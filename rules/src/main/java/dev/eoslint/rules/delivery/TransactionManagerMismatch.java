@@ -60,6 +60,7 @@ public final class TransactionManagerMismatch implements Rule {
             "@Transactional names no manager, but both the database and Kafka have one.")
         .withWhy("Neither is primary, so each call throws NoUniqueBeanDefinitionException.")
         .withFix(
-            "Use Spring's @Transactional(\"transactionManager\") for the database transaction.");
+            "Name the database manager's bean, as in Spring's"
+                + " @Transactional(\"transactionManager\").");
   }
 }
