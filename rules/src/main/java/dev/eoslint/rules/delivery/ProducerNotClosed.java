@@ -44,7 +44,9 @@ public final class ProducerNotClosed implements Rule {
   private static Problem outOfReach(Site creation) {
     return Problem.at(creation, "The producer is neither closed nor flushed after its last send.")
         .withWhy("Buffered records are lost when the process exits.")
-        .withFix("Create the producer in a try-with-resources statement.");
+        .withFix(
+            "Close the producer after its last send, with try-with-resources in the method that"
+                + " uses it.");
   }
 
   private static Problem closedAtOnce(Site close) {

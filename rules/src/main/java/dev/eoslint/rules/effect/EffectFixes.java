@@ -12,7 +12,7 @@ final class EffectFixes {
   private static final String EVENT_ID =
       " Use an id that is unique per event, or topic-partition-offset; the record key usually is"
           + " not unique.";
-  private static final String KEEP_SENDING = " Do not skip Kafka sends for a duplicate.";
+  private static final String KEEP_SENDING = " Keep any Kafka send outside that check.";
 
   private EffectFixes() {}
 
@@ -38,14 +38,17 @@ final class EffectFixes {
       case SQL ->
           "In one database transaction, insert the event id into a table with a unique key, and"
               + " write only if the id is new."
+              + EVENT_ID
               + KEEP_SENDING;
       case NOSQL ->
           "Store the event id in the same write, as the document id or with a condition that it is"
               + " not there yet."
+              + EVENT_ID
               + KEEP_SENDING;
       case KEY_VALUE_STORE ->
           "Check the event id, store it and make the change in one atomic operation, such as a"
               + " Redis Lua script."
+              + EVENT_ID
               + KEEP_SENDING;
       case MESSAGE ->
           "Set the broker's deduplication id to the event id, or have the receiver deduplicate on"
@@ -57,6 +60,7 @@ final class EffectFixes {
       case MAIL, NOTIFICATION, PROCESS ->
           "Pass an idempotency key if the receiver supports one. Otherwise store the event id after"
               + " the call and skip known ids, which makes duplicates rare."
+              + EVENT_ID
               + KEEP_SENDING;
     };
   }

@@ -155,7 +155,11 @@ public final class TransactionCallOutOfOrder implements Rule {
                         "On that path the call throws %s."
                             .formatted(ForbiddenCalls.exception(call.site(), application)))
                     .withFix(
-                        "Move commitTransaction() into the same branch or try block as the sends.")
+                        ready.by() == ProducerCall.Kind.ABORT
+                            ? "Rethrow or retry after abortTransaction(), so that this path skips"
+                                + " the commit."
+                            : "Call commitTransaction() only on the paths that began a"
+                                + " transaction.")
                     .withRelated(ready.since(), "%s() was called".formatted(ready.by().method()))
                     .withPath(call.path())
                     .withSeverity(Severity.WARNING));
