@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * The client code on a unit's class path that belongs to other units.
  *
  * <p>A unit analyses such a file as a whole once it uses any of it: one method may commit or close
- * what another one began. Static helpers that keep no client are independent, so a unit analyses
- * only those that it calls.
+ * what another one began. Helpers that keep no client are independent, so a unit analyses only
+ * those that it calls.
  */
 final class SharedCode {
   private final JavaProject project;
@@ -43,19 +43,26 @@ final class SharedCode {
     this.extended = unused.stream().filter(this::callsBack).collect(Collectors.toSet());
     for (SourceFile file : List.copyOf(unused)) {
       List<MethodSymbol> methods = entries.in(file);
-      if (methods.stream().allMatch(method -> isHelper(method, clientTypes))) {
+      if (!extended.contains(file)
+          && methods.stream().allMatch(method -> isHelper(method, clientTypes))) {
         helpers.addAll(methods);
         unused.remove(file);
       }
     }
   }
 
-  private static boolean isHelper(MethodSymbol method, List<String> clientTypes) {
-    return method.declaration().isStatic()
-        && fieldTypes(method.owner()).map(JavaType::simpleName).noneMatch(clientTypes::contains);
+  /** A framework may call an annotated method without the application doing so. */
+  private boolean isHelper(MethodSymbol method, List<String> clientTypes) {
+    return (method.declaration().isStatic() || method.declaration().annotations().isEmpty())
+        && method.owner().lineage().stream()
+            .flatMap(SharedCode::fieldTypes)
+            .noneMatch(
+                type ->
+                    clientTypes.contains(type.simpleName())
+                        || type.symbol().filter(callers::containsMemberOf).isPresent());
   }
 
-  /** Returns where the shared static helpers among {@code executed} are declared. */
+  /** Returns where the shared helpers among {@code executed} are declared. */
   Set<Site> helpersAmong(Set<MethodSymbol> executed) {
     return helpers.stream()
         .filter(executed::contains)

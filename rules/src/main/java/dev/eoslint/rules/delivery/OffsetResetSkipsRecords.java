@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.ConsumerCommit;
 import dev.eoslint.analyzer.model.Effective;
-import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Site;
@@ -40,8 +39,7 @@ public final class OffsetResetSkipsRecords implements Rule {
   public List<Problem> judge(KafkaApplication application) {
     Map<Site, Problem> problems = new LinkedHashMap<>();
     for (Pipeline pipeline : application.pipelines()) {
-      boolean plainClients = pipeline.consumer().framework() == Framework.KAFKA_CLIENTS;
-      if (plainClients) {
+      if (!pipeline.consumer().framework().managesClients()) {
         pipeline
             .transaction()
             .ifPresent(
