@@ -64,13 +64,13 @@ public final class EnclosingProject {
                 .findFirst();
     return module.map(
         innermost -> {
-          Path build = innermost;
-          for (Path folder : ancestors(innermost).filter(allowed).toList()) {
-            if (includes(folder, build)) {
-              build = folder;
+          Path outermost = innermost;
+          for (Path ancestor : ancestors(innermost).filter(allowed).toList()) {
+            if (includes(ancestor, outermost)) {
+              outermost = ancestor;
             }
           }
-          return build;
+          return outermost;
         });
   }
 
