@@ -148,7 +148,7 @@ final class TraceSemantics implements LibrarySemantics {
         .allMatch(
             type ->
                 type.declaration().methods().stream()
-                    .filter(method -> !method.isConstructor())
+                    .filter(method -> !method.isConstructor() && !method.isStatic())
                     .allMatch(
                         method ->
                             !method.isUnreadable()

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.dialect.effect.persistence.DatabaseTransactions;
 import dev.eoslint.analyzer.dialect.kafka.KafkaClientSemantics;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spring.bean.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -63,6 +64,8 @@ final class TemplateSemantics implements LibrarySemantics {
     String type = invocation.typeName();
     if (SpringTypes.isTemplate(type)) {
       return Optional.of(onTemplate(invocation));
+    } else if (invocation.creates(SpringTypes.CHAINED_MANAGER)) {
+      return Optional.of(chainedManager(invocation));
     } else if (invocation.creates(SpringTypes.MANAGER)) {
       return Optional.of(withFactory(SpringTypes.MANAGER, invocation));
     } else if (type.equals(SpringTypes.TRANSACTION_TEMPLATE)) {
@@ -105,11 +108,25 @@ final class TemplateSemantics implements LibrarySemantics {
     return template;
   }
 
+  /** A chain has exactly one Kafka manager, in any position, and uses its producer factory. */
+  private static AbstractValue chainedManager(Invocation invocation) {
+    Execution at = Execution.of(invocation);
+    return withFactory(
+        SpringTypes.CHAINED_MANAGER,
+        invocation.arguments().stream()
+            .flatMap(manager -> at.attribute(manager, SpringTypes.FACTORY_ATTRIBUTE).stream())
+            .findFirst(),
+        invocation);
+  }
+
   private static AbstractValue withFactory(String type, Invocation invocation) {
+    return withFactory(type, invocation.argument(0), invocation);
+  }
+
+  private static AbstractValue withFactory(
+      String type, Optional<AbstractValue> producerFactory, Invocation invocation) {
     Map<String, AbstractValue> attributes = new LinkedHashMap<>();
-    invocation
-        .argument(0)
-        .ifPresent(factory -> attributes.put(SpringTypes.FACTORY_ATTRIBUTE, factory));
+    producerFactory.ifPresent(factory -> attributes.put(SpringTypes.FACTORY_ATTRIBUTE, factory));
     return invocation
         .state()
         .reference(

@@ -24,6 +24,9 @@ public final class InertCode {
   private static final Set<String> LOGGED_VALUES =
       Set.of("String", "Duration", "Throwable", "RecordMetadata");
 
+  private static final Set<String> SEND_RESULT_GETTERS =
+      Set.of("getRecordMetadata", "topic", "partition", "offset");
+
   private final TypeSymbol owner;
   private final int depth;
 
@@ -47,7 +50,10 @@ public final class InertCode {
     } else if (code instanceof Statement.LocalVariables locals) {
       return locals.variables().stream()
           .allMatch(
-              local -> LOGGED_VALUES.contains(local.type().simpleName()) || isArithmetic(local));
+              local ->
+                  LOGGED_VALUES.contains(local.type().simpleName())
+                      || isArithmetic(local)
+                      || readsSendResult(local));
     } else if (code instanceof Statement.ExpressionStatement statement) {
       return statement.expression() instanceof Expression.Call call
           ? isInertCall(call)
@@ -85,6 +91,13 @@ public final class InertCode {
             .fieldInScope(name.identifier())
             .flatMap(field -> field.owner().resolve(field.declaration().type()).symbol())
         : Optional.empty();
+  }
+
+  private static boolean readsSendResult(Variable local) {
+    return local.initialiser().orElse(null) instanceof Expression.Call call
+        && call.arguments().isEmpty()
+        && SEND_RESULT_GETTERS.contains(call.name())
+        && call.scope().orElse(null) instanceof Expression.Name;
   }
 
   private static boolean isArithmetic(Variable local) {

@@ -37,6 +37,8 @@ public final class GuardLedger {
     State state = invocation.state();
     if (write.kind() == Write.Kind.UNIQUE_ROW) {
       rejectsRetry(write, call, invocation);
+    } else if (write.kind() == Write.Kind.DELETE) {
+      Replacements.addDeletion(write.store(), call, invocation);
     }
     Entry entry = new Entry(write, Position.of(invocation, kafkaTransactions));
     written.add(write.store());

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -115,14 +116,24 @@ record MapperFile(String namespace, Map<String, MappedStatement> statements) {
   }
 
   private static MappedStatement statement(Element element, Fragments fragments) {
+    String full = element.inner(true, fragments, SqlPart.DEEPEST);
     boolean generatesKey =
-        element.attribute("useGeneratedKeys").filter("true"::equals).isPresent()
+        element
+                .attribute("useGeneratedKeys")
+                .map("true"::equals)
+                .orElseGet(() -> omitsKeyProperty(element, full))
             || elements(element).stream().anyMatch(child -> child.name().equals("selectKey"));
     return new MappedStatement(
-        List.of(
-            element.inner(true, fragments, SqlPart.DEEPEST),
-            element.inner(false, fragments, SqlPart.DEEPEST)),
-        generatesKey);
+        List.of(full, element.inner(false, fragments, SqlPart.DEEPEST)), generatesKey);
+  }
+
+  /** {@code useGeneratedKeys} can be set globally, leaving only {@code keyProperty} here. */
+  private static boolean omitsKeyProperty(Element element, String sql) {
+    return element
+        .attribute("keyProperty")
+        .filter(key -> key.matches("\\w+"))
+        .filter(key -> !Pattern.compile("\\b" + Pattern.quote(key) + "\\b").matcher(sql).find())
+        .isPresent();
   }
 
   /** A statement may stand there once for each database that the application knows. */

@@ -18,7 +18,10 @@ import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -42,6 +45,7 @@ public final class EntityWrites implements LibrarySemantics {
   private final SpringDataQueries queries;
   private final EntityMappings mappings;
   private final LoadedEntities loaded;
+  private final Map<TypeSymbol, Optional<RepositoryType>> ports = new HashMap<>();
 
   public EntityWrites(
       Catalogue catalogue,
@@ -72,7 +76,23 @@ public final class EntityWrites implements LibrarySemantics {
       return onManager(new Target(EffectKind.DOCUMENT, waits(type.get().name())), invocation);
     }
     return RepositoryType.of(type.get(), catalogue)
+        .or(
+            () ->
+                type.get()
+                    .symbol()
+                    .flatMap(port -> ports.computeIfAbsent(port, this::implementationOf)))
         .flatMap(repository -> onRepository(repository, invocation));
+  }
+
+  /** Returns the repository that is the only subtype of a domain interface. */
+  private Optional<RepositoryType> implementationOf(TypeSymbol port) {
+    if (port.declaration().kind() != TypeDeclaration.Kind.INTERFACE) {
+      return Optional.empty();
+    }
+    List<TypeSymbol> subtypes = port.project().subtypesOf(port).limit(2).toList();
+    return subtypes.size() == 1
+        ? RepositoryType.of(JavaType.of(subtypes.get(0)), catalogue)
+        : Optional.empty();
   }
 
   @Override
@@ -188,6 +208,7 @@ public final class EntityWrites implements LibrarySemantics {
           modified.isEmpty() && written.rejectsDuplicate() ? Write.Kind.UNIQUE_ROW : Write.Kind.ROW;
       reporter.writes(Write.of(store, kind), EffectReporter.callOf(invocation), invocation);
     }
+    written.assignIdentifier();
     return returned;
   }
 

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Computed;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
+import dev.eoslint.analyzer.dialect.effect.guard.Replacements;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
@@ -60,6 +61,9 @@ final class SqlJudgement {
                         invocation.site(), "the condition on '%s'".formatted(guard), true)));
     if (statement.insert().isPresent()) {
       DuplicateKeys.evidence(invocation).ifPresent(evidence::add);
+      evidence.addAll(
+          Replacements.evidence(
+              Store.of(FailureDomain.RELATIONAL_DATABASE, table()), invocation.state()));
     }
     return judged.with(evidence);
   }
@@ -124,7 +128,7 @@ final class SqlJudgement {
     boolean keyed =
         IdempotencyNames.holdsPositions(table())
             || (repetition == Repetition.ADDS_OR_FAILS && IdempotencyNames.isInbox(table()));
-    if (shape.deletes()) {
+    if (shape.deletes() || shape.marksDeleted()) {
       return Optional.of(Write.Kind.DELETE);
     } else if (keyed || (statement.insert().isPresent() && DuplicateKeys.areCaught(invocation))) {
       return Optional.of(Write.Kind.UNIQUE_ROW);

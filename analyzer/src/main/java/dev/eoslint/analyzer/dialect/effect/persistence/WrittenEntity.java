@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
+import dev.eoslint.analyzer.dialect.effect.guard.Replacements;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -81,6 +82,23 @@ final class WrittenEntity {
     };
   }
 
+  /** Replaces a null id, so that code which requires the id after the save stays reachable. */
+  void assignIdentifier() {
+    State state = invocation.state();
+    state
+        .object(entity, Instance.class)
+        .ifPresent(
+            saved -> {
+              Map<String, AbstractValue> fields = new LinkedHashMap<>(saved.fields());
+              mapping
+                  .identifierField()
+                  .ifPresent(
+                      id -> fields.replace(id, new AbstractValue.Null(), AbstractValue.opaque()));
+              state.update(
+                  entity.references().get(0), new Instance(saved.type(), fields, saved.creation()));
+            });
+  }
+
   /** Runs the {@code @PrePersist} callbacks, which may assign the id or a unique column. */
   private State afterCallbacks() {
     Optional<Instance> created = invocation.state().object(entity, Instance.class);
@@ -112,6 +130,9 @@ final class WrittenEntity {
               invocation.site(), "another column of the entity is unique", true));
     }
     DuplicateKeys.evidence(invocation).ifPresent(evidence::add);
+    evidence.addAll(
+        Replacements.evidence(
+            EntityMappings.storeOf(type(), Optional.empty()), invocation.state()));
     return Judgement.adds("a retry " + what).with(evidence);
   }
 

@@ -4,9 +4,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The outline of an SQL statement, read from its tokens in any dialect. */
 public final class StatementShape {
+
+  private static final Pattern DELETION_MARK =
+      Pattern.compile("\\b(is_?)?deleted(_?at)? = (?!null|false|0)");
 
   private final List<String> words;
 
@@ -28,6 +32,11 @@ public final class StatementShape {
 
   public boolean deletes() {
     return words.indexOf("delete") == 0;
+  }
+
+  /** Returns whether it is a soft delete, which sets a column such as {@code deleted_at}. */
+  public boolean marksDeleted() {
+    return words.indexOf("update") == 0 && DELETION_MARK.matcher(String.join(" ", head())).find();
   }
 
   public boolean updatesOneColumn() {

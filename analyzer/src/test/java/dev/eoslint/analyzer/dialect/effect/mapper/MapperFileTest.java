@@ -99,6 +99,14 @@ class MapperFileTest {
   }
 
   @Test
+  void keyPropertyIsGeneratedUnlessTheStatementSuppliesIt() {
+    String insert = "<insert id='run' keyProperty='id'>INSERT INTO t VALUES ";
+
+    assertThat(statement(insert + "(#{paid})</insert>").generatesKey()).isTrue();
+    assertThat(statement(insert + "(#{id})</insert>").generatesKey()).isFalse();
+  }
+
+  @Test
   void statementForSeveralDatabasesIsOneOfThem() {
     assertThat(
             texts(

@@ -1,0 +1,18 @@
+package example.library;
+
+import java.time.Instant;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.stereotype.Service;
+
+@Service
+class Lending {
+  @Autowired private Loans loans;
+
+  @KafkaListener(topics = "requests")
+  public void lend(String book) {
+    loans.deleteByDueBefore(Instant.now());
+    // expect: external-effect-without-idempotency-key
+    loans.save(new Loan(null, book));
+  }
+}
