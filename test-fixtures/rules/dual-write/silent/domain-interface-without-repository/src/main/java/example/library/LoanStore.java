@@ -1,0 +1,5 @@
+package example.library;
+
+interface LoanStore {
+  Loan save(Loan loan);
+}
