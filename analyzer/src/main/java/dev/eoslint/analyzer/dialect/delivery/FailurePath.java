@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.delivery;
 
 import dev.eoslint.analyzer.engine.query.CallStack;
-import dev.eoslint.analyzer.engine.query.InertCode;
 import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.Step;

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.dialect.delivery;
 import dev.eoslint.analyzer.dialect.kafka.KafkaClientSemantics;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
-import dev.eoslint.analyzer.engine.query.InertCode;
 import dev.eoslint.analyzer.engine.spi.FlowTracker;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;

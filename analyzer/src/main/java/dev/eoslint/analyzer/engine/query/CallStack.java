@@ -59,7 +59,7 @@ public final class CallStack {
     return expressions.stream().anyMatch(each -> each.site().equals(call) && isOnSelf(each));
   }
 
-  static boolean isOnSelf(Expression expression) {
+  public static boolean isOnSelf(Expression expression) {
     if (expression instanceof Expression.Call call) {
       return call.scope().map(CallStack::isSelf).orElse(true);
     }

@@ -1,9 +1,9 @@
 package dev.eoslint.analyzer.dialect.spring.delivery;
 
+import dev.eoslint.analyzer.dialect.delivery.InertCode;
 import dev.eoslint.analyzer.dialect.spring.bean.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
-import dev.eoslint.analyzer.engine.query.InertCode;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;

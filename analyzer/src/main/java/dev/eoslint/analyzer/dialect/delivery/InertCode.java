@@ -1,5 +1,7 @@
-package dev.eoslint.analyzer.engine.query;
+package dev.eoslint.analyzer.dialect.delivery;
 
+import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.Variable;
