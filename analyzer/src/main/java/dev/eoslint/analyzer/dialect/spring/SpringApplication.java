@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.jdk.PropertiesLoading;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import java.util.List;
 import java.util.Optional;
@@ -101,13 +102,14 @@ final class SpringApplication implements DialectSession {
     requirements.finish();
   }
 
-  /** {@code producerPerConsumerPartition} is on by default until Spring Kafka 3.0 removes it. */
+  /** {@code producerPerConsumerPartition} is on by default from Spring Kafka 2.1.10 until 3.0. */
   private boolean hasIdsPerPartition() {
     return module
         .modules()
         .dependenciesOf(module.unit().main())
         .version("org.springframework.kafka:spring-kafka")
-        .filter(version -> version.major() < 3)
+        .filter(
+            version -> version.compareTo(new KafkaVersion(2, 1, 10)) >= 0 && version.major() < 3)
         .isPresent();
   }
 }
