@@ -53,7 +53,8 @@ final class FindingMaker {
         problem.related(),
         problem.path(),
         problem.why(),
-        problem.fix());
+        problem.fix(),
+        problem.counterexample());
   }
 
   private static Finding merged(Finding worst, Finding other) {
@@ -68,6 +69,7 @@ final class FindingMaker {
         related,
         worst.path(),
         worst.why(),
-        worst.fix());
+        worst.fix(),
+        worst.counterexample());
   }
 }

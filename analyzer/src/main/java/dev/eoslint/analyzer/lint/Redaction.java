@@ -89,7 +89,8 @@ final class Redaction {
         of(finding.related()),
         of(finding.path()),
         of(finding.why()),
-        of(finding.fix()));
+        of(finding.fix()),
+        finding.counterexample().mapTexts(Redaction::of));
   }
 
   private static CoverageGap of(CoverageGap gap) {

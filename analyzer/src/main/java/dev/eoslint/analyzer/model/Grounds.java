@@ -32,8 +32,18 @@ public record Grounds(
   /** A fact that supports a verdict, in one sentence. */
   public record Evidence(Site site, String text) {}
 
-  /** A fact that rules out a stronger verdict, in one sentence. */
-  public record Weakness(Harm harm, Site site, String text) {}
+  /**
+   * A fact that rules out a stronger verdict, in one sentence.
+   *
+   * @param counterexample a run that does the harm; empty if none is known
+   */
+  public record Weakness(Harm harm, Site site, String text, Counterexample counterexample) {
+
+    /** Creates a weakness without a counterexample. */
+    public Weakness(Harm harm, Site site, String text) {
+      this(harm, site, text, Counterexample.NONE);
+    }
+  }
 
   /** What a verdict takes for granted, in one sentence. */
   public record Assumption(Site site, String text) {}
@@ -72,7 +82,13 @@ public record Grounds(
 
   /** Returns grounds that hold one weakness. */
   public static Grounds broken(Harm harm, Site site, String text) {
-    return new Grounds(List.of(), List.of(new Weakness(harm, site, text)), List.of(), List.of());
+    return broken(harm, site, text, Counterexample.NONE);
+  }
+
+  /** Returns grounds that hold one weakness with the run that shows it. */
+  public static Grounds broken(Harm harm, Site site, String text, Counterexample counterexample) {
+    return new Grounds(
+        List.of(), List.of(new Weakness(harm, site, text, counterexample)), List.of(), List.of());
   }
 
   /** Returns grounds that hold one assumption. */
@@ -110,7 +126,12 @@ public record Grounds(
   public Grounds mapTexts(UnaryOperator<String> text) {
     return new Grounds(
         evidence.stream().map(it -> new Evidence(it.site, text.apply(it.text))).toList(),
-        weaknesses.stream().map(it -> new Weakness(it.harm, it.site, text.apply(it.text))).toList(),
+        weaknesses.stream()
+            .map(
+                it ->
+                    new Weakness(
+                        it.harm, it.site, text.apply(it.text), it.counterexample.mapTexts(text)))
+            .toList(),
         assumptions.stream().map(it -> new Assumption(it.site, text.apply(it.text))).toList(),
         gaps.stream()
             .map(it -> new Gap(it.doubt, it.site, text.apply(it.reason), text.apply(it.remedy)))

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
+import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.List;
  * @param why the consequence or the cause, in full sentences; empty if the rule gives none
  * @param fix what to change, spelled for the user's framework and file format; empty if the rule
  *     gives none
+ * @param counterexample a run in which the problem does harm; empty if the rule gives none
  */
 public record Finding(
     String rule,
@@ -27,7 +29,8 @@ public record Finding(
     List<RelatedSite> related,
     List<RelatedSite> path,
     String why,
-    String fix)
+    String fix,
+    Counterexample counterexample)
     implements Comparable<Finding> {
 
   private static final Comparator<Finding> ORDER =
@@ -41,6 +44,20 @@ public record Finding(
   public Finding {
     related = List.copyOf(related);
     path = List.copyOf(path);
+  }
+
+  /** Creates a finding without a counterexample. */
+  public Finding(
+      String rule,
+      Severity severity,
+      Confidence confidence,
+      String message,
+      Site site,
+      List<RelatedSite> related,
+      List<RelatedSite> path,
+      String why,
+      String fix) {
+    this(rule, severity, confidence, message, site, related, path, why, fix, Counterexample.NONE);
   }
 
   /** Creates a finding without {@code why} and {@code fix}. */

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.rule;
 
 import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param fix what to change, spelled for the user's framework and file format; empty if the rule
  *     gives none
  * @param intent what an automatic fix is to do; empty if no fix is certain to be correct
+ * @param counterexample a run in which the problem does harm; empty if the rule gives none
  */
 public record Problem(
     Site site,
@@ -31,12 +33,27 @@ public record Problem(
     Optional<Confidence> confidence,
     String why,
     String fix,
-    Optional<FixIntent> intent) {
+    Optional<FixIntent> intent,
+    Counterexample counterexample) {
 
   /** Copies the lists. */
   public Problem {
     related = List.copyOf(related);
     path = List.copyOf(path);
+  }
+
+  /** Creates a problem without a counterexample. */
+  public Problem(
+      Site site,
+      String message,
+      List<RelatedSite> related,
+      List<RelatedSite> path,
+      Optional<Severity> severity,
+      Optional<Confidence> confidence,
+      String why,
+      String fix,
+      Optional<FixIntent> intent) {
+    this(site, message, related, path, severity, confidence, why, fix, intent, Counterexample.NONE);
   }
 
   /** Creates a problem without an automatic fix. */
@@ -75,7 +92,8 @@ public record Problem(
     }
     List<RelatedSite> extended = new ArrayList<>(related);
     extended.add(new RelatedSite(place, label));
-    return new Problem(site, message, extended, path, severity, confidence, why, fix, intent);
+    return new Problem(
+        site, message, extended, path, severity, confidence, why, fix, intent, counterexample);
   }
 
   /** Returns this problem with the calls that lead to it. */
@@ -84,33 +102,60 @@ public record Problem(
         steps.stream()
             .map(step -> new RelatedSite(step.site(), "calls " + step.description()))
             .toList();
-    return new Problem(site, message, related, labelled, severity, confidence, why, fix, intent);
+    return new Problem(
+        site, message, related, labelled, severity, confidence, why, fix, intent, counterexample);
   }
 
   /** Returns this problem with its own severity. */
   public Problem withSeverity(Severity own) {
     return new Problem(
-        site, message, related, path, Optional.of(own), confidence, why, fix, intent);
+        site,
+        message,
+        related,
+        path,
+        Optional.of(own),
+        confidence,
+        why,
+        fix,
+        intent,
+        counterexample);
   }
 
   /** Returns this problem with its own confidence. */
   public Problem withConfidence(Confidence own) {
-    return new Problem(site, message, related, path, severity, Optional.of(own), why, fix, intent);
+    return new Problem(
+        site, message, related, path, severity, Optional.of(own), why, fix, intent, counterexample);
   }
 
   /** Returns this problem with its consequence or cause. */
   public Problem withWhy(String text) {
-    return new Problem(site, message, related, path, severity, confidence, text, fix, intent);
+    return new Problem(
+        site, message, related, path, severity, confidence, text, fix, intent, counterexample);
   }
 
   /** Returns this problem with the change that solves it. */
   public Problem withFix(String text) {
-    return new Problem(site, message, related, path, severity, confidence, why, text, intent);
+    return new Problem(
+        site, message, related, path, severity, confidence, why, text, intent, counterexample);
   }
 
   /** Returns this problem with an automatic fix. */
   public Problem withIntent(FixIntent automatic) {
     return new Problem(
-        site, message, related, path, severity, confidence, why, fix, Optional.of(automatic));
+        site,
+        message,
+        related,
+        path,
+        severity,
+        confidence,
+        why,
+        fix,
+        Optional.of(automatic),
+        counterexample);
+  }
+
+  /** Returns this problem with a run in which it does harm. */
+  public Problem withCounterexample(Counterexample run) {
+    return new Problem(site, message, related, path, severity, confidence, why, fix, intent, run);
   }
 }
