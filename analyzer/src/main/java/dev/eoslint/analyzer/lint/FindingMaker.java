@@ -29,7 +29,8 @@ final class FindingMaker {
 
   /**
    * Returns one finding for each place. Of several problems in one place the worst speaks, and the
-   * related places of the others are added to its own.
+   * related places of the others are added to its own. If it has no counterexample, the next one's
+   * serves.
    */
   List<Finding> findings(RuleDescription rule, Collection<Problem> problems) {
     Map<Site, Finding> bySite = new LinkedHashMap<>();
@@ -70,6 +71,6 @@ final class FindingMaker {
         worst.path(),
         worst.why(),
         worst.fix(),
-        worst.counterexample());
+        worst.counterexample().isEmpty() ? other.counterexample() : worst.counterexample());
   }
 }

@@ -74,6 +74,7 @@ final class UnmetGuarantee {
                 "'%s' promises %s but %s."
                     .formatted(pipeline.name(), promise.guarantee().label(), found))
             .withWhy(breaking.get(0).text())
+            .withCounterexample(breaking.get(0).counterexample())
             .withFix(
                 verdict == Guarantee.UNKNOWN || verdict == Guarantee.NONE
                     ? "Remove the cause. The command 'eoslint map' shows the verdict of each output and effect."

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.groups.Tuple.tuple;
 
+import dev.eoslint.analyzer.model.Counterexample;
+import dev.eoslint.analyzer.model.Counterexample.Kind;
+import dev.eoslint.analyzer.model.Counterexample.Step;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
@@ -124,6 +127,23 @@ final class LinterTest {
                 "It is wrong.",
                 List.of(new RelatedSite(LINE_2, "odd because of this"))),
             tuple("second-rule", "Something else is wrong.", List.of()));
+  }
+
+  @Test
+  void keepsACounterexampleThroughAMergeAndMasksItsCredentials() {
+    Counterexample steps =
+        new Counterexample(List.of(new Step(Kind.HARM, LINE_2, "'http://me:pw@shop' is missed")));
+
+    LintResult result =
+        lint(
+            LintSettings.defaults(),
+            () ->
+                List.of(
+                    Problem.at(LINE_1, "It is odd.").withCounterexample(steps).withWhy("So."),
+                    Problem.at(LINE_1, "It is wrong.").withSeverity(Severity.ERROR)));
+
+    assertThat(result.findings().get(0).counterexample().steps())
+        .containsExactly(new Step(Kind.HARM, LINE_2, "'http://***@shop' is missed"));
   }
 
   @Test
