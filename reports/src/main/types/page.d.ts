@@ -13,10 +13,18 @@ interface Statement {
   location: Place;
 }
 
+interface Step extends Statement {
+  kind: 'action' | 'fault' | 'recovery' | 'harm';
+}
+
+interface Weakness extends Statement {
+  counterexample?: Step[];
+}
+
 interface Verdict {
   verdict: Guarantee;
   evidence: Statement[];
-  weaknesses: Statement[];
+  weaknesses: Weakness[];
   assumptions: Statement[];
   gaps: { reason: string; remedy: string; location: Place }[];
 }
@@ -65,6 +73,7 @@ interface Finding {
   location: Place;
   pipelines: string[];
   related: Statement[];
+  counterexample?: Step[];
   firstLine: number;
   lines: string[];
 }

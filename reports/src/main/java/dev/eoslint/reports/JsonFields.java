@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import java.io.IOException;
@@ -48,6 +49,22 @@ final class JsonFields {
     json.writeStringField("reason", gap.reason());
     json.writeStringField("remedy", gap.remedy());
     location(json, gap.site());
+  }
+
+  /** Writes the steps, and no field if there are none. */
+  static void counterexample(JsonGenerator json, Counterexample counterexample) throws IOException {
+    if (counterexample.isEmpty()) {
+      return;
+    }
+    objects(
+        json,
+        "counterexample",
+        counterexample.steps(),
+        step -> {
+          json.writeStringField("kind", Wording.identifier(step.kind()));
+          json.writeStringField("text", step.text());
+          location(json, step.site());
+        });
   }
 
   static void location(JsonGenerator json, Site site) throws IOException {

@@ -28,11 +28,12 @@ record MapHtmlReport(String toolVersion) implements Report {
           "data.js",
           "diagram.js",
           "navigation.js",
+          "timeline.js",
           "lists.js",
           "details.js",
           "page.js");
 
-  private static final List<String> STYLES = List.of("page.css", "diagram.css");
+  private static final List<String> STYLES = List.of("page.css", "diagram.css", "timeline.css");
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\w+)}}");
 
   @Override

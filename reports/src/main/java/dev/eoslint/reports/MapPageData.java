@@ -67,6 +67,7 @@ final class MapPageData {
     json.writeStringField("status", status);
     place(finding.site());
     objects(json, "related", finding.related(), this::related);
+    JsonFields.counterexample(json, finding.counterexample());
     Excerpt code = sources.excerpt(finding).orElse(new Excerpt(1, List.of()));
     json.writeNumberField("firstLine", code.firstLine());
     strings(

@@ -72,6 +72,7 @@ function pipelineDetails(vertex, effectId, open) {
   const writes = writesOf(pipeline);
   const unfolded = effectId ?? (writes.find((write) => write.verdict === pipeline.verdict) ?? writes.at(0))?.id;
   const findings = [...openFindingsOf(pipeline.id), ...closedFindingsOf(pipeline.id)];
+  const shownSteps = new Set(pipeline.weaknesses.map(stepsKey));
   return [
     html('h2', {}, pipeline.name),
     html('p', { class: 'muted' }, `${vertex.detail}, ${pipeline.framework}`, position(pipeline.location)),
@@ -93,7 +94,10 @@ function pipelineDetails(vertex, effectId, open) {
       writes.map((write) => [writeDetails(write, write.id === unfolded)]),
     ),
     ...grounds(withoutGroundsOf(writes, pipeline), 'h3'),
-    titledList('Findings', findings.map(findingItem)),
+    titledList(
+      'Findings',
+      findings.map((finding) => findingItem(finding, !shownSteps.has(stepsKey(finding)))),
+    ),
     titledList('Not checked', notCheckedOf(pipeline.id).map(notCheckedItem)),
     titledList('Advice', pipeline.advice.map(statementItem)),
     titledList(
@@ -151,7 +155,7 @@ function writeDetails(write, unfolded) {
  */
 function grounds(verdict, level) {
   return [
-    titledList('Why it is not stronger', verdict.weaknesses.map(statementItem), level),
+    titledList('Why it is not stronger', weaknessItems(verdict.weaknesses), level),
     titledList('Not known', verdict.gaps.map(gapItem), level),
     titledList('Evidence', verdict.evidence.map(statementItem), level),
     titledList('Assumes', verdict.assumptions.map(statementItem), level),

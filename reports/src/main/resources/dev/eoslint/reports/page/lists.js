@@ -23,8 +23,11 @@ function statementItem({ text, location }) {
   return [text, position(location)];
 }
 
-/** @param {Finding} finding */
-function findingItem(finding) {
+/**
+ * @param {Finding} finding
+ * @param {boolean} unfolded whether its timeline starts open
+ */
+function findingItem(finding, unfolded) {
   const { startLine, endLine } = finding.location;
   const lines = finding.lines.map((line, index) => {
     const number = finding.firstLine + index;
@@ -38,6 +41,7 @@ function findingItem(finding) {
       html('p', {}, html('b', {}, finding.message), position(finding.location)),
       lines.length > 0 && html('pre', {}, ...lines),
       finding.why !== '' && html('p', {}, html('b', {}, 'Why: '), finding.why),
+      timeline(finding.counterexample, unfolded),
       finding.fix !== '' && html('p', {}, html('b', {}, 'Fix: '), finding.fix),
       ...finding.related.map((place) => html('p', {}, html('b', {}, 'See: '), ...statementItem(place))),
       finding.status !== '' && html('p', { class: 'muted' }, finding.status),
@@ -118,7 +122,7 @@ function tableView(rows) {
 function findingsView(open) {
   /** @param {Finding} finding */
   const item = (finding) => {
-    const [article] = findingItem(finding);
+    const [article] = findingItem(finding, true);
     const links = finding.pipelines.flatMap((id, index) => [index === 0 ? 'In ' : ', ', pipelineLink(id, open)]);
     return [fill(article, {}, [links.length > 0 && html('p', {}, ...links)])];
   };
