@@ -30,6 +30,7 @@ final class ModuleLog {
     MavenConsoleLines lines = new MavenConsoleLines(module);
     for (Finding finding : module.findings()) {
       write(finding, lines.of(finding));
+      lines.steps(finding).forEach(step -> write(finding, step));
       Stream.concat(finding.path().stream(), finding.related().stream())
           .forEach(place -> log.debug("  " + lines.of(place)));
     }

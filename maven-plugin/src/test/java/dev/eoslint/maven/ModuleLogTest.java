@@ -7,6 +7,9 @@ import static dev.eoslint.maven.Results.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.Counterexample;
+import dev.eoslint.analyzer.model.Counterexample.Kind;
+import dev.eoslint.analyzer.model.Counterexample.Step;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
@@ -97,6 +100,32 @@ final class ModuleLogTest {
         .containsExactly(
             "[DEBUG]   " + root.resolve("B.java") + ":[1,1] calls 'pay'",
             "[DEBUG]   " + root.resolve("C.java") + ":[1,1] the transaction begins");
+  }
+
+  @Test
+  void stepsFollowTheirFindingAtItsLevel() {
+    Finding finding =
+        new Finding(
+            "a-rule",
+            Severity.WARNING,
+            Confidence.HIGH,
+            "Something is wrong here.",
+            Site.startOf("A.java"),
+            List.of(),
+            List.of(),
+            "",
+            "",
+            new Counterexample(
+                List.of(
+                    new Step(Kind.FAULT, Site.startOf("pay/B.java"), "the POST fails"),
+                    new Step(Kind.HARM, Site.startOf("A.java"), "the charge never happens"))));
+
+    new ModuleLog(log).write(result(root, List.of(finding), List.of()));
+
+    assertThat(log.lines().subList(1, 3))
+        .containsExactly(
+            "[WARNING]   1. the POST fails (B.java:1)",
+            "[WARNING]   2. the charge never happens (line 1)");
   }
 
   @Test

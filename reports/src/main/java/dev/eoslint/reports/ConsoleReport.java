@@ -131,7 +131,7 @@ public final class ConsoleReport implements Report {
           .formatted(
               position(finding.site()),
               finding.severity().word(),
-              Printable.oneLine(Wording.of(finding)),
+              Printable.oneLine(Wording.withSteps(finding)),
               finding.rule());
     }
 
@@ -156,6 +156,8 @@ public final class ConsoleReport implements Report {
           .append('\n')
           .append(frame(finding));
       appendIndented(block, "why", Printable.oneLine(finding.why()));
+      List<String> steps = new Steps(finding.counterexample(), finding.site()).lines();
+      appendIndented(block, "how", String.join("\n" + " ".repeat("  how: ".length()), steps));
       appendIndented(block, "fix", Printable.oneLine(finding.fix()));
       int step = 1;
       for (RelatedSite call : finding.path()) {

@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.WeakenedGuarantee;
@@ -20,11 +21,20 @@ import java.util.stream.Stream;
  * @param name the rule, or the kind of gap or failure
  * @param details further lines, each starting with a label
  */
-record Entry(Site site, String name, String message, List<String> details) {
+record Entry(
+    Site site, String name, String message, List<String> details, Counterexample counterexample) {
+
+  private Entry(Site site, String name, String message, List<String> details) {
+    this(site, name, message, details, Counterexample.NONE);
+  }
 
   private static Entry of(Finding finding, SitePaths paths) {
     return new Entry(
-        finding.site(), finding.rule(), finding.message(), Wording.details(finding, paths));
+        finding.site(),
+        finding.rule(),
+        finding.message(),
+        Wording.details(finding, paths),
+        finding.counterexample());
   }
 
   static List<Entry> findings(LintResult result, Severity severity, SitePaths paths) {
@@ -71,9 +81,14 @@ record Entry(Site site, String name, String message, List<String> details) {
     return Stream.concat(failures(result).stream(), gaps(result).stream()).toList();
   }
 
-  /** Returns position, message and details as printable lines. */
+  /** Returns position, message, details and steps as printable lines. */
   String text(SitePaths paths) {
-    return Stream.concat(Stream.of(paths.position(site) + ": " + message), details.stream())
+    return Stream.of(
+            List.of(paths.position(site) + ": " + message),
+            details,
+            counterexample.isEmpty() ? List.<String>of() : List.of(Steps.TITLE + ":"),
+            new Steps(counterexample, site).lines())
+        .flatMap(List::stream)
         .map(Printable::oneLine)
         .collect(Collectors.joining("\n"));
   }

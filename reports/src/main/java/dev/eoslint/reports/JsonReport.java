@@ -119,6 +119,7 @@ public final class JsonReport implements Report {
       JsonFields.location(json, finding.site());
       writeLabelled("related", finding.related());
       writeLabelled("path", finding.path());
+      JsonFields.counterexample(json, finding.counterexample());
       Optional<String> page = pages.address(finding.rule());
       if (page.isPresent()) {
         json.writeStringField("docs", page.get());

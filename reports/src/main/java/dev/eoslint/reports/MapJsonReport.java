@@ -128,6 +128,7 @@ record MapJsonReport(String toolVersion) implements Report {
           weakness -> {
             json.writeStringField("harm", Wording.identifier(weakness.harm()));
             statement(weakness.text(), weakness.site());
+            JsonFields.counterexample(json, weakness.counterexample());
           });
       objects(json, "assumptions", grounds.assumptions(), it -> statement(it.text(), it.site()));
       objects(

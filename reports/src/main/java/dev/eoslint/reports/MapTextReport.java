@@ -3,8 +3,11 @@ package dev.eoslint.reports;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.Counterexample;
+import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
@@ -28,7 +31,10 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The map as a table, followed by the routes, what would settle unknown verdicts, and advice. */
+/**
+ * The map as a table, followed by the routes, how weak verdicts fail, what would settle unknown
+ * ones, and advice.
+ */
 record MapTextReport(Path workingFolder) implements Report {
 
   private static final String NOTHING = "-";
@@ -46,6 +52,7 @@ record MapTextReport(Path workingFolder) implements Report {
                 table(
                     List.of("VERDICT", "WEAKEST LINK", "END TO END"),
                     map.routes().stream().map(route -> row(route, map)).toList()),
+                failures(result),
                 notes("Unknown", result, MapTextReport::gaps),
                 notes("Advice", result, MapTextReport::advice),
                 MapSummary.of(result) + "\n")
@@ -131,6 +138,47 @@ record MapTextReport(Path workingFolder) implements Report {
         : lines.stream().map(line -> line.toString().stripTrailing() + "\n").collect(joining());
   }
 
+  /** Prints each counterexample of a pipeline once, below the weaknesses that it shows. */
+  private String failures(LintResult result) {
+    List<String> blocks = new ArrayList<>();
+    for (PipelineVerdict pipeline : result.guarantees().map().pipelines()) {
+      Map<Counterexample, List<Grounds.Weakness>> bySteps =
+          pipeline.verdict().grounds().weaknesses().stream()
+              .filter(weakness -> !weakness.counterexample().isEmpty())
+              .collect(groupingBy(Grounds.Weakness::counterexample, LinkedHashMap::new, toList()));
+      bySteps.values().forEach(alike -> blocks.add(failure(alike, pipeline, result)));
+    }
+    return String.join("\n", blocks);
+  }
+
+  private String failure(
+      List<Grounds.Weakness> alike, PipelineVerdict pipeline, LintResult result) {
+    StringBuilder block = new StringBuilder();
+    for (Grounds.Weakness weakness : alike) {
+      block.append(Printable.oneLine(label(weakness.harm()) + ": " + weakness.text())).append('\n');
+      block.append(place(weakness.site(), pipeline, result));
+    }
+    Grounds.Weakness last = alike.get(alike.size() - 1);
+    for (String step : new Steps(last.counterexample(), last.site()).lines()) {
+      block.append("    ").append(step).append('\n');
+    }
+    return block.toString();
+  }
+
+  private static String label(Grounds.Harm harm) {
+    return switch (harm) {
+      case LOSS -> "Loss";
+      case DUPLICATE -> "Duplicate";
+      case REPETITION -> "Repetition";
+      case ABSORBED_REPETITION -> "Absorbed repetition";
+    };
+  }
+
+  private String place(Site site, PipelineVerdict pipeline, LintResult result) {
+    String position = SitePaths.positionFrom(workingFolder, result.root(), site);
+    return "  " + position + Printable.oneLine(" (" + pipeline.name() + ")") + "\n";
+  }
+
   private record Note(String text, Site site) {}
 
   private static Stream<Note> gaps(PipelineVerdict pipeline) {
@@ -151,11 +199,10 @@ record MapTextReport(Path workingFolder) implements Report {
     Map<String, Set<String>> places = new LinkedHashMap<>();
     for (PipelineVerdict pipeline : result.guarantees().map().pipelines()) {
       for (Note note : notes.apply(pipeline).toList()) {
-        String position = SitePaths.positionFrom(workingFolder, result.root(), note.site());
         places
             .computeIfAbsent(
                 Printable.oneLine(label + ": " + note.text()), key -> new LinkedHashSet<>())
-            .add("  " + position + Printable.oneLine(" (" + pipeline.name() + ")") + "\n");
+            .add(place(note.site(), pipeline, result));
       }
     }
     return places.entrySet().stream()

@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.rule.Severity;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -67,6 +68,21 @@ final class MarkdownReport implements Report {
     entry
         .details()
         .forEach(line -> item.append("  - ").append(MarkdownText.prose(line)).append('\n'));
-    return item.toString();
+    return item + steps(entry);
+  }
+
+  private static String steps(Entry entry) {
+    if (entry.counterexample().isEmpty()) {
+      return "";
+    }
+    Steps steps = new Steps(entry.counterexample(), entry.site());
+    StringBuilder list = new StringBuilder("  - " + Steps.TITLE + ":\n");
+    int number = 1;
+    for (Counterexample.Step step : entry.counterexample().steps()) {
+      String text = MarkdownText.startOfItem(step.text());
+      String place = MarkdownText.prose(steps.placeOf(step));
+      list.append("    %s. %s (%s)\n".formatted(number++, text, place));
+    }
+    return list.toString();
   }
 }

@@ -12,6 +12,7 @@ final class MarkdownText {
 
   private static final Pattern WORD = Pattern.compile("[^ ]+");
   private static final Pattern PLAIN = Pattern.compile("\\(?(?:[\\p{L}'-]*+|\\d{1,6}+)\\)?");
+  private static final Pattern OPENS_BLOCK = Pattern.compile("[ -]|\\d+[.)]");
   private static final Pattern BACKTICKS = Pattern.compile("`+");
   private static final String PUNCTUATION = ".,;:";
 
@@ -21,6 +22,11 @@ final class MarkdownText {
   static String prose(String text) {
     return WORD.matcher(Printable.oneLine(text))
         .replaceAll(word -> Matcher.quoteReplacement(word(word.group())));
+  }
+
+  /** Returns text for the start of a list item, where a dash or a number would open a block. */
+  static String startOfItem(String text) {
+    return OPENS_BLOCK.matcher(Printable.oneLine(text)).lookingAt() ? code(text) : prose(text);
   }
 
   static String code(String text) {

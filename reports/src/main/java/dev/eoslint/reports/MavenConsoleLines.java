@@ -56,6 +56,15 @@ public final class MavenConsoleLines {
   }
 
   /**
+   * Returns the numbered steps of a finding's counterexample, indented to follow its line. No build
+   * server takes them for findings of their own, since they do not start with a position.
+   */
+  public List<String> steps(Finding finding) {
+    return new Steps(finding.counterexample(), finding.site())
+        .lines().stream().map(line -> "  " + line).toList();
+  }
+
+  /**
    * Returns the line that closes the run.
    *
    * @param elapsed how long the run took; not told when empty

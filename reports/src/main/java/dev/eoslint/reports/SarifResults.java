@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.fix.Fix;
 import dev.eoslint.analyzer.fix.Fixes;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
+import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
@@ -85,7 +86,7 @@ final class SarifResults {
     locations.write(finding.site(), sources.excerpt(finding));
     json.writeEndArray();
     writeRelated(finding.related());
-    writePath(finding);
+    writeCodeFlows(finding);
     writeFingerprints(finding);
     json.writeObjectFieldStart("properties");
     json.writeStringField("confidence", finding.confidence().word());
@@ -123,21 +124,59 @@ final class SarifResults {
     json.writeEndArray();
   }
 
-  private void writePath(Finding finding) throws IOException {
-    if (finding.path().isEmpty()) {
+  /** The call path comes first, where readers that know no counterexamples expect it. */
+  private void writeCodeFlows(Finding finding) throws IOException {
+    if (finding.path().isEmpty() && finding.counterexample().isEmpty()) {
       return;
     }
     json.writeArrayFieldStart("codeFlows");
+    if (!finding.path().isEmpty()) {
+      writePath(finding);
+    }
+    if (!finding.counterexample().isEmpty()) {
+      writeCounterexample(finding.counterexample());
+    }
+    json.writeEndArray();
+  }
+
+  private void writePath(Finding finding) throws IOException {
     json.writeStartObject();
-    json.writeArrayFieldStart("threadFlows");
-    json.writeStartObject();
-    json.writeArrayFieldStart("locations");
+    startThreadFlow();
     for (RelatedSite step : finding.path()) {
       writeStep(step.site(), step.label());
     }
     writeStep(finding.site(), finding.message());
-    json.writeEndArray();
+    endThreadFlow();
     json.writeEndObject();
+  }
+
+  /** Viewers number the steps themselves. */
+  private void writeCounterexample(Counterexample counterexample) throws IOException {
+    json.writeStartObject();
+    SarifMessage.write(json, Steps.TITLE);
+    startThreadFlow();
+    int order = 1;
+    for (Counterexample.Step step : counterexample.steps()) {
+      json.writeStartObject();
+      json.writeFieldName("location");
+      locations.write(step.site(), step.text());
+      JsonFields.strings(json, "kinds", List.of(Wording.identifier(step.kind())));
+      json.writeNumberField("executionOrder", order++);
+      // A viewer may hide any other step, and a shortest run has none to spare.
+      json.writeStringField("importance", "essential");
+      json.writeEndObject();
+    }
+    endThreadFlow();
+    json.writeEndObject();
+  }
+
+  private void startThreadFlow() throws IOException {
+    json.writeArrayFieldStart("threadFlows");
+    json.writeStartObject();
+    json.writeArrayFieldStart("locations");
+  }
+
+  private void endThreadFlow() throws IOException {
     json.writeEndArray();
     json.writeEndObject();
     json.writeEndArray();

@@ -13,11 +13,7 @@ final class Wording {
 
   /** Returns message, why and fix as one text. */
   static String of(Finding finding) {
-    String text =
-        finding.why().isEmpty()
-            ? finding.message()
-            : sentence(finding.message()) + " " + finding.why();
-    return withFix(text, finding.fix());
+    return withFix(withWhy(finding), finding.fix());
   }
 
   /** Returns reason and remedy as one text. */
@@ -28,6 +24,18 @@ final class Wording {
   /** Returns the identifier of a kind of gap, such as {@code unsupported-language}. */
   static String of(CoverageGap.Kind kind) {
     return identifier(kind);
+  }
+
+  /**
+   * Returns message, why, steps and fix as one text. It holds line numbers, so it is not for tools
+   * that know a finding again by its text.
+   */
+  static String withSteps(Finding finding) {
+    if (finding.counterexample().isEmpty()) {
+      return of(finding);
+    }
+    String steps = String.join("; ", new Steps(finding.counterexample(), finding.site()).lines());
+    return withFix(sentence(withWhy(finding)) + " How: " + steps + ".", finding.fix());
   }
 
   static String identifier(Enum<?> constant) {
@@ -51,6 +59,12 @@ final class Wording {
 
   static String counted(long count, String noun) {
     return count + " " + noun + (count == 1 ? "" : "s");
+  }
+
+  private static String withWhy(Finding finding) {
+    return finding.why().isEmpty()
+        ? finding.message()
+        : sentence(finding.message()) + " " + finding.why();
   }
 
   private static String withFix(String text, String fix) {
