@@ -1,6 +1,7 @@
 package dev.eoslint.lsp;
 
 import dev.eoslint.analyzer.baseline.BaselineFile;
+import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eclipse.lsp4j.Diagnostic;
 import org.eclipse.lsp4j.DiagnosticCodeDescription;
@@ -97,7 +99,8 @@ final class Diagnostics {
             finding.rule(),
             lines(finding.message(), finding.why(), fix));
     diagnostic.setRelatedInformation(
-        Stream.concat(finding.related().stream(), finding.path().stream())
+        Stream.of(numbered(finding.counterexample()), finding.related(), finding.path())
+            .flatMap(List::stream)
             .map(this::related)
             .toList());
     analysis
@@ -106,6 +109,14 @@ final class Diagnostics {
         .map(url -> new DiagnosticCodeDescription(url.pageOf(finding.rule())))
         .ifPresent(diagnostic::setCodeDescription);
     return diagnostic;
+  }
+
+  /** The numbers tell the order, also in an editor that sorts related places by position. */
+  private static List<RelatedSite> numbered(Counterexample counterexample) {
+    List<Counterexample.Step> steps = counterexample.steps();
+    return IntStream.range(0, steps.size())
+        .mapToObj(i -> new RelatedSite(steps.get(i).site(), (i + 1) + ". " + steps.get(i).text()))
+        .toList();
   }
 
   private DiagnosticRelatedInformation related(RelatedSite related) {
