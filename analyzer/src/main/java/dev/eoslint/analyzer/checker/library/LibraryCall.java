@@ -1,0 +1,32 @@
+package dev.eoslint.analyzer.checker.library;
+
+import dev.eoslint.analyzer.checker.program.Op;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Val;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call with its operands evaluated.
+ *
+ * @param receiver {@code null} for a static method or a constructor
+ */
+public record LibraryCall(Op.Call op, @Nullable Val receiver, List<Val> arguments, Host host) {
+  public String method() { return op.method(); }
+
+  /** Returns the simple name of the type; empty if it is not known. */
+  public String type() { return op.type().substring(op.type().lastIndexOf('.') + 1); }
+
+  /** Returns an argument; {@link Val#NULL} if there is none. */
+  public Val argument(int index) { return index < arguments.size() ? arguments.get(index) : Val.NULL; }
+
+  /** Returns a result of which only is known that all operands flow into it. */
+  public Data derived() {
+    List<Val> operands = new ArrayList<>(arguments);
+    if (receiver != null) {
+      operands.add(receiver);
+    }
+    return Data.of(op.method(), operands);
+  }
+}

@@ -1,0 +1,12 @@
+package dev.eoslint.analyzer.checker.program;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Code with the fields that it changes.
+ *
+ * @param roots what runs, in order: the last one polls or gets the records, and earlier ones
+ *     initialize its object
+ */
+public record Code(List<Routine> roots, Map<Slot, Memory> memory) {}

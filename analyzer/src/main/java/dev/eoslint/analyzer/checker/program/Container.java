@@ -1,0 +1,47 @@
+package dev.eoslint.analyzer.checker.program;
+
+import dev.eoslint.analyzer.model.Site;
+
+/**
+ * What calls a pipeline's code with records, commits their offsets and takes its exceptions.
+ *
+ * @param site the listener, or the setting that decides on commits
+ * @param transactional whether a Kafka transaction holds the sends and the offset
+ * @param batch whether one call gets all records of a poll
+ * @param awaitsResult whether a returned future or publisher is part of the processing
+ * @param ordersAcknowledgments whether an offset is held back until all earlier ones are acknowledged
+ */
+public record Container(
+    Site site,
+    Commit commit,
+    boolean transactional,
+    boolean batch,
+    boolean awaitsResult,
+    boolean ordersAcknowledgments,
+    Failure failure) {
+  /** When the offset of a record is committed. */
+  public enum Commit {
+    BEFORE_CALL,
+    ON_RETURN,
+    /** After the call, if the record has been acknowledged. */
+    ON_ACKNOWLEDGMENT,
+    /** During the acknowledgment. */
+    IMMEDIATELY,
+    /** There is no offset: a caller repeats an operation until it returns normally. */
+    CALLER,
+    /** There is no offset: a scheduler calls again and again. */
+    SCHEDULE
+  }
+
+  /**
+   * What becomes of a record whose call throws.
+   *
+   * @param site the error handler, or the listener if it has the default one
+   * @param retries whether it is delivered again before {@code outcome} applies
+   * @param insideTransaction whether the transaction commits what the failed call has sent
+   */
+  public record Failure(Site site, boolean retries, Outcome outcome, boolean insideTransaction) {}
+
+  /** What becomes of a record when no retry is left. */
+  public enum Outcome { REDELIVERED, SET_ASIDE, SKIPPED }
+}

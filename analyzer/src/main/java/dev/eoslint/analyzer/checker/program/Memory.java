@@ -1,0 +1,20 @@
+package dev.eoslint.analyzer.checker.program;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A field that the program changes, or that other code changes while it runs.
+ *
+ * @param initial makes its value in an object that the program does not create: a constant, or a
+ *     call of the constructor of an empty collection or an atomic variable. {@code null} if unknown.
+ */
+public record Memory(@Nullable Op initial, Sharing sharing) {
+  /** What code outside the program does with it. */
+  public enum Sharing {
+    NONE,
+    /** It sets this boolean, as a shutdown hook or a {@code stop()} method does. */
+    SIGNAL,
+    /** It takes the elements out of this list or queue, on another thread or at a later time. */
+    DRAINED
+  }
+}

@@ -1,0 +1,153 @@
+package dev.eoslint.analyzer.checker.program;
+
+import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call that bears on delivery. There is one for each place and calling context.
+ *
+ * @param path the calls that lead to it
+ * @param name class and method, for people
+ * @param lazy whether it happens when something subscribes to the result of the call
+ */
+public record Step(Site site, List<CallStep> path, String name, boolean lazy, Action action) {
+  @Override
+  @SuppressWarnings("ReferenceEquality") // steps are keys in the inner loop of the search
+  public boolean equals(Object other) { return this == other; }
+
+  @Override
+  public int hashCode() { return site.startLine() * 31 + site.endColumn(); }
+
+  /** Returns whether it does something with a record that must not be lost. */
+  public boolean isWork() {
+    return action instanceof Send
+        || action instanceof Unseen
+        || action == Marker.OBSERVE
+        || (action instanceof Access access && access.repetition() != Repetition.READS);
+  }
+
+  /** What a step does. */
+  public sealed interface Action {}
+
+  /** A call of the pipeline's consumer or transactional producer, or of its container. */
+  public enum Client implements Action {
+    OPEN, SUBSCRIBE, ASSIGN, UNSUBSCRIBE, POLL, COMMIT, COMMIT_ASYNC, SEEK, SEEK_TO_BEGINNING,
+    SEEK_TO_END, POSITION, COMMITTED, ASSIGNMENT, BEGINNING_OFFSETS, END_OFFSETS, PAUSE, RESUME, CLOSE,
+    INIT_TRANSACTIONS, BEGIN, SEND_OFFSETS, COMMIT_TRANSACTION, ABORT,
+    /** {@code flush()} or {@code close()} of any producer. */
+    FLUSH,
+    ACKNOWLEDGE,
+    /** Tells the container that the record has failed. */
+    REJECT
+  }
+
+  /** Steps without operands of their own. */
+  public enum Marker implements Action {
+    /** Prints or logs, in a pipeline that does nothing else with its records. */
+    OBSERVE,
+    /** Gives its second argument to the next request as its idempotency key. */
+    KEY
+  }
+
+  /** Reads a record's content, and throws {@code exception} for a malformed one. */
+  public record Parse(String exception) implements Action {}
+
+  /**
+   * Sends a record.
+   *
+   * @param topic for people; empty if it is not known
+   */
+  public record Send(String topic, Binding binding, Completion completion) implements Action {}
+
+  /** The transaction that a send takes part in. */
+  public enum Binding {
+    NONE,
+    /** The one that the code has begun on its producer. */
+    PRODUCER,
+    /** The one that a framework holds open on the thread, or one of its own. */
+    THREAD
+  }
+
+  /** How the caller learns the outcome of a send. */
+  public enum Completion {
+    /** From the future that it returns, or from a callback among its arguments. */
+    FUTURE,
+    /** The call waits, and throws. */
+    BLOCKING,
+    /** Not at all. */
+    NEVER,
+    /** The framework holds the input's offset back until the send has succeeded. */
+    MANAGED
+  }
+
+  /**
+   * Calls code that is not seen and may have an effect.
+   *
+   * @param command whether it gets record data and its result is dropped, so that it certainly has
+   * @param failures the exceptions that an outage throws
+   */
+  public record Unseen(boolean command, List<String> failures) implements Action {}
+
+  /**
+   * Reads or changes a system outside Kafka.
+   *
+   * @param noun for people: {@code "the POST"}, {@code "the database write"}
+   * @param relational whether it takes part in database transactions
+   * @param database tells relational databases apart; empty for the default one
+   * @param failures the exceptions that an outage throws
+   * @param returnsStatus whether an error status is only returned, as by {@code HttpClient.send}
+   * @param check what its result tells of a store
+   * @param write how it changes what checks find
+   */
+  public record Access(
+      String noun,
+      Repetition repetition,
+      boolean relational,
+      String database,
+      List<String> failures,
+      boolean returnsStatus,
+      @Nullable Check check,
+      @Nullable Write write)
+      implements Action {}
+
+  /** What a second execution of an access does. */
+  public enum Repetition {
+    READS,
+    /** Nothing, by its nature or by a condition that it carries. */
+    ABSORBED,
+    /** Nothing, if it has the same key. */
+    KEYED,
+    /** It happens again, unless a check or a constraint stops it. */
+    ADDS,
+    UNDECIDED
+  }
+
+  /**
+   * A result that differs once the record has been written to the store.
+   *
+   * @param store the same text for the checks and writes of one store
+   * @param claims whether the call itself writes, and says if it was the first to do so
+   * @param byState whether it selects by status, so that an update makes the row disappear
+   * @param scalar whether the result is a boolean or a count, and so never {@code null}
+   * @param column the one column that it reads; empty for a whole row
+   * @param guards whether the processing writes what it reads, so that a condition on its result
+   *     that cannot be computed is taken to go the other way for a repetition
+   */
+  public record Check(String store, boolean claims, boolean byState, boolean scalar, String column, boolean guards) {}
+
+  /** A change of a store. */
+  public record Write(String store, Change change) {}
+
+  /** What a write does to the row of its record. */
+  public enum Change {
+    /** Inserts or overwrites it, or saves an entity with the fields that the code has set. */
+    PUT,
+    /** Inserts it, and throws a duplicate-key exception if it is there. */
+    INSERT_UNIQUE,
+    /** Changes columns of a row that is there. */
+    UPDATE,
+    DELETE
+  }
+}

@@ -1,0 +1,9 @@
+package dev.eoslint.analyzer.checker.value;
+
+import java.util.List;
+
+/** A collection, map, stream or batch. */
+public interface Aggregate extends Val {
+  /** Returns what a for-each loop over it gets, as a list that later changes do not affect. */
+  List<Val> elements();
+}

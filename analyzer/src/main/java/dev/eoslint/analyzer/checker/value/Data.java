@@ -1,0 +1,119 @@
+package dev.eoslint.analyzer.checker.value;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Objects;
+
+/**
+ * A value that is not known. Equal ones come from the same computation on the same records.
+ *
+ * @param records the set of records that flow into it
+ * @param fields a hashed set of the parts of those records that do
+ * @param traits a set of the constants of this class
+ * @param symbol names the computation, whatever record it is applied to
+ */
+public record Data(int records, long fields, int traits, long symbol) implements Val {
+  /** In {@code fields}: a whole record or payload, of which an accessor selects a part. */
+  public static final long WHOLE = 1;
+
+  public static final long OFFSET = 1 << 1;
+  public static final long PARTITION = 1 << 2;
+
+  /** In {@code fields}: one of the many elements of a collection in the record. */
+  public static final long ELEMENT = 1 << 3;
+
+  private static final int FIRST_NAMED = 4;
+
+  /** It depends on an exception, an offset or unseen code, so a branch on it is not a filter. */
+  public static final int OPAQUE = 1;
+
+  /** It depends on the clock or on a number of records. */
+  public static final int LOAD = 1 << 1;
+
+  /** It is a flag that another thread sets to stop the pipeline. */
+  public static final int SIGNAL = 1 << 2;
+
+  /** It comes from a store that the processing of its record has changed. */
+  public static final int CHANGED = 1 << 3;
+
+  /** It was read from a collection or buffer of records, so its set of records is exact. */
+  public static final int BULK = 1 << 4;
+
+  /** It is the result of a check: true, present, not empty and above zero if the check finds. */
+  public static final int ANSWER = 1 << 5;
+
+  /** An answer that is never {@code null}. */
+  public static final int SCALAR = 1 << 6;
+
+  public static final int YES = 1 << 7;
+  public static final int NO = 1 << 8;
+  public static final int NEGATED = 1 << 9;
+
+  private static final int INHERITED = OPAQUE | LOAD | SIGNAL | CHANGED | BULK;
+  private static final int DEEPEST = 4;
+
+  /** Returns a value that depends on nothing in the program. */
+  public static Data named(String name) { return new Data(0, 0, 0, name.hashCode()); }
+
+  /** Returns what the computation {@code name} makes of its operands. */
+  public static Data of(String name, Val... operands) { return of(name, Arrays.asList(operands)); }
+
+  public static Data of(String name, Iterable<Val> operands) {
+    Data result = named(name);
+    for (Val operand : operands) {
+      result = result.and(operand, DEEPEST);
+    }
+    return result;
+  }
+
+  private Data and(Val operand, int depth) {
+    if (operand instanceof Data other) {
+      return merged(other.records, other.fields, other.traits & INHERITED, other.symbol + (other.traits & NEGATED));
+    } else if (operand instanceof Rec record) {
+      return merged(1 << record.index(), WHOLE, 0, 1);
+    } else if (operand instanceof Offset offset) {
+      return merged(0, OFFSET, 0, 2 + 16L * offset.value());
+    } else if (operand instanceof Partition partition) {
+      return merged(0, PARTITION, 0, 3 + 16L * partition.number());
+    } else if (operand instanceof Num number) {
+      return number.origin() == Origin.SIZE ? merged(0, 0, LOAD, 4) : merged(0, 0, 0, number.origin() == Origin.CONSTANT ? number.value() : 5);
+    } else if (operand instanceof Literal literal) {
+      return merged(0, 0, 0, Objects.hashCode(literal.value()));
+    }
+    Data result = this;
+    if (depth > 0) {
+      for (Val part : operand.parts()) {
+        result = result.and(part, depth - 1);
+      }
+    }
+    int own = operand instanceof Failure ? OPAQUE : operand instanceof Aggregate && result.records != records ? BULK : 0;
+    // The symbol of a container must not depend on how many records it holds.
+    return new Data(result.records, result.fields, result.traits | own, symbol * 31 + 6);
+  }
+
+  private Data merged(int moreRecords, long moreFields, int moreTraits, long operand) {
+    return new Data(records | moreRecords, fields | moreFields, traits | moreTraits, symbol * 1_000_003 + operand);
+  }
+
+  /** Returns the property {@code name} of a value; {@code getId}, {@code id()} and {@code id} agree. */
+  public static Data select(Val owner, String name) {
+    String property = name.replaceFirst("^(get|is)(?=[A-Z])", "").toLowerCase(Locale.ROOT);
+    Data all = of(property, owner);
+    return (all.fields & WHOLE) == 0
+        ? all
+        : all.withFields((all.fields & ELEMENT) | 1L << (FIRST_NAMED + Math.floorMod(property.hashCode(), Long.SIZE - FIRST_NAMED)));
+  }
+
+  public boolean is(int trait) { return (traits & trait) != 0; }
+
+  public Data with(int trait) { return new Data(records, fields, traits | trait, symbol); }
+
+  public Data withFields(long others) { return new Data(records, others, traits, symbol); }
+
+  public Data withRecords(int others) { return new Data(others, fields, traits, symbol); }
+
+  /** Returns the opposite boolean, or for an answer whether it is empty. */
+  public Data not() {
+    return new Data(records, fields, traits ^ (is(YES | NO) ? YES | NO : NEGATED), symbol);
+  }
+}

@@ -1,0 +1,48 @@
+package dev.eoslint.analyzer.checker.value;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The outcome of a send or task that has been started. */
+public final class Promise implements Val {
+  private final List<Runnable> listeners = new ArrayList<>();
+  private @Nullable Val result;
+  private @Nullable Failure failure;
+  private List<Promise> needs = List.of();
+
+  /** Says which promises have to settle for this one to, so that a wait runs only those. */
+  public void dependsOn(List<Promise> others) { needs = List.copyOf(others); }
+
+  public List<Promise> needs() { return needs; }
+
+  public boolean isDone() { return result != null || failure != null; }
+
+  public Val result() { return result == null ? NULL : result; }
+
+  public Optional<Failure> failure() { return Optional.ofNullable(failure); }
+
+  public void complete(Val value) {
+    if (!isDone()) {
+      result = value;
+      listeners.forEach(Runnable::run);
+    }
+  }
+
+  public void fail(Failure cause) {
+    if (!isDone()) {
+      failure = cause;
+      listeners.forEach(Runnable::run);
+    }
+  }
+
+  /** Runs {@code listener}, which must not throw {@link Thrown}, once it is done. */
+  public void whenDone(Runnable listener) {
+    if (isDone()) {
+      listener.run();
+    } else {
+      listeners.add(listener);
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package dev.eoslint.analyzer.checker.value;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A value. Library models add their own kinds. */
+public interface Val {
+  Val NULL = new Literal(null);
+  Val TRUE = new Literal(true);
+  Val FALSE = new Literal(false);
+
+  static Val of(boolean value) { return value ? TRUE : FALSE; }
+
+  /** Returns the values that it holds, whose data flows into whatever is made of it. */
+  default Iterable<Val> parts() { return List.of(); }
+
+  /** {@code null}, a boolean, or a string or enum constant by its text. */
+  record Literal(@Nullable Object value) implements Val {}
+
+  /** An exact number. */
+  record Num(long value, Origin origin) implements Val {
+    public static Num constant(long value) { return new Num(value, Origin.CONSTANT); }
+
+    public static Num size(long value) { return new Num(value, Origin.SIZE); }
+  }
+
+  /** What a number is. */
+  enum Origin {
+    CONSTANT,
+    /** An index or a number of attempts. */
+    COUNTER,
+    /** A number of records, which stands for larger ones too: it may or may not reach a limit. */
+    SIZE
+  }
+
+  /**
+   * An input record, or the message or payload that a listener gets for it.
+   *
+   * @param index its bit in a set of records
+   */
+  record Rec(int index, int partition, int offset) implements Val {}
+
+  /** A {@code TopicPartition}, or the number of a partition. */
+  record Partition(int number) implements Val {}
+
+  /** An offset, as a number or an {@code OffsetAndMetadata}. */
+  record Offset(int value) implements Val {}
+}
