@@ -57,6 +57,7 @@ final class ArchitectureTest {
   private static final String IR = ANALYZER + ".ir";
   private static final String SYMBOLS = ANALYZER + ".symbols";
   private static final String FRONTEND = ANALYZER + ".frontend";
+  private static final String CHECKER = ANALYZER + ".checker";
   private static final String ENGINE = ANALYZER + ".engine";
   private static final String ENVIRONMENT = ANALYZER + ".environment";
   private static final String FACTS = ANALYZER + ".facts";
@@ -113,9 +114,10 @@ final class ArchitectureTest {
         new Room(IR, KAFKA, MODEL),
         new Room(SYMBOLS, KAFKA, MODEL, SOURCE, IR),
         new Room(FRONTEND, KAFKA, MODEL, SOURCE, IR, SYMBOLS),
-        new Room(ENGINE, KAFKA, MODEL, SOURCE, IR, SYMBOLS),
+        new Room(CHECKER, KAFKA, MODEL),
+        new Room(ENGINE, KAFKA, MODEL, SOURCE, IR, SYMBOLS, CHECKER),
         new Room(ENVIRONMENT, KAFKA, MODEL, SOURCE, CONFIG, PROJECT, INFRA, ENGINE),
-        new Room(FACTS, KAFKA, MODEL, CONFIG, IR, SYMBOLS, ENGINE),
+        new Room(FACTS, KAFKA, MODEL, CONFIG, IR, SYMBOLS, CHECKER, ENGINE),
         new Room(
             DIALECT,
             KAFKA,
@@ -125,6 +127,7 @@ final class ArchitectureTest {
             PROJECT,
             IR,
             SYMBOLS,
+            CHECKER,
             ENGINE,
             ENVIRONMENT,
             FACTS),

@@ -43,6 +43,15 @@ final class Branching {
 
   /** Evaluates {@code condition}; the state of {@code at} must not be used afterwards. */
   Ways split(Expression condition, ExecutionContext at) {
+    Ways ways = waysOf(condition, at);
+    interpreter
+        .recorder()
+        .condition(
+            condition.site(), at.frame(), !ways.whenTrue().isEmpty(), !ways.whenFalse().isEmpty());
+    return ways;
+  }
+
+  private Ways waysOf(Expression condition, ExecutionContext at) {
     if (condition instanceof Expression.Unary unary && unary.operator().equals("!")) {
       return split(unary.operand(), at).swapped();
     } else if (condition instanceof Expression.Binary binary && binary.operator().equals("&&")) {

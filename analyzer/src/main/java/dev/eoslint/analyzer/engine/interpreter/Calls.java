@@ -30,6 +30,10 @@ final class Calls {
   }
 
   AbstractValue call(Expression.Call call, ExecutionContext at) {
+    return interpreter.recorder().call(call.site(), call.name(), at.frame(), () -> make(call, at));
+  }
+
+  private AbstractValue make(Expression.Call call, ExecutionContext at) {
     if (call.scope().isEmpty()) {
       return callWithoutScope(call, at);
     }
@@ -188,6 +192,12 @@ final class Calls {
   }
 
   AbstractValue create(Expression.Creation creation, ExecutionContext at) {
+    return interpreter
+        .recorder()
+        .call(creation.site(), Method.CONSTRUCTOR, at.frame(), () -> instantiate(creation, at));
+  }
+
+  private AbstractValue instantiate(Expression.Creation creation, ExecutionContext at) {
     List<AbstractValue> arguments = arguments(creation.arguments(), at);
     JavaType type = at.frame().type().resolve(creation.type());
     if (creation.body().isPresent()) {

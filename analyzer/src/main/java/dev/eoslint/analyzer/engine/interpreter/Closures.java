@@ -66,10 +66,9 @@ final class Closures {
       AbstractValue closure, List<AbstractValue> arguments, ExecutionContext at) {
     Optional<Closure> code = at.state().object(closure, Closure.class);
     if (code.isPresent()) {
-      return code.get().code() instanceof Expression.Lambda lambda
-          ? interpreter.methodRuns().runLambda(lambda, code.get(), arguments, at)
-          : applyReference(
-              (Expression.MethodReference) code.get().code(), code.get(), arguments, at);
+      return interpreter
+          .recorder()
+          .closure(code.get(), arguments.size(), at.frame(), () -> enter(code.get(), arguments, at));
     }
     Optional<Instance> instance = at.state().object(closure, Instance.class);
     return instance
@@ -80,6 +79,12 @@ final class Closures {
                     .methodRuns()
                     .invoke(method, closure, arguments, method.declaration().nameSite(), at))
         .orElseGet(AbstractValue::opaque);
+  }
+
+  private AbstractValue enter(Closure closure, List<AbstractValue> arguments, ExecutionContext at) {
+    return closure.code() instanceof Expression.Lambda lambda
+        ? interpreter.methodRuns().runLambda(lambda, closure, arguments, at)
+        : applyReference((Expression.MethodReference) closure.code(), closure, arguments, at);
   }
 
   /** An object that stands for a function has one method for it, perhaps beside others. */
@@ -106,7 +111,14 @@ final class Closures {
     Locals caller = at.state().locals();
     at.state().enter(closure.captured());
     ExecutionContext inside = at.with(at.frame().within(closure.in(), closure.self()));
-    AbstractValue result = interpreter.calls().refer(reference, arguments, inside);
+    AbstractValue result =
+        interpreter
+            .recorder()
+            .call(
+                reference.site(),
+                reference.name(),
+                inside.frame(),
+                () -> interpreter.calls().refer(reference, arguments, inside));
     CallResults.passOn(at.state(), caller);
     return result;
   }

@@ -10,6 +10,8 @@ import dev.eoslint.analyzer.engine.entry.Worklist;
 import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.engine.query.Thresholds;
+import dev.eoslint.analyzer.engine.record.Recorder;
+import dev.eoslint.analyzer.engine.record.Recording;
 import dev.eoslint.analyzer.engine.spi.AnnotationRole;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
@@ -33,6 +35,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Executes methods over abstract states and tells library semantics what happens.
@@ -48,6 +51,7 @@ public final class Interpreter {
   private final List<LibrarySemantics> semantics;
   private final FrameworkModel framework;
   private final Budget budget = new Budget();
+  private final Recorder recorder = new Recorder();
   private final Statements statements = new Statements(this);
   private final Switches switches = new Switches(this);
 
@@ -177,8 +181,9 @@ public final class Interpreter {
     }
     Exits exits = Exits.uncaught();
     ExecutionContext body = new ExecutionContext(state, frame, exits);
+    List<AbstractValue> parameters = symbolicInputs.parameters(method, state, frame);
     AbstractValue result =
-        methodRuns.runBody(method, symbolicInputs.parameters(method, state, frame), body);
+        recorder.method(method, frame, frame, () -> methodRuns.runBody(method, parameters, body));
     if (scopes.isEmpty()) {
       onEscape(result, body);
     } else {
@@ -239,6 +244,11 @@ public final class Interpreter {
     }
   }
 
+  /** Logs what happens from now on in the recording that {@code current} returns at the time. */
+  public void recordInto(Supplier<Recording> current) {
+    recorder.into(current);
+  }
+
   /** Returns the methods that were executed so far. */
   public Set<MethodSymbol> enteredMethods() {
     return Collections.unmodifiableSet(entered);
@@ -282,6 +292,7 @@ public final class Interpreter {
       Optional<AbstractValue> receiver,
       EvaluatedCall call,
       ExecutionContext at) {
+    recorder.leaves(call.site(), type, receiver.isPresent());
     UnfollowedCall unfollowed =
         new UnfollowedCall(
             reason,
@@ -340,6 +351,10 @@ public final class Interpreter {
 
   FrameworkModel framework() {
     return framework;
+  }
+
+  Recorder recorder() {
+    return recorder;
   }
 
   Budget budget() {

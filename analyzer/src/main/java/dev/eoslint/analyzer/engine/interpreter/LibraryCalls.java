@@ -122,6 +122,7 @@ final class LibraryCalls {
       EvaluatedCall call,
       ExecutionContext at) {
     CallResults.forget(at.state());
+    interpreter.recorder().leaves(call.site(), type, receiver.isPresent());
     type.ifPresent(interpreter.pruning()::meet);
     Optional<AbstractValue> answer = interpreter.typeQuestions().answer(receiver, call, at);
     if (answer.isPresent()) {

@@ -52,6 +52,7 @@ final class MethodRuns {
     boolean runsAlready =
         at.frame().entered().contains(method) && !isAboutCause(method, arguments, at);
     if (runsAlready) {
+      interpreter.recorder().calledAgain(method, site);
       interpreter
           .semantics()
           .forEach(each -> each.calledAgain(method, arguments, site, at.state(), at.frame()));
@@ -85,13 +86,15 @@ final class MethodRuns {
       List<AbstractValue> arguments,
       Site site,
       ExecutionContext at) {
-    return interpreter.framework().runsElsewhere(method, self, at.frame())
-        ? runElsewhere(method, self, arguments, site, at)
-        : runBody(
-            method,
-            arguments,
-            interpreter.followedResults().by(method, site, at.frame()),
-            at.with(frameOf(method, self, site, at)));
+    if (interpreter.framework().runsElsewhere(method, self, at.frame())) {
+      return runElsewhere(method, self, arguments, site, at);
+    }
+    FollowedResults.Extent followed = interpreter.followedResults().by(method, site, at.frame());
+    Frame frame = frameOf(method, self, site, at);
+    return interpreter
+        .recorder()
+        .method(
+            method, at.frame(), frame, () -> runBody(method, arguments, followed, at.with(frame)));
   }
 
   /** A method that looks at an exception calls itself to look at the cause, which soon ends. */
@@ -122,7 +125,9 @@ final class MethodRuns {
     ExecutionContext elsewhere = new ExecutionContext(path, at.frame().elsewhere(), ends);
     Frame frame = frameOf(method, self, site, elsewhere);
     interpreter.laterChanges().forgetFlags(self, path);
-    runBody(method, arguments, elsewhere.with(frame));
+    interpreter
+        .recorder()
+        .method(method, at.frame(), frame, () -> runBody(method, arguments, elsewhere.with(frame)));
     interpreter.ended(path, ends, frame);
     return unseenResult(method, arguments, at);
   }

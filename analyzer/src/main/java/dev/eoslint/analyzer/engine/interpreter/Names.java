@@ -22,25 +22,36 @@ final class Names {
   }
 
   AbstractValue name(Expression.Name name, ExecutionContext at) {
-    return at.state()
-        .variable(name.identifier())
-        .or(() -> fieldAround(name.identifier(), at))
-        .or(() -> EnclosingInstances.captured(name.identifier(), at))
-        .or(() -> staticallyImported(name, at))
-        .orElseGet(AbstractValue::opaque);
+    return at.state().variable(name.identifier()).orElseGet(() -> outsideOfMethod(name, at));
+  }
+
+  private AbstractValue outsideOfMethod(Expression.Name name, ExecutionContext at) {
+    AbstractValue value =
+        fieldAround(name.identifier(), at)
+            .or(() -> EnclosingInstances.captured(name.identifier(), at))
+            .or(() -> staticallyImported(name, at))
+            .orElseGet(AbstractValue::opaque);
+    interpreter.recorder().read(name.site(), name.identifier(), null, value, at.state(), at.frame());
+    return value;
   }
 
   AbstractValue select(Expression.Select select, ExecutionContext at) {
     Optional<JavaType> type = typeMeant(select.scope(), at);
     if (type.isPresent()) {
-      return staticField(type.get(), select.name(), select.site(), at)
-          .orElseGet(AbstractValue::opaque);
+      AbstractValue value =
+          staticField(type.get(), select.name(), select.site(), at)
+              .orElseGet(AbstractValue::opaque);
+      interpreter.recorder().read(select.site(), select.name(), null, value, at.state(), at.frame());
+      return value;
     }
     AbstractValue scope = interpreter.evaluate(select.scope(), at);
-    return interpreter
-        .fields()
-        .read(scope, select.name(), at)
-        .orElseGet(() -> interpreter.fields().readOpaque(scope, select.name(), at.state()));
+    AbstractValue value =
+        interpreter
+            .fields()
+            .read(scope, select.name(), at)
+            .orElseGet(() -> interpreter.fields().readOpaque(scope, select.name(), at.state()));
+    interpreter.recorder().read(select.site(), select.name(), scope, value, at.state(), at.frame());
+    return value;
   }
 
   AbstractValue self(Expression.This self, ExecutionContext at) {

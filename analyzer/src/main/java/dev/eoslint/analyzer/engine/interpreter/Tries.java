@@ -107,14 +107,17 @@ final class Tries {
 
   private void closeAll(List<Expression> resources, Site site, ExecutionContext at) {
     for (Expression resource : resources) {
-      close(interpreter.evaluate(resource, at), site, at);
+      AbstractValue value = interpreter.evaluate(resource, at);
+      interpreter
+          .recorder()
+          .call(resource.site(), site, "close", at.frame(), () -> close(value, site, at));
     }
   }
 
   /** What a failing close throws does not keep others from being closed. */
-  void close(AbstractValue value, Site site, ExecutionContext at) {
+  AbstractValue close(AbstractValue value, Site site, ExecutionContext at) {
     EvaluatedCall close = new EvaluatedCall("close", List.of(), site);
-    interpreter.dispatch().call(value, close, at.with(Exits.uncaught()));
+    return interpreter.dispatch().call(value, close, at.with(Exits.uncaught()));
   }
 
   /** Runs the handlers, once for each kind of exception that they can catch. */

@@ -1,0 +1,231 @@
+package dev.eoslint.analyzer.engine.record;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Writes what the interpreter does into the current {@link Recording}, if there is one. */
+public final class Recorder {
+  private Supplier<@Nullable Recording> target = () -> null;
+
+  /** Makes it write to what {@code current} returns at the time of each write. */
+  public void into(Supplier<Recording> current) {
+    target = current::get;
+  }
+
+  /** Evaluates a call. */
+  public AbstractValue call(Site site, String name, Frame frame, Supplier<AbstractValue> call) {
+    return call(site, site, name, frame, call);
+  }
+
+  /** Evaluates a call that shares its site with others, and is looked up by {@code key}. */
+  public AbstractValue call(
+      Site key, Site site, String name, Frame frame, Supplier<AbstractValue> call) {
+    Recording log = target.get();
+    if (log == null) {
+      return call.get();
+    }
+    Visit visit =
+        frame.isStartup()
+            ? null
+            : log.calls.at(key, name, frame.path(), () -> new Visit(site, name, frame, log.thread));
+    return inside(log, visit, log.thread, call);
+  }
+
+  private static AbstractValue inside(
+      Recording log,
+      @Nullable Visit call,
+      Recording.@Nullable Root thread,
+      Supplier<AbstractValue> code) {
+    Visit outerCall = log.call;
+    Recording.Root outerThread = log.thread;
+    log.call = call;
+    log.thread = thread;
+    log.depth++;
+    try {
+      return code.get();
+    } finally {
+      log.call = outerCall;
+      log.thread = outerThread;
+      log.depth--;
+    }
+  }
+
+  /** Runs the body of a method in {@code frame}, for a caller in {@code from}. */
+  public AbstractValue method(
+      MethodSymbol method, Frame from, Frame frame, Supplier<AbstractValue> body) {
+    Recording log = target.get();
+    if (log == null) {
+      return body.get();
+    }
+    Method declared = method.declaration();
+    if (frame.isStartup() || declared.isConstructor()) {
+      return inside(log, null, log.thread, body);
+    }
+    Recording.Root code =
+        new Recording.Root(
+            declared.nameSite(),
+            declared.name(),
+            declared.parameters().size(),
+            frame,
+            Optional.of(method),
+            Optional.empty(),
+            Set.of());
+    Visit call = log.call;
+    if (call == null || !isTarget(call, code)) {
+      return started(log, code, from, body);
+    }
+    AbstractValue result = inside(log, null, threadOf(log, code), body);
+    // Only now: a method that turns out too long is left by an exception, and counts as unseen.
+    if (call.entered.stream().noneMatch(known -> known.method().equals(code.method()))) {
+      call.entered.add(code);
+    }
+    return result;
+  }
+
+  private static boolean isTarget(Visit call, Recording.Root code) {
+    List<CallStep> path = code.frame().path();
+    return call.name().equals(code.name())
+        && !path.isEmpty()
+        && path.get(path.size() - 1).site().equals(call.site());
+  }
+
+  /** Runs a lambda or a method reference with so many arguments. */
+  public AbstractValue closure(
+      Closure closure, int arguments, Frame from, Supplier<AbstractValue> body) {
+    Recording log = target.get();
+    if (log == null) {
+      return body.get();
+    } else if (from.isStartup()) {
+      return inside(log, null, log.thread, body);
+    }
+    Expression written = closure.code();
+    Recording.Root code =
+        new Recording.Root(
+            written.site(),
+            written instanceof Expression.MethodReference reference ? reference.name() : "",
+            written instanceof Expression.Lambda lambda ? lambda.parameters().size() : arguments,
+            from.within(closure.in(), closure.self()),
+            Optional.empty(),
+            Optional.of(written),
+            closure.captured().keySet());
+    log.closures.at(written.site(), "", from.path(), () -> code);
+    return started(log, code, from, body);
+  }
+
+  private static AbstractValue started(
+      Recording log, Recording.Root code, Frame from, Supplier<AbstractValue> body) {
+    Visit call = log.call;
+    if (call != null) {
+      List<Frame.EnclosingScope> added = added(call.frame(), from);
+      if (call.ran.stream().noneMatch(run -> run.code().repeats(code))) {
+        boolean elsewhere = from.detachments() > call.frame().detachments();
+        call.ran.add(new Visit.Run(code, added, elsewhere));
+      }
+      noteScopes(log, code, added(call.frame(), code.frame()));
+    } else if (log.depth == 0) {
+      if (log.roots.stream().noneMatch(code::repeats)) {
+        log.roots.add(code);
+      }
+      noteScopes(log, code, code.frame().scopes());
+    }
+    return inside(log, null, threadOf(log, code), body);
+  }
+
+  private static void noteScopes(
+      Recording log, Recording.Root code, List<Frame.EnclosingScope> added) {
+    if (!added.isEmpty()
+        && log.scoped.stream()
+            .noneMatch(known -> known.code().repeats(code) && known.added().equals(added))) {
+      log.scoped.add(new Recording.Scoped(code, added));
+    }
+  }
+
+  private static List<Frame.EnclosingScope> added(Frame outer, Frame inner) {
+    return inner.scopes().stream().filter(scope -> !outer.scopes().contains(scope)).toList();
+  }
+
+  private static Recording.Root threadOf(Recording log, Recording.Root code) {
+    Recording.Root current = log.thread;
+    return current == null || code.frame().detachments() > current.frame().detachments()
+        ? code
+        : current;
+  }
+
+  /** Notes that the current call leads to a method that is running already. */
+  public void calledAgain(MethodSymbol method, Site site) {
+    Visit call = current(site);
+    if (call != null && !call.again.contains(method)) {
+      call.again.add(method);
+    }
+  }
+
+  /** Notes that the current call goes to a library, or to code that is not followed. */
+  public void leaves(Site site, Optional<JavaType> type, boolean onObject) {
+    Visit call = current(site);
+    if (call != null) {
+      call.onObject |= onObject;
+      if (call.type.isEmpty() && type.isPresent()) {
+        call.type = type.get().name();
+      }
+    }
+  }
+
+  private @Nullable Visit current(Site site) {
+    Recording log = target.get();
+    return log != null && log.isInProgress(site) ? log.call : null;
+  }
+
+  /** Notes the outcomes that a condition can have on one path. */
+  public void condition(Site site, Frame frame, boolean holds, boolean fails) {
+    Recording log = target.get();
+    if (log != null && !frame.isStartup()) {
+      Recording.Outcomes seen = log.conditions.at(site, "", frame.path(), Recording.Outcomes::new);
+      seen.held |= holds;
+      seen.failed |= fails;
+    }
+  }
+
+  /** Notes what a name that is no local variable gave; {@code owner} is what it is selected from. */
+  public void read(
+      Site site,
+      String name,
+      @Nullable AbstractValue owner,
+      AbstractValue value,
+      State state,
+      Frame frame) {
+    Recording log = target.get();
+    if (log != null && !frame.isStartup()) {
+      Optional<String> text =
+          state.object(value, Instance.class).flatMap(Instance::constant).orElse(value).text();
+      log.reads
+          .at(site, name, frame.path(), () -> new Read(fieldOf(owner, name, state), text))
+          .saw(text);
+    }
+  }
+
+  private static Optional<FieldSymbol> fieldOf(
+      @Nullable AbstractValue owner, String name, State state) {
+    return owner == null
+        ? Optional.empty()
+        : state.objects(owner, Instance.class).stream()
+            .findFirst()
+            .map(Instance::type)
+            .or(() -> owner.typeIfOpaque().flatMap(JavaType::symbol))
+            .flatMap(type -> type.field(name));
+  }
+}
