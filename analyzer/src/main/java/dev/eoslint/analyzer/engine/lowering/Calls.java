@@ -1,0 +1,199 @@
+package dev.eoslint.analyzer.engine.lowering;
+
+import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.Op;
+import dev.eoslint.analyzer.checker.program.Routine;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.engine.record.Recording;
+import dev.eoslint.analyzer.engine.record.Visit;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Lowers calls by where the interpreter saw them lead. */
+final class Calls {
+  /** A larger method that only computes is not worth running. */
+  private static final int MOST_NODES_OF_COMPUTATION = 60;
+
+  /** The interpreter's names for all objects of a kind; a declaration tells more. */
+  private static final Set<String> VAGUE_TYPES =
+      Set.of("", "java.lang.Object", "java.lang.String", "java.util.List", "java.util.Map");
+
+  private final Session session;
+
+  Calls(Session session) {
+    this.session = session;
+  }
+
+  Op lower(Expression.Call call, Scope scope) {
+    if (call.name().equals("addShutdownHook")) {
+      return Parts.call(call.site(), "java.lang.Runtime", call.name(), null, List.of());
+    }
+    Optional<Visit> visit = session.recording.visit(call.site(), call.name(), scope.path());
+    Optional<JavaType> type = call.scope().flatMap(each -> session.names.typeMeant(each, scope));
+    Op receiver = null;
+    if (call.scope().isEmpty()) {
+      receiver = isOnSelf(call, visit, scope) ? new Op.Self() : null;
+    } else if (type.isEmpty()) {
+      receiver = session.expressions.lower(call.scope().get(), scope);
+      type = session.names.declaredType(call.scope().get(), scope);
+    }
+    List<Op> arguments = session.expressions.lowerAll(call.arguments(), scope);
+    boolean endsInArray =
+        !arguments.isEmpty() && isArray(call.arguments().get(arguments.size() - 1), scope);
+    Op.Call written = Parts.call(call.site(), typeOf(visit, type), call.name(), receiver, arguments);
+    return resolved(written, endsInArray, scope);
+  }
+
+  private static boolean isOnSelf(Expression.Call call, Optional<Visit> visit, Scope scope) {
+    return visit.filter(Visit::isOnObject).isPresent()
+        || scope.enclosing().stream()
+            .flatMap(type -> type.methods(call.name(), call.arguments().size()).stream())
+            .anyMatch(method -> !method.declaration().isStatic());
+  }
+
+  private boolean isArray(Expression argument, Scope scope) {
+    return argument instanceof Expression.ArrayCreation
+        || session.names.declaredType(argument, scope).filter(type -> type.arrayDepth() > 0).isPresent();
+  }
+
+  /** Returns what a call comes to: the project's methods that it entered, or a library's. */
+  Op resolved(Op.Call written, boolean endsInArray, Scope scope) {
+    Site site = written.site();
+    Optional<Visit> visit = session.recording.visit(site, written.method(), scope.path());
+    List<Routine> targets = visit.map(this::targets).orElseGet(List::of);
+    if (targets.isEmpty()) {
+      return library(written, scope);
+    }
+    MethodSymbol method = methods(visit.orElseThrow()).findFirst().orElseThrow();
+    Op given = written.receiver();
+    Op receiver =
+        method.declaration().isStatic() ? Op.NOTHING : given == null ? new Op.Self() : given;
+    List<Op> arguments = packed(method.declaration(), site, written.arguments(), endsInArray);
+    Optional<Step> step = session.marks.stepAt(site, pathOf(visit, scope));
+    if (step.isPresent()) {
+      return flushed(new Op.Invoke(site, receiver, arguments, targets), method, step.get());
+    } else if (targets.stream().allMatch(this::onlyComputes) && !isResultExamined(method)) {
+      return new Op.Unknown(method.displayName(), Parts.with(receiver, arguments));
+    }
+    return new Op.Invoke(site, receiver, arguments, targets);
+  }
+
+  /** The setter of a managed entity also writes to the database. */
+  private static Op flushed(Op.Invoke call, MethodSymbol method, Step step) {
+    Site site = call.site();
+    List<Op> parts = new ArrayList<>();
+    Op receiver = call.receiver();
+    if (!(receiver instanceof Op.Local || receiver instanceof Op.Self)) {
+      receiver = new Op.Local(Session.nameAt("receiver", site));
+      parts.add(new Op.Assign(site, receiver, call.receiver(), false));
+    }
+    parts.add(new Op.Invoke(site, receiver, call.arguments(), call.targets()));
+    String type = method.owner().qualifiedName();
+    parts.add(new Op.Call(site, type, "flush", receiver, List.of(), step, List.of(), false, List.of()));
+    return Parts.block(parts);
+  }
+
+  private boolean onlyComputes(Routine routine) {
+    Summaries.Summary summary = session.summaries.of(routine);
+    return summary.size > MOST_NODES_OF_COMPUTATION
+        && summary.steps == 0
+        && !summary.active
+        && !summary.writesField
+        && !summary.mutates;
+  }
+
+  private static boolean isResultExamined(MethodSymbol method) {
+    JavaType type = method.owner().resolve(method.declaration().returnType());
+    return type.simpleName().equalsIgnoreCase("boolean")
+        || type.arrayDepth() > 0
+        || Libraries.isCollection(type.name())
+        || type.simpleName().endsWith("Exception")
+        || type.symbol().filter(each -> each.declaration().kind() == TypeDeclaration.Kind.ENUM).isPresent();
+  }
+
+  static Stream<MethodSymbol> methods(Visit visit) {
+    return Stream.concat(
+        visit.entered().stream().flatMap(code -> code.method().stream()),
+        visit.calledAgain().stream());
+  }
+
+  List<Routine> targets(Visit visit) {
+    return Stream.concat(
+            visit.entered().stream().map(session.routines::of),
+            visit.calledAgain().stream().flatMap(each -> session.routines.running(each).stream()))
+        .distinct()
+        .toList();
+  }
+
+  /** Adds its step, and the code that ran during it, to a call that was not followed. */
+  Op library(Op.Call written, Scope scope) {
+    Site site = written.site();
+    Optional<Visit> visit = session.recording.visit(site, written.method(), scope.path());
+    List<Visit.Run> ran = visit.map(Visit::ran).orElseGet(List::of);
+    List<Routine> callbacks =
+        ran.stream()
+            .map(Visit.Run::code)
+            .filter(code -> !isWrittenIn(written, code))
+            .map(session.routines::of)
+            .distinct()
+            .toList();
+    List<Advice> advice =
+        ran.stream()
+            .map(run -> session.marks.within(site, run.added()))
+            .filter(found -> !found.isEmpty())
+            .findFirst()
+            .orElseGet(List::of);
+    return new Op.Call(
+        site,
+        written.type(),
+        written.method(),
+        written.receiver(),
+        written.arguments(),
+        session.marks.stepAt(site, pathOf(visit, scope)).orElse(null),
+        callbacks,
+        ran.stream().anyMatch(Visit.Run::elsewhere),
+        advice);
+  }
+
+  private static boolean isWrittenIn(Op.Call call, Recording.Root code) {
+    return call.arguments().stream()
+        .anyMatch(
+            each -> each instanceof Op.Function function && function.routine().site().equals(code.site()));
+  }
+
+  /** Facts are known under the path of the visit, which may only be close to that of the code. */
+  static List<CallStep> pathOf(Optional<Visit> visit, Scope scope) {
+    return visit.map(each -> each.frame().path()).orElse(scope.path());
+  }
+
+  static String typeOf(Optional<Visit> visit, Optional<JavaType> declared) {
+    String seen = visit.map(Visit::type).orElse("");
+    boolean vague = VAGUE_TYPES.contains(seen) || seen.contains(" ");
+    return declared
+        .map(JavaType::name)
+        .filter(name -> vague && (seen.isEmpty() || name.contains(".")))
+        .orElse(seen);
+  }
+
+  static List<Op> packed(Method method, Site site, List<Op> arguments, boolean endsInArray) {
+    int fixed = method.parameters().size() - 1;
+    if (!method.variableArity()
+        || arguments.size() < fixed
+        || (endsInArray && arguments.size() == fixed + 1)) {
+      return arguments;
+    }
+    List<Op> all = new ArrayList<>(arguments.subList(0, fixed));
+    all.add(Parts.call(site, Libraries.ARRAY, "of", null, arguments.subList(fixed, arguments.size())));
+    return List.copyOf(all);
+  }
+}

@@ -1,0 +1,71 @@
+package dev.eoslint.analyzer.engine.lowering;
+
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.TypeName;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Where code stands.
+ *
+ * @param locals the variables declared so far, with their types; a declaration adds to it
+ * @param outliving those from outside of the innermost for-each loop or lambda
+ * @param jumps the labels that a {@code break}, {@code continue} and {@code yield} go to
+ */
+record Scope(
+    TypeSymbol type,
+    List<CallStep> path,
+    Map<String, Optional<JavaType>> locals,
+    Set<String> outliving,
+    Jumps jumps) {
+  record Jumps(String breaks, String continues, String yields) {}
+
+  static Scope of(TypeSymbol type, List<CallStep> path) {
+    return new Scope(type, path, new HashMap<>(), Set.of(), new Jumps("", "", ""));
+  }
+
+  Scope nested() {
+    return with(jumps);
+  }
+
+  Scope with(Jumps others) {
+    return new Scope(type, path, new HashMap<>(locals), outliving, others);
+  }
+
+  /** Returns the scope of code that runs for each element, or of a lambda. */
+  Scope repeated(List<CallStep> under) {
+    return new Scope(type, under, new HashMap<>(locals), Set.copyOf(locals.keySet()), jumps);
+  }
+
+  void declare(String name) {
+    locals.put(name, Optional.empty());
+  }
+
+  void declare(Variable variable) {
+    Optional<TypeName> written =
+        variable.type().isInferred()
+            ? variable
+                .initialiser()
+                .filter(Expression.Creation.class::isInstance)
+                .map(creation -> ((Expression.Creation) creation).type())
+            : Optional.of(variable.type());
+    locals.put(variable.name(), written.map(type::resolve));
+  }
+
+  /** Returns the type whose code this is, and those around it. */
+  List<TypeSymbol> enclosing() {
+    List<TypeSymbol> found = new ArrayList<>();
+    for (TypeSymbol next = type; next != null; next = next.outer().orElse(null)) {
+      found.add(next);
+    }
+    return found;
+  }
+}

@@ -1,0 +1,106 @@
+package dev.eoslint.analyzer.engine.lowering;
+
+import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.Op;
+import dev.eoslint.analyzer.checker.program.Routine;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Site;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds what a piece of the program does, with all that it calls. */
+final class Summaries {
+  private final Optional<Site> pollLoop;
+  private final Map<Routine, Summary> finished = new HashMap<>();
+
+  Summaries(Optional<Site> pollLoop) {
+    this.pollLoop = pollLoop;
+  }
+
+  /** What code does. */
+  static final class Summary {
+    /** Code that is called twice counts twice, which could overflow. */
+    private static final int MOST = 1_000_000;
+
+    int size;
+    int steps;
+    boolean active;
+    boolean polls;
+    boolean holdsPollLoop;
+    boolean raises;
+    boolean mutates;
+    boolean writesField;
+
+    /** The labels outside of it that it jumps to. */
+    final Set<String> jumps = new HashSet<>();
+
+    private void addCalled(Summary other) {
+      size = Math.min(MOST, size + other.size);
+      steps = Math.min(MOST, steps + other.steps);
+      active |= other.active;
+      polls |= other.polls;
+      holdsPollLoop |= other.holdsPollLoop;
+      mutates |= other.mutates;
+      writesField |= other.writesField;
+    }
+  }
+
+  Summary of(Op... ops) {
+    Summary summary = new Summary();
+    for (Op op : ops) {
+      add(op, summary);
+    }
+    return summary;
+  }
+
+  /** A routine that is still being lowered adds nothing: its caller is a part of it. */
+  Summary of(Routine routine) {
+    return finished.getOrDefault(routine, new Summary());
+  }
+
+  /** Gives a routine its body. */
+  void define(Routine routine, Op body, List<Advice> advice) {
+    Summary summary = of(body);
+    Parts.recoveries(advice).forEach(recovery -> summary.addCalled(of(recovery)));
+    summary.active |= advice.stream().anyMatch(Advice.Async.class::isInstance);
+    finished.put(routine, summary);
+    routine.define(body, advice, summary.active);
+  }
+
+  private void add(Op op, Summary summary) {
+    summary.size++;
+    Parts.of(op).forEach(part -> add(part, summary));
+    boolean wrote = summary.writesField;
+    Parts.routines(op).forEach(routine -> summary.addCalled(of(routine)));
+    if (op instanceof Op.New) {
+      // A constructor fills an object that nobody else has yet.
+      summary.writesField = wrote;
+    } else if (op instanceof Op.Call call) {
+      Step step = call.step();
+      summary.steps += step == null ? 0 : 1;
+      summary.polls |= step != null && step.action() == Step.Client.POLL;
+      summary.active |= Libraries.activates(call);
+      summary.mutates |= Libraries.mutates(call);
+    } else if (op instanceof Op.Assign assign) {
+      summary.writesField |= assign.target() instanceof Op.Field;
+    } else if (op instanceof Op.Exit exit) {
+      summary.jumps.add(exit.label());
+    } else if (op instanceof Op.Labeled labeled) {
+      summary.jumps.remove(labeled.label());
+    } else if (op instanceof Op.Throw) {
+      summary.raises = true;
+    } else if (op instanceof Op.Loop loop) {
+      summary.holdsPollLoop |= isPollLoop(loop.branch().site());
+    } else if (op instanceof Op.Each each) {
+      summary.holdsPollLoop |= isPollLoop(each.site());
+    }
+  }
+
+  private boolean isPollLoop(Site loop) {
+    return pollLoop.filter(loop::equals).isPresent();
+  }
+}
