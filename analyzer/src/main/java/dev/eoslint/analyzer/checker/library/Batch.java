@@ -1,0 +1,37 @@
+package dev.eoslint.analyzer.checker.library;
+
+import dev.eoslint.analyzer.checker.value.Aggregate;
+import dev.eoslint.analyzer.checker.value.Val;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The {@code ConsumerRecords} of a poll. */
+final class Batch implements Aggregate, Model {
+  private final List<Rec> records;
+
+  Batch(List<Rec> records) { this.records = records; }
+
+  @Override
+  public List<Val> elements() { return List.copyOf(records); }
+
+  @Override
+  public Iterable<Val> parts() { return elements(); }
+
+  @Override
+  public @Nullable Val answer(LibraryCall call) {
+    return switch (call.method()) {
+      case "records" -> Sequence.list(records.stream().filter(record -> isOf(record, call.argument(0))).toList());
+      case "partitions" -> new Sequence(Sequence.Kind.SET, records.stream().map(record -> new Partition(record.partition())).toList());
+      case "nextOffsets" -> {
+        Table next = new Table(false);
+        records.forEach(record -> next.put(new Partition(record.partition()), new Offset(record.offset() + 1)));
+        yield next;
+      }
+      default -> Sequence.list(records).answer(call);
+    };
+  }
+
+  private static boolean isOf(Rec record, Val partitionOrTopic) {
+    return !(partitionOrTopic instanceof Partition partition) || partition.number() == record.partition();
+  }
+}

@@ -1,0 +1,198 @@
+package dev.eoslint.analyzer.checker.library;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.Thrown;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.checker.value.Val.Literal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The methods of futures. A failure is kept as it was thrown, and wrapped only by a wait. */
+final class Futures {
+  /** The result of a settled need by which a promise remembers that it was asked if it is done. */
+  private static final Val ASKED = new Literal("asked whether done");
+
+  private Futures() {}
+
+  static @Nullable Val create(LibraryCall call) {
+    return switch (call.method()) {
+      case "<init>", "create" -> new Promise();
+      case "completedFuture", "completedStage", "immediateFuture", "immediateVoidFuture" -> completed(call.argument(0));
+      case "failedFuture", "failedStage", "immediateFailedFuture" -> {
+        Promise failed = new Promise();
+        failed.fail(Operands.failure(call.argument(0)));
+        yield failed;
+      }
+      case "runAsync", "supplyAsync" -> Threads.submit(call.argument(1), call.argument(0), call);
+      case "allOf", "allAsList" -> all(promises(Operands.spread(call)));
+      case "anyOf" -> any(promises(Operands.spread(call)));
+      case "addCallback" -> listen(promiseOf(call.argument(0)), call.argument(1), call);
+      case "getUnchecked" -> join(promiseOf(call.argument(0)), "UncheckedExecutionException", call);
+      default -> null;
+    };
+  }
+
+  static @Nullable Val call(Promise self, LibraryCall call) {
+    boolean pending = !self.isDone();
+    switch (call.method()) {
+      // The other names are those of the sinks and emitters of reactive libraries.
+      case "complete", "set", "success" -> self.complete(call.argument(0));
+      case "completeExceptionally", "setException", "error", "fail" -> self.fail(Operands.failure(call.argument(0)));
+      default -> { return query(self, call); }
+    }
+    return Val.of(pending);
+  }
+
+  private static @Nullable Val query(Promise self, LibraryCall call) {
+    return switch (call.method()) {
+      case "get" -> join(self, "ExecutionException", call);
+      case "join" -> join(self, "CompletionException", call);
+      case "getNow", "resultNow" -> self.isDone() ? join(self, "CompletionException", call) : call.argument(0);
+      case "exceptionNow" -> failureOf(self);
+      case "isDone" -> Val.of(isDone(self, call));
+      case "isCompletedExceptionally" -> Val.of(self.failure().isPresent());
+      case "isCancelled", "cancel" -> Val.FALSE;
+      case "orTimeout", "completeOnTimeout", "toCompletableFuture", "toCompletionStage", "completable", "copy", "minimalCompletionStage" -> self;
+      case "addCallback" -> call.arguments().size() == 1
+          ? listen(self, call.argument(0), call)
+          : after(self, false, call, () -> self.failure().isPresent() ? Operands.apply(call, 1, failureOf(self)) : Operands.apply(call, 0, self.result()));
+      case "addListener" -> after(self, false, call, () -> Operands.apply(call, 0));
+      default -> stage(self, call);
+    };
+  }
+
+  private static @Nullable Val stage(Promise self, LibraryCall call) {
+    String method = call.method();
+    String name = method.endsWith("Async") ? method.substring(0, method.length() - "Async".length()) : method;
+    return switch (name) {
+      case "thenApply", "thenAccept", "thenCompose" -> after(self, name.equals("thenCompose"), call, () -> Operands.apply(call, 0, outcome(self)));
+      case "thenRun" -> after(self, false, call, () -> {
+        outcome(self);
+        return Operands.apply(call, 0);
+      });
+      case "thenCombine", "thenAcceptBoth", "runAfterBoth" -> {
+        Promise other = promiseOf(call.argument(0));
+        yield after(all(List.of(self, other)), false, call, () -> Operands.apply(call, 1, outcome(self), outcome(other)));
+      }
+      case "whenComplete" -> after(self, false, call, () -> {
+        Operands.apply(call, 0, self.result(), failureOf(self));
+        return outcome(self);
+      });
+      case "handle" -> after(self, false, call, () -> recovered(self, Operands.apply(call, 0, self.result(), failureOf(self)), call));
+      case "exceptionally", "exceptionallyCompose" -> after(self, name.endsWith("Compose"), call,
+          () -> self.failure().isEmpty() ? self.result() : recovered(self, Operands.apply(call, 0, failureOf(self)), call));
+      default -> null;
+    };
+  }
+
+  /** A handler that answers with a future has ended the failure only once that succeeds. */
+  private static Val recovered(Promise source, Val result, LibraryCall call) {
+    if (source.failure().isPresent()) {
+      Promise fallback = promiseOf(result);
+      fallback.whenDone(() -> {
+        if (fallback.failure().isEmpty()) {
+          call.host().handled(call.op());
+        }
+      });
+    }
+    return result;
+  }
+
+  /** Returns the promise of code that runs once {@code source} is done, however it ends. */
+  private static Promise after(Promise source, boolean composes, LibraryCall call, Supplier<Val> code) {
+    Promise next = new Promise();
+    next.dependsOn(List.of(source));
+    source.whenDone(() -> {
+      Promise ran = call.method().endsWith("Async") ? call.host().spawn(call.op(), Threads.isOrdered(Operands.last(call.arguments())), code) : attempt(code);
+      next.dependsOn(List.of(ran));
+      ran.whenDone(() -> follow(next, composes && ran.result() instanceof Promise inner ? inner : ran));
+    });
+    return next;
+  }
+
+  static Promise attempt(Supplier<Val> code) {
+    Promise promise = new Promise();
+    try {
+      promise.complete(code.get());
+    } catch (Thrown thrown) {
+      promise.fail(thrown.failure());
+    }
+    return promise;
+  }
+
+  private static void follow(Promise follower, Promise leader) {
+    follower.dependsOn(follower.equals(leader) ? List.of() : List.of(leader));
+    leader.whenDone(() -> leader.failure().ifPresentOrElse(follower::fail, () -> follower.complete(leader.result())));
+  }
+
+  private static Promise all(List<Promise> parts) {
+    Promise all = new Promise();
+    all.dependsOn(parts);
+    Runnable check = () -> {
+      if (parts.stream().allMatch(Promise::isDone)) {
+        parts.forEach(part -> part.failure().ifPresent(all::fail));
+        all.complete(Sequence.list(parts.stream().map(Promise::result).toList()));
+      }
+    };
+    parts.forEach(part -> part.whenDone(check));
+    check.run();
+    return all;
+  }
+
+  /** A wait runs only the last part, which leaves the most work unfinished. */
+  private static Promise any(List<Promise> parts) {
+    Promise any = new Promise();
+    parts.forEach(part -> follow(any, part));
+    return any;
+  }
+
+  private static Val listen(Promise source, Val callback, LibraryCall call) {
+    return after(source, false, call, () -> {
+      boolean failed = source.failure().isPresent();
+      List<Val> arguments = List.of(failed ? failureOf(source) : source.result());
+      return call.host().applyMethod(callback, failed ? "onFailure" : "onSuccess", arguments, call.op()).orElse(Val.NULL);
+    });
+  }
+
+  private static Val join(Promise promise, String wrapper, LibraryCall call) {
+    try {
+      return Values.await(promise, call.host());
+    } catch (Thrown thrown) {
+      throw new Thrown(thrown.failure().is(wrapper) ? thrown.failure() : Failure.of(wrapper, thrown.failure()));
+    }
+  }
+
+  /** Says no once, as a check that does not wait must see, and then lets a loop that polls end. */
+  private static boolean isDone(Promise promise, LibraryCall call) {
+    if (promise.isDone()) {
+      return true;
+    } else if (promise.needs().stream().anyMatch(need -> need.result().equals(ASKED))) {
+      call.host().await(promise);
+    } else {
+      List<Promise> needs = new ArrayList<>(promise.needs());
+      needs.add(completed(ASKED));
+      promise.dependsOn(needs);
+    }
+    return promise.isDone();
+  }
+
+  @CanIgnoreReturnValue
+  private static Val outcome(Promise done) {
+    if (done.failure().isPresent()) {
+      throw new Thrown(done.failure().get());
+    }
+    return done.result();
+  }
+
+  private static Val failureOf(Promise promise) { return promise.failure().isPresent() ? promise.failure().get() : Val.NULL; }
+
+  private static Promise completed(Val value) { return attempt(() -> value); }
+
+  private static Promise promiseOf(Val value) { return value instanceof Promise promise ? promise : completed(value); }
+
+  private static List<Promise> promises(List<Val> values) { return values.stream().map(Futures::promiseOf).toList(); }
+}

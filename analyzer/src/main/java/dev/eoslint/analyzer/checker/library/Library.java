@@ -1,0 +1,58 @@
+package dev.eoslint.analyzer.checker.library;
+
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.Publisher;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.checker.value.Val.Offset;
+import dev.eoslint.analyzer.checker.value.Val.Partition;
+import dev.eoslint.analyzer.checker.value.Val.Rec;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the model of a call. A model answers {@code null} to a call that it does not know. */
+public final class Library {
+  private Library() {}
+
+  /** Returns the result of a call; empty if it is not modelled. */
+  public static Optional<Val> call(LibraryCall call) {
+    Val receiver = call.receiver();
+    Val result = receiver == null ? ofType(call) : ofValue(receiver, call);
+    return Optional.ofNullable(result == null ? Scalars.call(call) : result);
+  }
+
+  private static @Nullable Val ofType(LibraryCall call) {
+    return switch (call.type()) {
+      case "TopicPartition", "OffsetAndMetadata" -> KafkaData.create(call);
+      case "Optional", "OptionalLong", "OptionalInt" -> Optionals.create(call);
+      case "Stream", "IntStream", "LongStream", "StreamSupport" -> Streams.create(call);
+      case "Collectors", "" -> Collector.create(call);
+      case "Comparator" -> Order.create(call);
+      case "AtomicBoolean", "AtomicInteger", "AtomicLong", "AtomicReference", "LongAdder" -> Cell.create(call);
+      case "StringBuilder", "StringBuffer", "StringJoiner" -> call.method().equals("<init>") ? new Text(call.derived()) : null;
+      case "CompletableFuture", "Futures", "SettableFuture", "SettableListenableFuture" -> Futures.create(call);
+      case "Thread", "Executors", "MoreExecutors", "ThreadPoolExecutor", "ExecutorCompletionService" -> Threads.create(call);
+      case "CountDownLatch", "Semaphore" -> Gate.create(call);
+      case "Mono", "Flux", "Uni", "Multi", "Retry" -> Sources.create(call);
+      default -> Containers.create(call);
+    };
+  }
+
+  private static @Nullable Val ofValue(Val receiver, LibraryCall call) {
+    if (receiver instanceof Rec record) {
+      return KafkaData.ofRecord(record, call);
+    } else if (receiver instanceof Offset offset) {
+      return KafkaData.ofOffset(offset, call);
+    } else if (receiver instanceof Partition partition) {
+      return KafkaData.ofPartition(partition, call);
+    } else if (receiver instanceof Model model) {
+      return model.answer(call);
+    } else if (receiver instanceof Promise promise) {
+      return Futures.call(promise, call);
+    } else if (receiver instanceof Publisher publisher) {
+      return Chains.call(publisher, call);
+    }
+    Val result = Threads.call(receiver, call);
+    return result == null && receiver instanceof Data data ? Unknowns.call(data, call) : result;
+  }
+}

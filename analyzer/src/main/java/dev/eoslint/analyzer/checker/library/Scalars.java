@@ -1,0 +1,67 @@
+package dev.eoslint.analyzer.checker.library;
+
+import dev.eoslint.analyzer.checker.value.Aggregate;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.checker.value.Val.Literal;
+import dev.eoslint.analyzer.checker.value.Val.Num;
+import dev.eoslint.analyzer.checker.value.Val.Offset;
+import org.jspecify.annotations.Nullable;
+
+/** Numbers, comparisons, boxing and clocks. */
+final class Scalars {
+  private Scalars() {}
+
+  static @Nullable Val call(LibraryCall call) {
+    Val receiver = call.receiver();
+    // A method reference may give its first operand as the receiver.
+    Val left = receiver == null ? call.argument(0) : receiver;
+    Val right = call.argument(receiver == null ? 1 : 0);
+    int operands = call.arguments().size() + (receiver == null ? 0 : 1);
+    boolean numbers = Operands.isNumber(left) && Operands.isNumber(right);
+    return switch (call.method()) {
+      case "equals" -> operands == 2 ? equal(call, left, right) : null;
+      case "isNull" -> receiver == null ? Operands.operate(call, "==", left, Val.NULL) : null;
+      case "nonNull" -> receiver == null ? Operands.not(Operands.operate(call, "==", left, Val.NULL)) : null;
+      case "compare", "compareTo" -> numbers || (left instanceof Data && left.equals(right)) ? Num.constant(Order.natural(left, right)) : null;
+      case "max", "min" -> numbers ? extreme(call.method().equals("max"), left, right) : null;
+      case "sum", "addExact" -> operands == 2 ? Operands.operate(call, "+", left, right) : null;
+      case "requireNonNull", "checkNotNull", "toIntExact" -> receiver == null ? left : null;
+      case "requireNonNullElse" -> left.equals(Val.NULL) ? right : left;
+      case "valueOf", "parseLong", "<init>" -> receiver == null && isBox(call.type()) && passes(call, left) ? left : null;
+      case "longValue", "intValue", "booleanValue", "toMillis" -> left instanceof Num || left instanceof Literal ? left : null;
+      case "currentTimeMillis", "nanoTime", "now" -> Data.named(call.op().site().toString()).with(Data.LOAD);
+      case "ofMillis" -> duration(call, 1);
+      case "ofSeconds" -> duration(call, 1_000);
+      case "ofMinutes" -> duration(call, 60_000);
+      case "ofHours" -> duration(call, 3_600_000);
+      case "identity" -> receiver == null ? Collector.IDENTITY : null;
+      default -> null;
+    };
+  }
+
+  private static Val equal(LibraryCall call, Val left, Val right) {
+    if (left instanceof Aggregate one && right instanceof Aggregate other) {
+      return Val.of(one.elements().stream().map(Operands::key).toList().equals(other.elements().stream().map(Operands::key).toList()));
+    }
+    return left instanceof Literal ? Operands.operate(call, "==", right, left) : Operands.operate(call, "==", left, right);
+  }
+
+  /** The result is an offset if either operand is, as with a start value of 0 or -1. */
+  private static Val extreme(boolean greatest, Val left, Val right) {
+    Val chosen = (Order.natural(left, right) >= 0) == greatest ? left : right;
+    long value = Operands.number(chosen, 0);
+    return (left instanceof Offset || right instanceof Offset) && value == (int) value ? new Offset((int) value) : chosen;
+  }
+
+  private static boolean isBox(String type) { return type.equals("Long") || type.equals("Integer") || type.equals("Boolean"); }
+
+  private static boolean passes(LibraryCall call, Val value) {
+    boolean text = value instanceof Literal literal && literal.value() instanceof String;
+    return !text && (!call.method().equals("parseLong") || value instanceof Offset || (value instanceof Data data && data.is(Data.ANSWER)));
+  }
+
+  private static @Nullable Val duration(LibraryCall call, long millis) {
+    return call.argument(0) instanceof Num number ? Num.constant(number.value() * millis) : null;
+  }
+}

@@ -1,0 +1,164 @@
+package dev.eoslint.analyzer.checker.library;
+
+import dev.eoslint.analyzer.checker.program.Op;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.checker.value.Val.Literal;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Executors and threads. An executor is usually plain data, since it is made before the run. */
+final class Threads {
+  private static final String ONE_THREAD = "executor with one thread";
+  private static final Data ORDERED = Data.named(ONE_THREAD);
+  private static final Data POOL = Data.named("executor");
+  private static final Data DIRECT = Data.named("direct executor");
+
+  private Threads() {}
+
+  static @Nullable Val create(LibraryCall call) {
+    Val sized = Operands.number(call.argument(call.type().equals("ThreadPoolExecutor") ? 1 : 0), 0) == 1 ? ORDERED : POOL;
+    return switch (call.method()) {
+      case "<init>" -> switch (call.type()) {
+        case "Thread" -> new Worker(call);
+        case "ExecutorCompletionService" -> new Completions(call.argument(0));
+        default -> sized;
+      };
+      case "startVirtualThread" -> new Worker(call).start(call);
+      case "sleep" -> sleep(Operands.number(call.argument(0), 0), call);
+      case "yield", "onSpinWait" -> sleep(0, call);
+      case "newSingleThreadExecutor", "newSingleThreadScheduledExecutor" -> ORDERED;
+      case "newFixedThreadPool", "newScheduledThreadPool", "newCachedThreadPool", "newWorkStealingPool", "newVirtualThreadPerTaskExecutor" -> sized;
+      case "directExecutor", "newDirectExecutorService" -> DIRECT;
+      case "listeningDecorator" -> call.argument(0);
+      default -> null;
+    };
+  }
+
+  static @Nullable Val call(Val receiver, LibraryCall call) {
+    return switch (call.method()) {
+      case "execute", "submit", "submitListenable", "submitCompletable", "schedule", "scheduleAtFixedRate", "scheduleWithFixedDelay" ->
+          startsTask(receiver, call) ? submit(receiver, call.argument(0), call) : null;
+      case "invokeAll" -> {
+        List<Promise> tasks = Operands.elements(call, 0).stream().map(task -> submit(receiver, task, call)).toList();
+        call.host().awaitUntil(() -> tasks.stream().allMatch(Promise::isDone));
+        yield Sequence.list(tasks);
+      }
+      case "awaitTermination", "awaitQuiescence" -> finish(call);
+      case "close" -> isExecutor(receiver, call) ? finish(call) : null;
+      case "isTerminated" -> isExecutor(receiver, call) ? finish(call) : null;
+      case "start" -> startsThread(call) ? new Worker(call).start(call) : null;
+      case "unstarted", "newThread" -> Operands.hasFunction(call) ? new Worker(call) : null;
+      case "sleep" -> sleep(Operands.number(call.argument(0), 0) * millisOf(receiver), call);
+      case "await", "awaitUninterruptibly", "acquire", "acquireUninterruptibly", "join", "take", "awaitAdvance", "arriveAndAwaitAdvance" -> {
+        if (!call.op().type().startsWith("java.util.concurrent.")) {
+          yield null;
+        }
+        call.host().awaitUntil(() -> false);
+        call.host().doubts(call.op());
+        yield Operands.opaque(call);
+      }
+      default -> null;
+    };
+  }
+
+  static boolean isOrdered(Val executor) { return executor.equals(ORDERED); }
+
+  static Promise submit(Val executor, Val task, LibraryCall call) {
+    Supplier<Val> code = () -> call.host().apply(task, List.of(), call.op());
+    return executor.equals(DIRECT) || call.type().equals("SyncTaskExecutor")
+        ? Futures.attempt(code)
+        : call.host().spawn(call.op(), isOrdered(executor) || call.type().equals(ONE_THREAD), code);
+  }
+
+  private static boolean isExecutor(Val receiver, LibraryCall call) {
+    String type = call.type();
+    return receiver.equals(ORDERED) || receiver.equals(POOL) || receiver.equals(DIRECT) || type.equals(ONE_THREAD)
+        || type.contains("Executor") || type.contains("Scheduler") || type.contains("ThreadPool") || type.equals("ForkJoinPool");
+  }
+
+  /** Templates have an {@code execute} too, which runs its function in place. */
+  private static boolean startsTask(Val receiver, LibraryCall call) {
+    return isExecutor(receiver, call)
+        || (call.host().isFunction(call.argument(0)) && (call.op().detaches() || call.type().contains("Pool") || !call.method().equals("execute")));
+  }
+
+  private static boolean startsThread(LibraryCall call) {
+    return call.arguments().isEmpty()
+        ? call.op().callbacks().stream().anyMatch(each -> each.name().equals("run"))
+        : Operands.hasFunction(call) && (call.op().detaches() || call.op().type().startsWith("java.lang.Thread"));
+  }
+
+  private static Val finish(LibraryCall call) {
+    call.host().awaitTasks();
+    return Val.TRUE;
+  }
+
+  private static Val sleep(long millis, LibraryCall call) {
+    call.host().sleeps(millis);
+    return finish(call);
+  }
+
+  private static long millisOf(Val unit) {
+    String name = unit instanceof Literal literal ? String.valueOf(literal.value()) : "";
+    return switch (name.substring(name.lastIndexOf('.') + 1)) {
+      case "MILLISECONDS" -> 1;
+      case "SECONDS" -> 1_000;
+      case "MINUTES" -> 60_000;
+      case "HOURS" -> 3_600_000;
+      default -> 0;
+    };
+  }
+
+  /** A {@code Thread}. */
+  private static final class Worker implements Model {
+    private final LibraryCall creation;
+    private @Nullable Promise running;
+
+    Worker(LibraryCall creation) { this.creation = creation; }
+
+    Val start(LibraryCall call) {
+      Host host = call.host();
+      Val task = creation.arguments().stream().filter(host::isFunction).findFirst()
+          .orElse(creation.arguments().isEmpty() && creation.receiver() != null ? creation.receiver() : creation.argument(0));
+      // The code of an object may have been seen to run at either call.
+      Op.Call seen = call.op().callbacks().isEmpty() ? creation.op() : call.op();
+      running = host.spawn(call.op(), false, () -> host.apply(task, List.of(), seen));
+      return this;
+    }
+
+    @Override
+    public @Nullable Val answer(LibraryCall call) {
+      return switch (call.method()) {
+        case "start" -> start(call);
+        case "join", "isAlive" -> {
+          Promise task = running;
+          // Not Host.await, since the failure of a thread does not reach the one that joins it.
+          call.host().awaitUntil(() -> task == null || task.isDone());
+          yield FALSE;
+        }
+        default -> call.method().startsWith("set") ? NULL : null;
+      };
+    }
+  }
+
+  /** A {@code CompletionService}. */
+  private static final class Completions implements Model {
+    private final Val executor;
+    private final Sequence done = new Sequence(Sequence.Kind.QUEUE, List.of());
+
+    Completions(Val executor) { this.executor = executor; }
+
+    @Override
+    public @Nullable Val answer(LibraryCall call) {
+      if (!call.method().equals("submit")) {
+        return done.answer(call);
+      }
+      Promise task = submit(executor, call.argument(0), call);
+      task.whenDone(() -> done.add(task));
+      return task;
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package dev.eoslint.analyzer.checker.library;
+
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Publisher;
+import dev.eoslint.analyzer.checker.value.Val;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Calls that show unknown data to be a collection, an {@code Optional} or a reactive chain. */
+final class Unknowns {
+  private Unknowns() {}
+
+  static @Nullable Val call(Data data, LibraryCall call) {
+    if (call.op().type().startsWith("org.apache.kafka.streams.kstream")) {
+      return null;
+    } else if (isReactive(call)) {
+      return Chains.call(Signals.just(data), call);
+    }
+    Val answer = data.is(Data.ANSWER) ? ofAnswer(data, call) : null;
+    if (answer != null) {
+      return answer;
+    }
+    boolean optional = call.type().startsWith("Optional");
+    return switch (call.method()) {
+      case "isPresent" -> data;
+      case "isEmpty" -> optional ? data.not() : null;
+      case "get" -> optional ? data : null;
+      case "orElseThrow" -> Optionals.call(data, !data.is(Data.NO), call);
+      case "ifPresent", "ifPresentOrElse", "orElseGet" -> decided(data, call);
+      case "map", "flatMap", "filter" -> {
+        if (!Operands.hasFunction(call)) {
+          yield null;
+        }
+        yield optional || (data.is(Data.ANSWER) && !call.type().endsWith("Stream")) ? decided(data, call) : staged(data, call);
+      }
+      case "forEach", "forEachOrdered", "forEachRemaining" -> {
+        // The function may be that of a map, which takes a key and a value.
+        call.host().elements(data).forEach(each -> call.host().forElement(each, () -> Operands.apply(call, 0, each, each)));
+        yield Val.NULL;
+      }
+      case "stream", "parallelStream" -> call.arguments().isEmpty() ? Sequence.stream(call.host().elements(data)) : null;
+      case "iterator" -> new Cursor(Sequence.list(call.host().elements(data)));
+      case "anyMatch", "allMatch", "noneMatch", "collect", "mapToObj", "mapToLong", "mapToInt" -> Streams.call(call.host().elements(data), call);
+      default -> null;
+    };
+  }
+
+  private static boolean isReactive(LibraryCall call) {
+    return switch (call.type()) {
+      case "Mono", "Flux", "Uni", "Multi" -> true;
+      default -> switch (call.method()) {
+        case "block", "blockLast", "blockFirst", "blockOptional", "onItem", "onErrorResume", "onErrorReturn", "doOnNext", "doOnSuccess",
+            "doOnError", "concatMap", "flatMapMany", "switchIfEmpty", "retryWhen", "subscribeOn", "publishOn", "thenReturn",
+            "replaceWithVoid", "subscribeAsCompletionStage" -> true;
+        default -> false;
+      };
+    };
+  }
+
+  private static @Nullable Val ofAnswer(Data answer, LibraryCall call) {
+    return switch (call.method()) {
+      case "isPresent", "next", "hasNext", "size", "count", "booleanValue", "intValue", "longValue", "getInt", "getLong", "getBoolean",
+          "get", "stream", "findFirst", "findAny", "single", "optional", "list" -> answer;
+      case "isEmpty" -> answer.not();
+      case "orElse" -> isNothing(call.argument(0)) ? answer : decided(answer, call);
+      default -> null;
+    };
+  }
+
+  private static boolean isNothing(Val value) { return value.equals(Val.NULL) || value.equals(Val.FALSE) || Operands.number(value, 1) == 0; }
+
+  private static @Nullable Val decided(Data data, LibraryCall call) { return Optionals.call(data, Operands.holds(call, data), call); }
+
+  /** Without a type it may be a stream, an {@code Optional} or a {@code Mono}, which only data can go on as. */
+  private static @Nullable Val staged(Data data, LibraryCall call) {
+    List<Val> items = call.host().elements(data);
+    if (call.type().endsWith("Stream") || items.size() != 1 || call.method().equals("filter")) {
+      return call.type().endsWith("Stream") || items.size() != 1 ? Streams.call(items, call) : Data.of("filter", data, Operands.apply(call, 0, data));
+    }
+    Val result = Operands.apply(call, 0, data);
+    return result instanceof Publisher || result instanceof Data ? result : Data.of(call.method(), data, result);
+  }
+}

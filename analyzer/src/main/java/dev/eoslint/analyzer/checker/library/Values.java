@@ -1,0 +1,59 @@
+package dev.eoslint.analyzer.checker.library;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.eoslint.analyzer.checker.value.Aggregate;
+import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.Publisher;
+import dev.eoslint.analyzer.checker.value.Thrown;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.checker.value.Val.Rec;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Makes and reads the values of the library models, for the machine. */
+public final class Values {
+  private Values() {}
+
+  public static Aggregate list(List<Val> elements) { return Sequence.list(elements); }
+
+  public static Aggregate map(Map<Val, Val> entries) {
+    Table table = new Table(false);
+    entries.forEach(table::put);
+    return table;
+  }
+
+  /** Returns the content of a modelled map, in its order. */
+  public static Optional<Map<Val, Val>> entries(Val value) {
+    if (!(value instanceof Table table)) {
+      return Optional.empty();
+    }
+    Map<Val, Val> found = new LinkedHashMap<>();
+    table.entries().forEach(entry -> found.put(entry.key(), entry.value()));
+    return Optional.of(found);
+  }
+
+  /** Returns the {@code ConsumerRecords} of a poll. */
+  public static Aggregate polled(List<Rec> records) { return new Batch(List.copyOf(records)); }
+
+  /** Returns the content of an atomic variable. */
+  public static Optional<Cell> flag(Val value) { return value instanceof Cell cell ? Optional.of(cell) : Optional.empty(); }
+
+  /**
+   * Waits for a promise or runs a publisher, and returns its last value; any other value as it is.
+   *
+   * @throws Thrown with the failure itself, not wrapped
+   */
+  @CanIgnoreReturnValue
+  public static Val await(Val value, Host host) {
+    if (value instanceof Promise promise) {
+      host.await(promise);
+      if (promise.failure().isPresent()) {
+        throw new Thrown(promise.failure().get());
+      }
+      return promise.result();
+    }
+    return value instanceof Publisher publisher ? Operands.last(Signals.all(publisher)) : value;
+  }
+}
