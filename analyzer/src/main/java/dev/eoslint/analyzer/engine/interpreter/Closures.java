@@ -68,7 +68,8 @@ final class Closures {
     if (code.isPresent()) {
       return interpreter
           .recorder()
-          .closure(code.get(), arguments.size(), at.frame(), () -> enter(code.get(), arguments, at));
+          .closure(
+              code.get(), arguments.size(), at.frame(), () -> enter(code.get(), arguments, at));
     }
     Optional<Instance> instance = at.state().object(closure, Instance.class);
     return instance

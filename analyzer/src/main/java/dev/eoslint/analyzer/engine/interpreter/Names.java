@@ -31,7 +31,9 @@ final class Names {
             .or(() -> EnclosingInstances.captured(name.identifier(), at))
             .or(() -> staticallyImported(name, at))
             .orElseGet(AbstractValue::opaque);
-    interpreter.recorder().read(name.site(), name.identifier(), null, value, at.state(), at.frame());
+    interpreter
+        .recorder()
+        .read(name.site(), name.identifier(), null, value, at.state(), at.frame());
     return value;
   }
 
@@ -41,7 +43,9 @@ final class Names {
       AbstractValue value =
           staticField(type.get(), select.name(), select.site(), at)
               .orElseGet(AbstractValue::opaque);
-      interpreter.recorder().read(select.site(), select.name(), null, value, at.state(), at.frame());
+      interpreter
+          .recorder()
+          .read(select.site(), select.name(), null, value, at.state(), at.frame());
       return value;
     }
     AbstractValue scope = interpreter.evaluate(select.scope(), at);

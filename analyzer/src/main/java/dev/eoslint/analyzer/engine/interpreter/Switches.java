@@ -62,7 +62,9 @@ final class Switches {
     boolean open = chosen.stream().filter(Optional::isPresent).count() > 1;
     for (int index = 0; index < chosen.size(); index++) {
       Expression.Case each = choice.cases().get(index);
-      interpreter.recorder().condition(each.site(), at.frame(), chosen.get(index).isPresent(), true);
+      interpreter
+          .recorder()
+          .condition(each.site(), at.frame(), chosen.get(index).isPresent(), true);
       List<State> entering = new ArrayList<>();
       chosen.get(index).ifPresent(entering::add);
       falling.ifPresent(entering::add);

@@ -50,7 +50,8 @@ final class Calls {
     List<Op> arguments = session.expressions.lowerAll(call.arguments(), scope);
     boolean endsInArray =
         !arguments.isEmpty() && isArray(call.arguments().get(arguments.size() - 1), scope);
-    Op.Call written = Parts.call(call.site(), typeOf(visit, type), call.name(), receiver, arguments);
+    Op.Call written =
+        Parts.call(call.site(), typeOf(visit, type), call.name(), receiver, arguments);
     return resolved(written, endsInArray, scope);
   }
 
@@ -63,7 +64,11 @@ final class Calls {
 
   private boolean isArray(Expression argument, Scope scope) {
     return argument instanceof Expression.ArrayCreation
-        || session.names.declaredType(argument, scope).filter(type -> type.arrayDepth() > 0).isPresent();
+        || session
+            .names
+            .declaredType(argument, scope)
+            .filter(type -> type.arrayDepth() > 0)
+            .isPresent();
   }
 
   /** Returns what a call comes to: the project's methods that it entered, or a library's. */
@@ -99,7 +104,8 @@ final class Calls {
     }
     parts.add(new Op.Invoke(site, receiver, call.arguments(), call.targets()));
     String type = method.owner().qualifiedName();
-    parts.add(new Op.Call(site, type, "flush", receiver, List.of(), step, List.of(), false, List.of()));
+    parts.add(
+        new Op.Call(site, type, "flush", receiver, List.of(), step, List.of(), false, List.of()));
     return Parts.block(parts);
   }
 
@@ -118,7 +124,9 @@ final class Calls {
         || type.arrayDepth() > 0
         || Libraries.isCollection(type.name())
         || type.simpleName().endsWith("Exception")
-        || type.symbol().filter(each -> each.declaration().kind() == TypeDeclaration.Kind.ENUM).isPresent();
+        || type.symbol()
+            .filter(each -> each.declaration().kind() == TypeDeclaration.Kind.ENUM)
+            .isPresent();
   }
 
   static Stream<MethodSymbol> methods(Visit visit) {
@@ -168,7 +176,9 @@ final class Calls {
   private static boolean isWrittenIn(Op.Call call, Recording.Root code) {
     return call.arguments().stream()
         .anyMatch(
-            each -> each instanceof Op.Function function && function.routine().site().equals(code.site()));
+            each ->
+                each instanceof Op.Function function
+                    && function.routine().site().equals(code.site()));
   }
 
   /** Facts are known under the path of the visit, which may only be close to that of the code. */
@@ -193,7 +203,8 @@ final class Calls {
       return arguments;
     }
     List<Op> all = new ArrayList<>(arguments.subList(0, fixed));
-    all.add(Parts.call(site, Libraries.ARRAY, "of", null, arguments.subList(fixed, arguments.size())));
+    all.add(
+        Parts.call(site, Libraries.ARRAY, "of", null, arguments.subList(fixed, arguments.size())));
     return List.copyOf(all);
   }
 }

@@ -52,8 +52,7 @@ final class Constructors {
   private Op object(TypeSymbol type, Site site, List<Op> arguments, Scope scope) {
     Set<String> types = new LinkedHashSet<>(List.of(type.qualifiedName()));
     types.addAll(type.superTypeNames());
-    boolean captures =
-        type.outer().filter(outer -> isLocal(type.declaration(), outer)).isPresent();
+    boolean captures = type.outer().filter(outer -> isLocal(type.declaration(), outer)).isPresent();
     return new Op.New(
         site,
         List.copyOf(types),
@@ -137,7 +136,8 @@ final class Constructors {
     TypeDeclaration declaration = type.declaration();
     List<Variable> components = declaration.recordComponents();
     for (int index = 0; index < Math.min(components.size(), parameters.size()); index++) {
-      Variable field = declaration.field(components.get(index).name()).orElse(components.get(index));
+      Variable field =
+          declaration.field(components.get(index).name()).orElse(components.get(index));
       parts.add(store(type, field, new Op.Local(parameters.get(index))));
     }
     for (Variable field : declaration.fields()) {

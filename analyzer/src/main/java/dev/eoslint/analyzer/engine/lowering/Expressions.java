@@ -145,7 +145,9 @@ final class Expressions {
     return store(unary.site(), unary.operand(), unary.operator().substring(1), ONE, scope);
   }
 
-  /** Lowers an assignment; {@code operator} combines the operand with the old value, or is empty. */
+  /**
+   * Lowers an assignment; {@code operator} combines the operand with the old value, or is empty.
+   */
   private Op store(Site site, Expression written, String operator, Op operand, Scope scope) {
     Op target = variable(lower(written, scope));
     Op value = operator.isEmpty() ? operand : new Op.Operator(site, operator, target, operand);
@@ -160,7 +162,8 @@ final class Expressions {
         value instanceof Op.Operator sum
             && sum.operator().equals("+")
             && (variable(sum.left()).equals(target) || variable(sum.right()).equals(target));
-    boolean outlives = !(target instanceof Op.Local local) || scope.outliving().contains(local.name());
+    boolean outlives =
+        !(target instanceof Op.Local local) || scope.outliving().contains(local.name());
     return new Op.Assign(site, target, value, adds && outlives);
   }
 

@@ -28,7 +28,8 @@ final class FieldUses {
    * @param member the method or initialiser that holds it
    * @param constructs whether it happens while the object is made, and not in a callback from there
    */
-  record Use(Site site, String action, Optional<Expression> value, Site member, boolean constructs) {}
+  record Use(
+      Site site, String action, Optional<Expression> value, Site member, boolean constructs) {}
 
   private final String name;
   private final List<Use> uses = new ArrayList<>();
@@ -76,7 +77,8 @@ final class FieldUses {
                 expression instanceof Expression.Assignment store && store.operator().equals("=")
                     ? Optional.of(store.value())
                     : Optional.empty();
-            boolean atOnce = constructs && callbacks.stream().noneMatch(each -> each.contains(site));
+            boolean atOnce =
+                constructs && callbacks.stream().noneMatch(each -> each.contains(site));
             uses.add(new Use(site, action(expression), value, body.site(), atOnce));
           }
         };
@@ -100,8 +102,7 @@ final class FieldUses {
     } else if (expression instanceof Expression.MethodReference reference) {
       return reference.name();
     }
-    boolean steps =
-        expression instanceof Expression.Unary unary && unary.operator().length() == 2;
+    boolean steps = expression instanceof Expression.Unary unary && unary.operator().length() == 2;
     return steps || expression instanceof Expression.Assignment ? ASSIGNS : READS;
   }
 

@@ -112,8 +112,10 @@ final class Initials {
         value instanceof Expression.Literal
             || value instanceof Expression.Name
             || value instanceof Expression.Select
-            || (value instanceof Expression.Unary sign && sign.operand() instanceof Expression.Literal);
-    Op lowered = simple ? session.expressions.lower(value, Scope.of(field.owner(), List.of())) : null;
+            || (value instanceof Expression.Unary sign
+                && sign.operand() instanceof Expression.Literal);
+    Op lowered =
+        simple ? session.expressions.lower(value, Scope.of(field.owner(), List.of())) : null;
     return Optional.ofNullable(lowered instanceof Op.Field other ? other.known() : lowered)
         .filter(Op.Constant.class::isInstance);
   }

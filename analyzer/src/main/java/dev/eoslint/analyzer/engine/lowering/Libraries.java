@@ -24,7 +24,8 @@ final class Libraries {
               + " getAndAccumulate increment decrement reset invalidate invalidateAll");
 
   private static final Pattern COLLECTION =
-      Pattern.compile("java\\.util\\.(concurrent\\.)?\\w*(List|Set|Map|Queue|Deque|Collection|Vector|Stack|Hashtable)");
+      Pattern.compile(
+          "java\\.util\\.(concurrent\\.)?\\w*(List|Set|Map|Queue|Deque|Collection|Vector|Stack|Hashtable)");
   private static final Pattern CONCURRENT =
       Pattern.compile(
           "java\\.util\\.concurrent\\.\\w*(Future|Stage|Executor|Service|Pool|Latch|Semaphore|Phaser|Barrier)"
@@ -76,7 +77,8 @@ final class Libraries {
           case "java.lang.Thread" -> Set.of("start", "join", "interrupt").contains(method);
           case "org.apache.kafka.clients.consumer.OffsetAndMetadata" ->
               method.equals(Method.CONSTRUCTOR);
-          default -> CONCURRENT.matcher(call.type()).matches() || CHAINING.matcher(method).matches();
+          default ->
+              CONCURRENT.matcher(call.type()).matches() || CHAINING.matcher(method).matches();
         };
   }
 }

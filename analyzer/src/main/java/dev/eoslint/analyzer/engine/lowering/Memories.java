@@ -46,7 +46,8 @@ final class Memories {
     } else if (op instanceof Op.Assign assign) {
       sites.add(assign.site());
       slotOf(assign.target())
-          .ifPresent(slot -> stores.computeIfAbsent(slot, none -> new ArrayList<>()).add(assign.site()));
+          .ifPresent(
+              slot -> stores.computeIfAbsent(slot, none -> new ArrayList<>()).add(assign.site()));
       slotOf(assign.value()).ifPresent(passedOn::add);
     } else if (op instanceof Op.Call call) {
       sites.add(call.site());
@@ -111,7 +112,8 @@ final class Memories {
   private boolean isAssigned(Slot slot, FieldSymbol field, List<Use> uses) {
     return stores.getOrDefault(slot, List.of()).stream()
         .filter(site -> !site.equals(field.declaration().site()))
-        .anyMatch(site -> uses.stream().noneMatch(use -> use.constructs() && use.site().equals(site)));
+        .anyMatch(
+            site -> uses.stream().noneMatch(use -> use.constructs() && use.site().equals(site)));
   }
 
   /** A private flag that only the program sets is volatile for the program's own threads. */
@@ -121,7 +123,8 @@ final class Memories {
         || outside.stream()
             .filter(use -> !use.constructs())
             .map(Use::action)
-            .anyMatch(action -> action.equals(FieldUses.ASSIGNS) || Libraries.SETTING.contains(action));
+            .anyMatch(
+                action -> action.equals(FieldUses.ASSIGNS) || Libraries.SETTING.contains(action));
   }
 
   private boolean isDrained(JavaType type, List<Use> uses, List<Use> outside) {
@@ -133,7 +136,8 @@ final class Memories {
       return false;
     }
     return name.contains("Blocking")
-        || outside.stream().anyMatch(use -> takes(use) || (empties(use) && isReadBeside(use, outside)));
+        || outside.stream()
+            .anyMatch(use -> takes(use) || (empties(use) && isReadBeside(use, outside)));
   }
 
   private static boolean isReadBeside(Use emptying, List<Use> uses) {

@@ -25,12 +25,18 @@ final class Names {
       Libraries.words("int long short byte Integer Long Short Byte");
   private static final Map<String, Object> JDK_CONSTANTS =
       Map.of(
-          "Boolean.TRUE", true,
-          "Boolean.FALSE", false,
-          "Long.MAX_VALUE", Long.MAX_VALUE,
-          "Long.MIN_VALUE", Long.MIN_VALUE,
-          "Integer.MAX_VALUE", (long) Integer.MAX_VALUE,
-          "Integer.MIN_VALUE", (long) Integer.MIN_VALUE);
+          "Boolean.TRUE",
+          true,
+          "Boolean.FALSE",
+          false,
+          "Long.MAX_VALUE",
+          Long.MAX_VALUE,
+          "Long.MIN_VALUE",
+          Long.MIN_VALUE,
+          "Integer.MAX_VALUE",
+          (long) Integer.MAX_VALUE,
+          "Integer.MIN_VALUE",
+          (long) Integer.MIN_VALUE);
 
   private final Session session;
 
@@ -53,7 +59,10 @@ final class Names {
     for (JavaFile.Import declared : scope.type().file().imports()) {
       if (declared.mayImportMember(name)) {
         JavaType owner = scope.type().named(declared.memberOwner());
-        if (owner.symbol().map(type -> member(type, name, read).isPresent()).orElse(isUpper(name))) {
+        if (owner
+            .symbol()
+            .map(type -> member(type, name, read).isPresent())
+            .orElse(isUpper(name))) {
           return ofType(owner, name, read);
         }
       }
@@ -124,7 +133,9 @@ final class Names {
     if (type.equalsIgnoreCase("boolean")) {
       return Optional.of(new Op.Constant(Boolean.valueOf(text)));
     } else if (WHOLE_NUMBERS.contains(type)) {
-      return Optional.of(text).filter(Scalars::isNumber).map(each -> new Op.Constant(Long.valueOf(each)));
+      return Optional.of(text)
+          .filter(Scalars::isNumber)
+          .map(each -> new Op.Constant(Long.valueOf(each)));
     }
     boolean textual =
         type.equals("String")
@@ -145,8 +156,10 @@ final class Names {
   /** Returns the type that an expression has by the declarations alone. */
   Optional<JavaType> declaredType(Expression expression, Scope scope) {
     if (expression instanceof Expression.Name name) {
-      return scope.locals().getOrDefault(
-          name.identifier(), scope.type().fieldInScope(name.identifier()).map(Names::typeOf));
+      return scope
+          .locals()
+          .getOrDefault(
+              name.identifier(), scope.type().fieldInScope(name.identifier()).map(Names::typeOf));
     } else if (expression instanceof Expression.Select select) {
       return fieldOf(select, scope).map(Names::typeOf);
     } else if (expression instanceof Expression.This self && self.qualifier().isPresent()) {

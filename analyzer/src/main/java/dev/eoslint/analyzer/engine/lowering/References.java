@@ -20,7 +20,8 @@ final class References {
   private static final int MOST_PARAMETERS = 3;
 
   private static final Pattern STATIC =
-      Pattern.compile("valueOf|parse\\w*|of\\w*|from\\w*|just|sum|max|min|isNull|nonNull|is(Not)?Blank");
+      Pattern.compile(
+          "valueOf|parse\\w*|of\\w*|from\\w*|just|sum|max|min|isNull|nonNull|is(Not)?Blank");
 
   private final Session session;
 

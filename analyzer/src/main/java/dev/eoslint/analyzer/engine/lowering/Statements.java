@@ -23,7 +23,8 @@ final class Statements {
     parts.removeIf(Op.NOTHING::equals);
     for (int index = 0; index < parts.size(); index++) {
       if (parts.get(index) instanceof Op.If choice) {
-        parts.set(index, session.branches.followedBy(choice, parts.subList(index + 1, parts.size())));
+        parts.set(
+            index, session.branches.followedBy(choice, parts.subList(index + 1, parts.size())));
       }
     }
     return Parts.block(parts);
@@ -93,7 +94,8 @@ final class Statements {
       variable
           .initialiser()
           .ifPresent(
-              first -> parts.add(new Op.Assign(variable.site(), target, value(first, scope), false)));
+              first ->
+                  parts.add(new Op.Assign(variable.site(), target, value(first, scope), false)));
     }
     return Parts.block(parts);
   }
@@ -116,7 +118,9 @@ final class Statements {
     Op body = labeled(continues, lower(loop.body(), scope));
     Op update =
         Parts.block(
-            loop.updates().stream().map(each -> session.expressions.forEffect(each, scope)).toList());
+            loop.updates().stream()
+                .map(each -> session.expressions.forEffect(each, scope))
+                .toList());
     Branch branch = session.branches.loop(loop, condition, body, update, scope);
     Op rounds =
         labeled(

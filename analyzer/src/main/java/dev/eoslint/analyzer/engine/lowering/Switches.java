@@ -31,7 +31,8 @@ final class Switches {
       Expression.Case each = cases.get(index);
       if (!each.isDefault()) {
         Op arm = arm(index, cases, bodies, label);
-        chain = session.branches.choice(each.site(), test(each, selected, scope), arm, chain, scope);
+        chain =
+            session.branches.choice(each.site(), test(each, selected, scope), arm, chain, scope);
       }
     }
     return new Op.Block(

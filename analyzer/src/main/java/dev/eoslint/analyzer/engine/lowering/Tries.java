@@ -64,7 +64,8 @@ final class Tries {
       closed.add(named.expression());
     }
     Op cleanup =
-        Parts.block(closed.stream().map(each -> close(each, attempt.body().site(), scope)).toList());
+        Parts.block(
+            closed.stream().map(each -> close(each, attempt.body().site(), scope)).toList());
     parts.add(new Op.Try(from(index + 1, attempt, scope), List.of(), cleanup));
     return Parts.block(parts);
   }

@@ -168,9 +168,13 @@ public final class Recorder {
 
   /** Notes that the current call leads to a method that is running already. */
   public void calledAgain(MethodSymbol method, Site site) {
+    Recording log = target.get();
     Visit call = current(site);
-    if (call != null && !call.again.contains(method)) {
+    if (log != null && call != null && !call.again.contains(method)) {
       call.again.add(method);
+      Frame frame = call.frame();
+      int below = frame.entered().size() - 1 - frame.entered().indexOf(method);
+      log.recursive.add(frame.path().subList(0, Math.max(0, frame.path().size() - below)));
     }
   }
 
@@ -200,7 +204,9 @@ public final class Recorder {
     }
   }
 
-  /** Notes what a name that is no local variable gave; {@code owner} is what it is selected from. */
+  /**
+   * Notes what a name that is no local variable gave; {@code owner} is what it is selected from.
+   */
   public void read(
       Site site,
       String name,

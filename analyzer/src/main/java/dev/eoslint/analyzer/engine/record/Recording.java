@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +44,9 @@ public final class Recording {
   final ByPlace<Outcomes> conditions = new ByPlace<>();
   final List<Root> roots = new ArrayList<>();
   final List<Scoped> scoped = new ArrayList<>();
+
+  /** The paths of methods that call themselves. Only their first level was seen. */
+  final Set<List<CallStep>> recursive = new HashSet<>();
 
   /** The innermost call, unless code runs inside of it. */
   @Nullable Visit call;
@@ -106,7 +110,13 @@ public final class Recording {
   public Optional<Boolean> decided(Site condition, List<CallStep> path) {
     return conditions
         .exact(condition, "", path)
-        .filter(seen -> seen.held != seen.failed)
+        .filter(seen -> seen.held != seen.failed && !isInRecursion(path))
         .map(seen -> seen.held);
+  }
+
+  private boolean isInRecursion(List<CallStep> path) {
+    return recursive.stream()
+        .anyMatch(
+            start -> start.size() <= path.size() && start.equals(path.subList(0, start.size())));
   }
 }
