@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes what the interpreter does into the current {@link Recording}, if there is one. */
 public final class Recorder {
-  private Supplier<@Nullable Recording> target = () -> null;
+  private Supplier<? extends @Nullable Recording> target = () -> null;
 
   /** Makes it write to what {@code current} returns at the time of each write. */
   public void into(Supplier<Recording> current) {
-    target = current::get;
+    target = current;
   }
 
   /** Evaluates a call. */
