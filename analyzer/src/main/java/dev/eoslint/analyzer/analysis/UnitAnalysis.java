@@ -148,6 +148,7 @@ final class UnitAnalysis {
                 sessions.stream().flatMap(session -> session.frameworks().stream()).toList()),
             workspace.progress());
 
+    interpreter.recordInto(() -> facts.trace().recording());
     List<MethodSymbol> methods =
         entries.files().stream()
             .filter(own::contains)

@@ -22,6 +22,7 @@ public final class FlowFacts {
 
   private final Set<FlowFact> listeners = new HashSet<>();
   private final List<Observer> observers = new ArrayList<>();
+  private final List<Adviser> advisers = new ArrayList<>();
 
   /** Learns what the code does, in the order of the execution. */
   public interface Observer {
@@ -104,5 +105,13 @@ public final class FlowFacts {
 
   public List<FlowFact> all() {
     return List.copyOf(flows);
+  }
+
+  public void adviseWith(Adviser adviser) {
+    advisers.add(adviser);
+  }
+
+  public List<Adviser> advisers() {
+    return List.copyOf(advisers);
   }
 }

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.Decisions;
+import dev.eoslint.analyzer.engine.record.Recording;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sources;
@@ -35,6 +36,9 @@ public final class Trace {
   private Optional<Delivery> delivery = Optional.empty();
 
   private final Consumer<Step> observer;
+  private final Recording recording = new Recording();
+  private final CallMeanings meanings = new CallMeanings(recording);
+  private final Handling handling = new Handling();
 
   Trace(Consumer<Step> observer) {
     this.observer = observer;
@@ -130,5 +134,18 @@ public final class Trace {
 
   public boolean has(Predicate<Step> filter) {
     return steps(filter).findAny().isPresent();
+  }
+
+  /** Returns the interpreter's log of the execution. */
+  public Recording recording() {
+    return recording;
+  }
+
+  public CallMeanings meanings() {
+    return meanings;
+  }
+
+  public Handling handling() {
+    return handling;
   }
 }

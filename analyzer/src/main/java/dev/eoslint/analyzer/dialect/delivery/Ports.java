@@ -8,14 +8,14 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 
 /** Interfaces of the project whose implementation is not in the sources. */
-final class Ports {
+public final class Ports {
   private Ports() {}
 
   /**
    * Returns whether the call gives data to such an interface and gets nothing back, so that it can
    * only be made for its effect. Annotations and supertypes mean that a library implements it.
    */
-  static boolean isCommand(Invocation call) {
+  public static boolean isCommand(Invocation call) {
     return call
             .type()
             .flatMap(JavaType::symbol)

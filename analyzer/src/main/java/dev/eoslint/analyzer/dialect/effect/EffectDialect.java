@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.dialect.effect;
 
+import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
+import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.reactor.ReactiveSemantics;
 import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.dialect.spi.DialectSession;
@@ -21,9 +23,14 @@ public final class EffectDialect implements Dialect {
   @Override
   public DialectSession open(ModuleContext module) {
     EffectPlacement placement = new EffectPlacement(module.facts());
-    LibrarySemantics effects = EffectSemantics.of(placement, module.project(), catalogue.get());
+    EffectReporter reporter = new EffectReporter(placement);
+    LibrarySemantics effects = EffectSemantics.of(reporter, module.project(), catalogue.get());
     // A reactive client sends its request on subscription, which only Reactor's semantics see.
-    List<LibrarySemantics> semantics = List.of(new ReactiveSemantics(effects), effects);
+    List<LibrarySemantics> semantics =
+        List.of(
+            new ReactiveSemantics(effects),
+            effects,
+            new StoreLog(module.facts(), reporter.ledger()));
     return new DialectSession() {
       @Override
       public List<LibrarySemantics> semantics() {

@@ -27,7 +27,10 @@ final class EffectSemantics {
   private EffectSemantics() {}
 
   static LibrarySemantics of(EffectSink sink, JavaProject project, Catalogue catalogue) {
-    EffectReporter reporter = new EffectReporter(sink);
+    return of(new EffectReporter(sink), project, catalogue);
+  }
+
+  static LibrarySemantics of(EffectReporter reporter, JavaProject project, Catalogue catalogue) {
     RequestInterceptors interceptors = new RequestInterceptors(project, catalogue);
     StatementExecutions executions = new StatementExecutions(reporter);
     MapperFiles files = new MapperFiles(project);

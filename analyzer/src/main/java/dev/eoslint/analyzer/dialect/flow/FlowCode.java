@@ -22,6 +22,7 @@ final class FlowCode {
   private final FlowFact flow;
   private final Journal journal;
   private final Optional<PollLoop> loop;
+  private final List<Site> stated;
   private final List<Event> events = new ArrayList<>();
   private final Set<Integer> detached = new HashSet<>();
 
@@ -29,6 +30,7 @@ final class FlowCode {
     this.flow = flow;
     this.journal = journal;
     this.loop = loop;
+    this.stated = flow.outputs().stream().map(FlowFact.Output::site).toList();
   }
 
   void add(Event event, boolean onOtherThread) {
@@ -109,5 +111,10 @@ final class FlowCode {
         : Syntax.declaredAround(event.site(), event.frame().type())
             .map(method -> method.declaration().site())
             .orElse(event.site());
+  }
+
+  /** Returns whether a dialect has stated the output of {@code send} itself. */
+  boolean isStated(Site send) {
+    return stated.contains(send);
   }
 }

@@ -45,15 +45,17 @@ public final class FlowDialect implements Dialect {
     FlowSemantics semantics =
         new FlowSemantics(
             journals, new ClientCalls(facts), new UnseenCalls(harmless.get(), catalogue.get()));
+    RetryProxies retries = new RetryProxies();
+    facts.flows().adviseWith(retries);
     return new DialectSession() {
       @Override
       public List<LibrarySemantics> semantics() {
-        return List.of(semantics);
+        return List.of(semantics, retries);
       }
 
       @Override
       public List<FrameworkModel> frameworks() {
-        return List.of(semantics);
+        return List.of(semantics, retries);
       }
 
       @Override

@@ -34,6 +34,7 @@ record FlowSemantics(Journals journals, ClientCalls clients, UnseenCalls unseen)
   public void observe(Invocation call) {
     Journal journal = journals.current();
     journal.standsAt(call.frame());
+    journal.calls().add(call);
     clients.describe(call).forEach(what -> journal.add(what, call.site(), call.frame()));
     if (WAITS.contains(call.method()) && call.arguments().size() != 1) {
       call.receiver()

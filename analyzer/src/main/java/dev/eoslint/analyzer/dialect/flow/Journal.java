@@ -18,6 +18,8 @@ import java.util.Set;
 final class Journal {
 
   private final Trace trace;
+  private final Journals all;
+  private final LibraryCalls calls = new LibraryCalls();
   private final List<Event> events = new ArrayList<>();
   private final Set<Visit> visited = new HashSet<>();
   private final Set<Site> dropped = new HashSet<>();
@@ -33,8 +35,9 @@ final class Journal {
 
   private record Visit(Event.What what, Site site, List<CallStep> path, int detachments) {}
 
-  Journal(Trace trace) {
+  Journal(Trace trace, Journals all) {
     this.trace = trace;
+    this.all = all;
   }
 
   /** Notes where a library call is made, which may start code on another thread. */
@@ -114,5 +117,14 @@ final class Journal {
 
   boolean isHandedOut(Step send) {
     return returnedSends.contains(send.site()) || returnedSources.contains(send.id());
+  }
+
+  LibraryCalls calls() {
+    return calls;
+  }
+
+  /** Returns the journals of all executions of the unit. */
+  Journals all() {
+    return all;
   }
 }

@@ -121,4 +121,11 @@ public record AnnotationValue(Expression expression, TypeSymbol scope) {
         ? Optional.of(name.identifier())
         : Optional.empty();
   }
+
+  /** Returns the qualified name of the class, if it is a class literal. */
+  public Optional<String> className() {
+    return expression instanceof Expression.ClassLiteral literal
+        ? Optional.of(scope.resolve(literal.type()).name())
+        : Optional.empty();
+  }
 }

@@ -102,6 +102,7 @@ final class EmitterSemantics implements LibrarySemantics, LazyCalls {
               } else if (MessageSemantics.carriesAcknowledgment(
                   call.arguments().get(0), call.state())) {
                 run.sendsMessageOn(send);
+                facts.trace().meanings().manages(call.site());
               }
             });
     return outcome;

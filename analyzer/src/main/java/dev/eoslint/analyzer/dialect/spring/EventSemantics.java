@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.spring;
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
+import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
@@ -90,7 +91,12 @@ final class EventSemantics implements LibrarySemantics {
     List<Subscription> found = new ArrayList<>();
     for (TypeSymbol type : beans.typesMentioning("EventListener")) {
       for (MethodSymbol method : MergedAnnotations.methodsOf(type)) {
-        MergedAnnotations.on(method, ANNOTATION)
+        Stream.concat(
+                MergedAnnotations.on(method, ANNOTATION).stream(),
+                MergedAnnotations.on(method, MethodProxies.EVENT_LISTENER).stream()
+                    .filter(
+                        listener ->
+                            !ProxyAnnotations.constant(listener, "phase").equals("AFTER_ROLLBACK")))
             .forEach(
                 annotation ->
                     found.addAll(subscriptions(method, annotation.elements("value", "classes"))));

@@ -29,7 +29,7 @@ import java.util.Set;
  * no private or static method and no call on {@code this}.
  */
 final class MethodProxies implements FrameworkModel {
-  private static final String EVENT_LISTENER =
+  static final String EVENT_LISTENER =
       "org.springframework.transaction.event.TransactionalEventListener";
 
   private final KafkaManagers managers;
@@ -52,6 +52,7 @@ final class MethodProxies implements FrameworkModel {
   MethodProxies(KafkaManagers managers, FactCollector facts) {
     this.managers = managers;
     this.facts = facts;
+    facts.flows().adviseWith(new ProxyAdvice(managers));
   }
 
   @Override
@@ -80,7 +81,7 @@ final class MethodProxies implements FrameworkModel {
   }
 
   /** With {@code AdviceMode.ASPECTJ}, the advice is woven into the method itself. */
-  private static boolean isIntercepted(MethodSymbol method, Frame frame) {
+  static boolean isIntercepted(MethodSymbol method, Frame frame) {
     return !CallStack.isSelfInvocation(frame)
         || !method.owner().project().filesContaining("ASPECTJ").isEmpty();
   }

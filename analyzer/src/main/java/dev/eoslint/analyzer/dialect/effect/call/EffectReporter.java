@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.dialect.effect.guard.GuardLedger;
 import dev.eoslint.analyzer.dialect.effect.guard.GuardedSends;
+import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -80,6 +81,9 @@ public final class EffectReporter {
 
   /** Says that {@code invocation} changes what checks of a store will find. */
   public void writes(Write write, String call, Invocation invocation) {
+    if (write.kind() != Write.Kind.COLUMN) {
+      StoreLog.writes(write, invocation);
+    }
     ledger.add(write, call, sink.kafkaTransactions(invocation), invocation);
   }
 
@@ -112,5 +116,9 @@ public final class EffectReporter {
   /** Returns {@code Type.method} as the source calls it. */
   public static String callOf(Invocation invocation) {
     return invocation.type().map(type -> type.simpleName() + ".").orElse("") + invocation.method();
+  }
+
+  public GuardLedger ledger() {
+    return ledger;
   }
 }

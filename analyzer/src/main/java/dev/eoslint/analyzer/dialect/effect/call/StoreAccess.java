@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Computed;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -35,6 +36,9 @@ public final class StoreAccess {
   /** Says that the result shows what the store holds. */
   public void checks(Check.Kind kind) {
     Check check = Check.of(kind, outcome.call(), store(), invocation);
+    if (draft.name().isPresent()) {
+      StoreLog.checks(check, outcome.result(), invocation);
+    }
     // A client that is bound to a key takes only the value, which may well be random.
     outcome.returns(
         draft.name().isPresent()

@@ -37,6 +37,14 @@ public final class Checks {
    * Labels the result of a call whose first argument is the key, unless a retry has another key.
    */
   public static AbstractValue resultOf(Check check, AbstractValue result, Invocation invocation) {
+    if (invocation.argument(0).flatMap(Randomness::of).isEmpty()) {
+      StoreLog.checks(check, result, invocation);
+    }
+    return labelled(check, result, invocation);
+  }
+
+  /** As {@link #resultOf}, for an outcome that is not the result of the call. */
+  static AbstractValue labelled(Check check, AbstractValue result, Invocation invocation) {
     return invocation.argument(0).flatMap(Randomness::of).isPresent()
         ? result
         : resultOf(check, result, invocation.state());

@@ -52,7 +52,7 @@ public final class DuplicateKeys {
    * therefore not guarded.
    */
   static void branch(Check claim, Invocation insert) {
-    AbstractValue inserted = Checks.resultOf(claim, AbstractValue.opaque(), insert);
+    AbstractValue inserted = Checks.labelled(claim, AbstractValue.opaque(), insert);
     State rejected = insert.state().fork();
     insert.engine().decided(insert.site(), inserted, false, rejected);
     insert.engine().raise(new Engine.Raised(caught(insert).orElseThrow(), true, rejected));

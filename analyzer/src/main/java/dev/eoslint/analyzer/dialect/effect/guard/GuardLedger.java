@@ -30,6 +30,7 @@ public final class GuardLedger {
 
   private final Map<Check, Set<Entry>> writesAfter = new HashMap<>();
   private final Set<Store> written = new HashSet<>();
+  private final Set<Guard> taken = new HashSet<>();
   private final Map<UnitOfWork, IdempotencyEvidence> rolledBackBy = new HashMap<>();
 
   /** Records a write, which {@code call} names for messages. */
@@ -42,6 +43,7 @@ public final class GuardLedger {
     }
     Entry entry = new Entry(write, Position.of(invocation, kafkaTransactions));
     written.add(write.store());
+    taken.addAll(entry.position.guards());
     for (Check check : Checks.made(state)) {
       if (write.affects(check)) {
         writesAfter.computeIfAbsent(check, key -> new LinkedHashSet<>()).add(entry);
@@ -87,6 +89,7 @@ public final class GuardLedger {
   /** Returns what keeps a retry from repeating {@code effect}, and what only seems to. */
   public Supplier<List<IdempotencyEvidence>> evidence(FailureDomain domain, Invocation effect) {
     List<Guard> guards = Checks.guardsOf(effect);
+    taken.addAll(guards);
     List<IdempotencyEvidence> barriers =
         Typestates.all(Barrier.class, effect.state()).map(Barrier::evidence).toList();
     Optional<UnitOfWork> unit =
@@ -135,5 +138,14 @@ public final class GuardLedger {
 
   Set<Entry> writesAfter(Check check) {
     return writesAfter.getOrDefault(check, Set.of());
+  }
+
+  /** Returns whether a branch on what {@code check} has read stops a retry. */
+  boolean guards(Check check) {
+    List<Guard> branches =
+        taken.stream().filter(guard -> guard.check().readsSameRowAs(check)).toList();
+    return branches.isEmpty()
+        ? stopsRetry(new Guard(check, check.site(), true, Optional.empty()))
+        : branches.stream().anyMatch(this::stopsRetry);
   }
 }

@@ -47,7 +47,7 @@ public record Store(Optional<FailureDomain> domain, List<String> names) {
     return names.stream().anyMatch(IdempotencyNames::isInbox);
   }
 
-  private static String normalised(String name) {
+  static String normalised(String name) {
     return NOISE.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
   }
 }

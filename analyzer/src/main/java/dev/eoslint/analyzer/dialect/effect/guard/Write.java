@@ -1,13 +1,23 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A write to a store, as far as it can change the result of a later check.
  *
  * @param constant the new value of {@code column}, if it is a constant
+ * @param assigned the columns that an UPDATE statement sets; empty for other writes
  */
-public record Write(Store store, Kind kind, Optional<String> column, Optional<String> constant) {
+public record Write(
+    Store store,
+    Kind kind,
+    Optional<String> column,
+    Optional<String> constant,
+    Set<String> assigned) {
+  public Write(Store store, Kind kind, Optional<String> column, Optional<String> constant) {
+    this(store, kind, column, constant, Set.of());
+  }
 
   /** What is written. */
   public enum Kind {
@@ -27,6 +37,7 @@ public record Write(Store store, Kind kind, Optional<String> column, Optional<St
 
   boolean affects(Check check) {
     return store.mayBe(check.store())
+        && reaches(check)
         && (kind != Kind.COLUMN
             || column.equals(check.column())
             || check.kind() == Check.Kind.STATE_LOOKUP);
@@ -54,5 +65,16 @@ public record Write(Store store, Kind kind, Optional<String> column, Optional<St
         .constant()
         .flatMap(compared -> guard.found().map(equal -> equal != compared.equals(value)))
         .orElse(value.equals("true") || value.equals("false"));
+  }
+
+  /** An update makes no row appear, so a lookup by key only sees the columns that it sets. */
+  private boolean reaches(Check check) {
+    return assigned.isEmpty()
+        || check.kind() != Check.Kind.LOOKUP
+        || check
+            .column()
+            .map(Store::normalised)
+            .filter(read -> assigned.stream().map(Store::normalised).anyMatch(read::equals))
+            .isPresent();
   }
 }

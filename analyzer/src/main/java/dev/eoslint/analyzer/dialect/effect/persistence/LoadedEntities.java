@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Computed;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.Typestates;
 import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
@@ -139,6 +140,9 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   }
 
   private void written(Check column, Invocation assignment) {
+    if (isDirtyChecked(assignment)) {
+      StoreLog.writes(Write.of(column.store(), Write.Kind.COLUMN), atCaller(assignment));
+    }
     if (!accumulates(column, assignment.arguments().get(0), assignment.state())) {
       reporter.writes(
           new Write(
@@ -151,11 +155,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
       return;
     }
     Typestates.add(new Modified(column), assignment.state());
-    TypeSymbol entity = assignment.type().flatMap(JavaType::symbol).orElseThrow();
-    boolean dirtyChecked =
-        entity.declaration().annotation("Entity").isPresent()
-            && UnitOfWork.around(assignment.frame()).isPresent();
-    if (dirtyChecked) {
+    if (isDirtyChecked(assignment)) {
       reporter.happensUnless(
           () -> savedExplicitly.contains(column),
           EffectKind.SQL,
@@ -262,5 +262,14 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
                     .flatMap(JavaType::symbol)
                     .filter(mappings::isEntity)
                     .isPresent());
+  }
+
+  private static boolean isDirtyChecked(Invocation assignment) {
+    return assignment
+            .type()
+            .flatMap(JavaType::symbol)
+            .flatMap(entity -> entity.declaration().annotation("Entity"))
+            .isPresent()
+        && UnitOfWork.around(assignment.frame()).isPresent();
   }
 }

@@ -106,7 +106,13 @@ final class SqlJudgement {
                     Checks.resultOf(Check.of(kind, call, store, invocation), result, invocation))
             .orElse(result);
     writeKind(invocation)
-        .ifPresent(kind -> reporter.writes(Write.of(store, kind), call, invocation));
+        .ifPresent(
+            kind ->
+                reporter.writes(
+                    new Write(
+                        store, kind, Optional.empty(), Optional.empty(), shape.updatedColumns()),
+                    call,
+                    invocation));
     return count;
   }
 
@@ -119,7 +125,8 @@ final class SqlJudgement {
     boolean conditional =
         statement.guard().isPresent()
             || shape.deletes()
-            || IdempotencyNames.isState(shape.condition());
+            || (IdempotencyNames.isState(shape.condition())
+                && statement.repetition() != Repetition.ADDS_ANOTHER_EFFECT);
     return conditional ? Optional.of(Check.Kind.UNTRACKED) : Optional.empty();
   }
 

@@ -1,9 +1,11 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The outline of an SQL statement, read from its tokens in any dialect. */
@@ -45,6 +47,19 @@ public final class StatementShape {
 
   public boolean assigns(String column) {
     return updates() && Collections.indexOfSubList(head(), List.of(column, "=")) >= 0;
+  }
+
+  /** Returns the columns that an {@code UPDATE} sets; none for another statement. */
+  public Set<String> updatedColumns() {
+    List<String> head = words.indexOf("update") == 0 ? head() : List.of();
+    Set<String> columns = new HashSet<>();
+    for (int index = 1; index < head.size(); index++) {
+      if (head.get(index).equals("=")) {
+        String name = head.get(index - 1);
+        columns.add(name.substring(name.lastIndexOf('.') + 1));
+      }
+    }
+    return columns;
   }
 
   public boolean readsSeveralTables() {

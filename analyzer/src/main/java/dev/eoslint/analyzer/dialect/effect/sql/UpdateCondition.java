@@ -26,6 +26,7 @@ final class UpdateCondition {
           "(^|_)(version|revision|offset|sequence|seq|status|state|processed|handled|applied|epoch"
               + "|etag|generation|position)($|_)|^last_.*|.*(Version|Offset|Status|State)$");
 
+  private static final Pattern REVISION = Pattern.compile("(?i)version|revision");
   private static final String ABSENCE = "NOT EXISTS";
 
   private UpdateCondition() {}
@@ -68,7 +69,8 @@ final class UpdateCondition {
             column ->
                 Columns.name(column).equals(accumulated)
                     ? condition instanceof EqualsTo
-                    : assigned.contains(Columns.name(column)) || isState(column))
+                    : assigned.contains(Columns.name(column))
+                        || (isState(column) && !isRevision(column)))
         .map(Columns::name)
         .findFirst();
   }
@@ -103,5 +105,10 @@ final class UpdateCondition {
   private static boolean isState(Column column) {
     return STATE.matcher(Columns.name(column)).find()
         || STATE.matcher(column.getUnquotedName()).find();
+  }
+
+  /** Another statement may move a status on, but a revision is stored by the one that tests it. */
+  private static boolean isRevision(Column column) {
+    return REVISION.matcher(Columns.name(column)).find();
   }
 }

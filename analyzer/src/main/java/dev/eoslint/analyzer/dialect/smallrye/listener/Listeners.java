@@ -115,6 +115,8 @@ public final class Listeners {
     interpreter.runRoot(signature.method(), List.of(pipeline, run));
     // Only the run shows whether the listener commits in a transaction, or rejects records.
     facts.trace().deliveredBy(delivery(run));
+    facts.trace().handling().awaitsResult(run.awaitsResult());
+    facts.trace().handling().retries(false);
     new StrategyHazards(run, channels).find().forEach(facts::addHazard);
     new ListenerClaims(run, flow).state();
     if (!first || signature.mediator().outputs().stream().anyMatch(this::staysInside)) {

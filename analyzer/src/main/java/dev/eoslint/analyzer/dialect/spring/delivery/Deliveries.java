@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
+import dev.eoslint.analyzer.facts.Handling;
 import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.ir.Expression;
@@ -76,7 +77,17 @@ public final class Deliveries {
             handlers.described(),
             container.batchElement(),
             SpringWording.LISTENER);
+    Optional<Handling.Recoverer> recoverer =
+        handlers
+            .object()
+            .flatMap(
+                handler ->
+                    ProjectHandlers.recoverer(handler, handlers.unbounded(), facts.trace(), at));
     facts.startExecution(Optional.empty());
+    Handling handling = facts.trace().handling();
+    handling.batch(container.batches());
+    recoverer.ifPresent(handling::recoveredBy);
+    handlers.backOff().filter(BackOffs::neverRetries).ifPresent(backOff -> handling.retries(false));
     facts.trace().deliveredBy(delivery);
     FlowFact flow =
         facts

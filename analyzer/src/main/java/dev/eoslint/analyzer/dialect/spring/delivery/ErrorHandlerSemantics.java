@@ -40,10 +40,11 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
   public static final String AFTER_ROLLBACK = "after-rollback processor";
 
   private static final String MEANS = "means";
-  private static final String BOUNDED = "bounded";
+  static final String BOUNDED = "bounded";
   private static final String LISTENER = SpringTypes.KAFKA + "listener.";
   private static final String PROCESSOR = LISTENER + "DefaultAfterRollbackProcessor";
-  private static final Set<String> RETRYING =
+  private static final String STOPPING = LISTENER + "CommonContainerStoppingErrorHandler";
+  static final Set<String> RETRYING =
       Set.of(PROCESSOR, LISTENER + "DefaultErrorHandler", LISTENER + "SeekToCurrentErrorHandler");
   private static final Set<String> LOGGING =
       Set.of(LISTENER + "CommonLoggingErrorHandler", LISTENER + "LoggingErrorHandler");
@@ -51,7 +52,7 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
   private static final String EXPONENTIAL = "org.springframework.util.backoff.ExponentialBackOff";
   private static final Set<String> BACK_OFFS =
       Set.of(FIXED, EXPONENTIAL, SpringTypes.KAFKA + "support.ExponentialBackOffWithMaxRetries");
-  private static final Set<String> CALLBACKS =
+  static final Set<String> CALLBACKS =
       Set.of(
           "accept",
           "handle",
@@ -67,7 +68,10 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
   }
 
   private static boolean isCreated(String name) {
-    return RETRYING.contains(name) || LOGGING.contains(name) || BACK_OFFS.contains(name);
+    return name.equals(STOPPING)
+        || RETRYING.contains(name)
+        || LOGGING.contains(name)
+        || BACK_OFFS.contains(name);
   }
 
   @Override
@@ -98,7 +102,10 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
       return Optional.empty();
     }
     Map<String, AbstractValue> attributes = new HashMap<>();
-    if (!BACK_OFFS.contains(type)) {
+    if (type.equals(STOPPING)) {
+      attributes.put(BackOffs.ENDLESS, AbstractValue.opaque());
+    } else if (!BACK_OFFS.contains(type)) {
+      BackOffs.givenTo(call).ifPresent(backOff -> attributes.putAll(backOff.attributes()));
       Optional<Means> means =
           LOGGING.contains(type) ? Optional.of(Means.LOGGING_HANDLER) : afterRetries(call);
       means.ifPresent(
@@ -113,8 +120,11 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
                           call.state(),
                           call.frame(),
                           Engine.Timing.ELSEWHERE));
-    } else if (isBounded(call)) {
-      attributes.put(BOUNDED, AbstractValue.opaque());
+    } else {
+      attributes.putAll(BackOffs.attributes(call));
+      if (isBounded(call)) {
+        attributes.put(BOUNDED, AbstractValue.opaque());
+      }
     }
     return Optional.of(
         call.state()
@@ -158,7 +168,13 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
                     onlyLogs(recoverer, state).isPresent()
                         ? Means.LOGGING_RECOVERER
                         : Means.RECOVERER)
-            .orElse(Means.NO_RECOVERER));
+            .orElse(
+                BackOffs.givenTo(creation)
+                        .map(BackOffs::of)
+                        .filter(BackOffs::neverRetries)
+                        .isPresent()
+                    ? Means.LOGGING_HANDLER
+                    : Means.NO_RECOVERER));
   }
 
   /** Returns what {@code handler} does with a failed record, if it is known to move on. */
@@ -182,11 +198,13 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
                     .map(site -> new Delivery.ErrorHandler(site, Means.LOGGING_HANDLER, false)));
   }
 
-  /** Returns where {@code handler} is created, if it is a retrying handler of the framework. */
+  /**
+   * Returns where {@code handler} is created, if it is one of the framework that retries or stops.
+   */
   static Optional<Site> retrying(AbstractValue handler, State state) {
     return state
         .object(handler, LibraryObject.class)
-        .filter(object -> RETRYING.contains(object.type().name()))
+        .filter(object -> RETRYING.contains(object.type().name()) || object.type().is(STOPPING))
         .flatMap(LibraryObject::creation);
   }
 

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
 import dev.eoslint.analyzer.model.Site;
@@ -27,6 +28,7 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
               "CommonErrorHandler",
               "DefaultErrorHandler",
               "CommonLoggingErrorHandler",
+              "CommonContainerStoppingErrorHandler",
               "ErrorHandler",
               "SeekToCurrentErrorHandler")
           .map(name -> SpringTypes.KAFKA + "listener." + name)
@@ -41,8 +43,15 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
    * @param described the handler, if it is known to move on after a failure
    * @param unbounded a retrying handler of the framework whose back-off may never end
    * @param any whether there is a handler at all
+   * @param object the handler, if it is known
+   * @param backOff how a handler of the framework retries
    */
-  record Found(Optional<Delivery.ErrorHandler> described, Optional<Site> unbounded, boolean any) {}
+  record Found(
+      Optional<Delivery.ErrorHandler> described,
+      Optional<Site> unbounded,
+      boolean any,
+      Optional<AbstractValue> object,
+      Optional<BackOffs> backOff) {}
 
   Found find(ListenerContainer container, Execution at) {
     Optional<AnnotationValue> own = container.annotation().member("errorHandler");
@@ -63,7 +72,9 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
       return new Found(
           retryTopics.map(site -> new Delivery.ErrorHandler(site, Means.RETRY_TOPIC, false)),
           Optional.empty(),
-          true);
+          true,
+          Optional.empty(),
+          Optional.empty());
     }
     Optional<AbstractValue> handler =
         at.attribute(container.factory(), ErrorHandlerSemantics.HANDLER)
@@ -81,11 +92,17 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
             .anyMatch(type -> !beans.components(type).isEmpty());
   }
 
-  private static Found found(Optional<AbstractValue> handler, boolean any, Execution at) {
+  private static Found found(Optional<AbstractValue> written, boolean any, Execution at) {
+    Optional<AbstractValue> handler =
+        written.map(own -> ProjectHandlers.inherited(own, at).orElse(own));
     return new Found(
         handler.flatMap(known -> ErrorHandlerSemantics.describe(known, at.state())),
         handler.flatMap(known -> ErrorHandlerSemantics.retrying(known, at.state())),
-        any);
+        any,
+        handler,
+        handler
+            .flatMap(known -> at.state().object(known, HeapObject.LibraryObject.class))
+            .map(BackOffs::of));
   }
 
   private Optional<AbstractValue> afterRollback(ListenerContainer container, Execution at) {
@@ -99,7 +116,11 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
 
   private Optional<AbstractValue> bean(Execution at) {
     List<SpringBeans.Bean> methods = beans.ofType(TYPES);
-    List<TypeSymbol> components = beans.components("CommonErrorHandler");
+    List<TypeSymbol> components =
+        Stream.of("CommonErrorHandler", "DefaultErrorHandler")
+            .flatMap(type -> beans.components(type).stream())
+            .distinct()
+            .toList();
     return methods.isEmpty() && components.size() == 1
         ? Optional.of(at.engine().singleton(components.get(0), at.state(), at.frame()))
         : create(methods, at);

@@ -121,8 +121,14 @@ public final class ListenerFlows implements LibrarySemantics {
           Grounds.assumed(
               entry, "No aspect skips a call of the listener, repeats it or ends its failure."));
     }
-    if (handlers.described().isPresent()) {
-      state(flow, handlers.described().get());
+    if (handlers.unbounded().isPresent()
+        && handlers.backOff().filter(BackOffs::endless).isPresent()) {
+      flow.state(
+          Claim.Failure.REDELIVERED,
+          handlers.unbounded().get(),
+          "The error handler never moves past a failed record.");
+    } else if (handlers.described().isPresent()) {
+      state(flow, handlers.described().get(), handlers.backOff());
     } else if (handlers.unbounded().isPresent()) {
       flow.state(
           Claim.Failure.RETRIED_THEN_SKIPPED,
@@ -143,7 +149,8 @@ public final class ListenerFlows implements LibrarySemantics {
     }
   }
 
-  private static void state(FlowFact flow, Delivery.ErrorHandler handler) {
+  private static void state(
+      FlowFact flow, Delivery.ErrorHandler handler, Optional<BackOffs> backOff) {
     Site site = handler.site();
     switch (handler.means()) {
       case RECOVERER ->
@@ -158,7 +165,8 @@ public final class ListenerFlows implements LibrarySemantics {
           flow.state(
               Claim.Failure.RETRIED_THEN_SKIPPED,
               site,
-              "The error handler retries a failed record, then logs and skips it.");
+              backOff.map(BackOffs::describe).orElse("The error handler retries a failed record")
+                  + ", then logs and skips it.");
       default ->
           flow.state(Claim.Failure.SKIPPED, site, "The error handler only logs a failed record.");
     }

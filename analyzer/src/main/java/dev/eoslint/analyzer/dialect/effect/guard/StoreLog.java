@@ -1,0 +1,111 @@
+package dev.eoslint.analyzer.dialect.effect.guard;
+
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.facts.CallMeanings;
+import dev.eoslint.analyzer.facts.CallMeanings.Place;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.model.FailureDomain;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Tells the crash checker which calls check and write which stores. It answers no call. */
+public final class StoreLog implements LibrarySemantics {
+  private static final Pattern SCALAR_CALL =
+      Pattern.compile(
+          "(exists|count|has|is|contains|update|execute(Large)?Update|setIfAbsent|setnx|sadd|sismember|add|insert|delete).*");
+  private static final Set<String> SCALAR_TYPES = Set.of("boolean", "Boolean", "int", "long");
+
+  private final FactCollector facts;
+  private final GuardLedger ledger;
+  private final Set<Store> stores = new HashSet<>();
+
+  public StoreLog(FactCollector facts, GuardLedger ledger) {
+    this.facts = facts;
+    this.ledger = ledger;
+  }
+
+  @Override
+  public Optional<AbstractValue> call(Invocation invocation) {
+    return Optional.empty();
+  }
+
+  /** Says that {@code result} of {@code call} answers {@code check}. */
+  public static void checks(Check check, AbstractValue result, Invocation call) {
+    // Nothing is known of an external inbox, so nothing can be said against it.
+    if (check.kind() != Check.Kind.UNTRACKED || check.store().domain().isPresent()) {
+      call.engine().semantics(StoreLog.class).forEach(log -> log.add(check, result, call));
+    }
+  }
+
+  /** Says that {@code call} changes a store. */
+  public static void writes(Write write, Invocation call) {
+    call.engine().semantics(StoreLog.class).forEach(log -> log.add(write, call));
+  }
+
+  private void add(Check check, AbstractValue result, Invocation call) {
+    stores.add(check.store());
+    boolean scalar =
+        SCALAR_CALL.matcher(call.method()).matches()
+            || result
+                .typeIfOpaque()
+                .filter(type -> SCALAR_TYPES.contains(type.simpleName()))
+                .isPresent();
+    CallMeanings meanings = facts.trace().meanings();
+    meanings.happens(call.site(), call.frame());
+    meanings.checks(
+        Place.of(call.site(), call.frame()),
+        () ->
+            new Step.Check(
+                nameOf(check.store()),
+                check.kind() == Check.Kind.CLAIM || check.kind() == Check.Kind.UNTRACKED,
+                check.kind() == Check.Kind.STATE_LOOKUP,
+                scalar,
+                check.column().orElse(""),
+                ledger.guards(check)));
+  }
+
+  private void add(Write write, Invocation call) {
+    Store store = write.store();
+    stores.add(store);
+    Step.Change change =
+        switch (write.kind()) {
+          case DELETE -> Step.Change.DELETE;
+          case COLUMN -> Step.Change.PUT;
+          case ROW -> write.assigned().isEmpty() ? Step.Change.PUT : Step.Change.UPDATE;
+          case UNIQUE_ROW ->
+              write.assigned().isEmpty() ? Step.Change.INSERT_UNIQUE : Step.Change.UPDATE;
+        };
+    facts
+        .trace()
+        .meanings()
+        .writes(Place.of(call.site(), call.frame()), () -> new Step.Write(nameOf(store), change));
+  }
+
+  /** An entity links its class to its table, so names are followed until none is new. */
+  private String nameOf(Store store) {
+    Set<Store> same = new HashSet<>(Set.of(store));
+    for (boolean grown = true; grown; ) {
+      grown =
+          same.addAll(
+              stores.stream()
+                  .filter(
+                      other ->
+                          other.domain().equals(store.domain())
+                              && same.stream().anyMatch(other::is))
+                  .toList());
+    }
+    return store.domain().map(FailureDomain::name).orElse("")
+        + ":"
+        + same.stream()
+            .flatMap(each -> each.names().stream())
+            .map(Store::normalised)
+            .sorted()
+            .findFirst()
+            .orElse("");
+  }
+}

@@ -1,0 +1,157 @@
+package dev.eoslint.analyzer.dialect.flow;
+
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.checker.program.Step.Change;
+import dev.eoslint.analyzer.checker.program.Step.Repetition;
+import dev.eoslint.analyzer.dialect.flow.LibraryCalls.Call;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.facts.CallMeanings;
+import dev.eoslint.analyzer.facts.CallMeanings.Place;
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.EffectKind;
+import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Describes the calls that read or change a system outside Kafka. */
+final class Accesses {
+  private static final Pattern VERB = Pattern.compile("(post|put|patch|delete)(For.*)?");
+  private static final Pattern KEY = Pattern.compile("(?i)header|key|token|body|field");
+
+  private Accesses() {}
+
+  static Optional<Effect> effectOf(Event event) {
+    return event
+        .as(Event.Judged.class)
+        .flatMap(judged -> judged.action().get())
+        .filter(Effect.class::isInstance)
+        .map(Effect.class::cast);
+  }
+
+  static Optional<CallActions.Meaning> at(
+      Place place, Optional<Call> call, List<Event> events, CallMeanings meanings) {
+    // Of several effects of one call, such as a load and a save, the write matters.
+    Optional<Event> event =
+        events.stream()
+            .filter(each -> effectOf(each).isPresent())
+            .min(
+                Comparator.comparing(
+                    each ->
+                        effectOf(each).orElseThrow().repetition() == Effect.Repetition.READS_ONLY));
+    Optional<Effect> effect = event.flatMap(Accesses::effectOf);
+    Optional<Step.Check> check = meanings.checkAt(place);
+    Optional<Step.Write> write = meanings.writeAt(place);
+    if (effect.isEmpty() && check.isEmpty() && write.isEmpty()) {
+      return Optional.empty();
+    }
+    Repetition repetition =
+        effect
+            .map(Accesses::repetition)
+            .orElse(write.isPresent() ? Repetition.ABSORBED : Repetition.READS);
+    boolean reads = repetition == Repetition.READS;
+    String store = check.map(Step.Check::store).orElse(write.map(Step.Write::store).orElse(""));
+    boolean relational =
+        effect
+            .map(known -> known.kind().domain() == FailureDomain.RELATIONAL_DATABASE)
+            .orElse(store.startsWith(FailureDomain.RELATIONAL_DATABASE.name()));
+    if (effect.filter(Accesses::expectsViolation).isPresent()
+        && write.filter(known -> known.change() == Change.UPDATE).isEmpty()) {
+      write =
+          Optional.of(
+              new Step.Write(write.map(Step.Write::store).orElse(store), Change.INSERT_UNIQUE));
+    }
+    String name = effect.map(Effect::call).or(() -> call.map(Call::name)).orElse("the setter");
+    Set<String> handled =
+        event
+            .map(Event::frame)
+            .or(() -> call.map(Call::frame))
+            .map(Frame::handled)
+            .orElse(Set.of());
+    String client = call.map(Call::type).orElse("") + " " + name;
+    Step.Access access =
+        new Step.Access(
+            reads
+                ? "the lookup"
+                : effect.map(known -> noun(known, call)).orElse("the database write"),
+            repetition,
+            relational,
+            "",
+            Outages.of(client, relational, handled),
+            !reads && call.filter(known -> returnsStatus(known, name)).isPresent(),
+            check
+                .map(
+                    known ->
+                        new Step.Check(
+                            known.store(),
+                            known.claims() && !reads,
+                            known.byState(),
+                            known.scalar(),
+                            known.column(),
+                            known.guards()))
+                .orElse(null),
+            write.orElse(null));
+    return Optional.of(new CallActions.Meaning(name, access, event));
+  }
+
+  private static String noun(Effect effect, Optional<Call> call) {
+    Matcher verb = VERB.matcher(call.map(Call::method).orElse(""));
+    return effect.kind() == EffectKind.HTTP && verb.matches()
+        ? "the " + verb.group(1).toUpperCase(Locale.ROOT)
+        : effect.kind().phrase().replaceFirst("^an? ", "the ");
+  }
+
+  /** Evidence of other calls is left to the checker, which runs them. */
+  private static Repetition repetition(Effect effect) {
+    List<IdempotencyEvidence> carried =
+        effect.evidence().stream()
+            .filter(each -> each.accepted() && !isViolation(each))
+            .filter(each -> each.domain().isEmpty() || each.site().equals(effect.site()))
+            .filter(
+                each ->
+                    !each.description().endsWith("checks for a duplicate")
+                        || each.domain().isEmpty())
+            .toList();
+    if (effect.repetition() == Effect.Repetition.READS_ONLY) {
+      return Repetition.READS;
+    } else if (expectsViolation(effect)) {
+      return Repetition.ADDS;
+    } else if (effect.repetition() == Effect.Repetition.SAME_END_STATE) {
+      return Repetition.ABSORBED;
+    } else if (!carried.isEmpty()) {
+      return !effect.kind().domain().remembers()
+              && carried.stream().allMatch(each -> KEY.matcher(each.description()).find())
+          ? Repetition.KEYED
+          : Repetition.ABSORBED;
+    }
+    return effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
+        ? Repetition.ADDS
+        : Repetition.UNDECIDED;
+  }
+
+  private static boolean expectsViolation(Effect effect) {
+    return effect.repetition() != Effect.Repetition.SAME_END_STATE
+        && effect.evidence().stream()
+            .anyMatch(each -> each.site().equals(effect.site()) && isViolation(each));
+  }
+
+  private static boolean isViolation(IdempotencyEvidence evidence) {
+    return evidence.description().endsWith("constraint violation is caught")
+        || evidence.description().endsWith("rejects a duplicate");
+  }
+
+  private static boolean returnsStatus(Call call, String name) {
+    String type = call.type();
+    return (type.equals("java.net.http.HttpClient") && call.method().startsWith("send"))
+        || ((type.startsWith("okhttp3.") || name.contains("OkHttp") || name.startsWith("Call."))
+            && call.method().equals("execute"))
+        || (type.matches("org\\.apache\\.(http|hc)\\..*")
+            && call.method().equals("execute")
+            && call.arguments() == 1);
+  }
+}

@@ -1,0 +1,67 @@
+package dev.eoslint.analyzer.dialect.flow;
+
+import dev.eoslint.analyzer.checker.program.Container;
+import dev.eoslint.analyzer.checker.program.Container.Commit;
+import dev.eoslint.analyzer.checker.program.Container.Failure;
+import dev.eoslint.analyzer.checker.program.Container.Outcome;
+import dev.eoslint.analyzer.facts.Delivery;
+import dev.eoslint.analyzer.facts.FlowFact;
+import dev.eoslint.analyzer.facts.Handling;
+import dev.eoslint.analyzer.model.Claim;
+import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Turns what a dialect states of a listener into the container that the checker runs. */
+final class Containers {
+  private Containers() {}
+
+  static Container of(FlowFact flow, Delivery delivery, Handling handling) {
+    Optional<Claim> early =
+        flow.claims().stream()
+            .filter(
+                claim ->
+                    claim.fact() == Claim.Commit.BEFORE_PROCESSING
+                        && delivery.commit() == Delivery.Commit.ON_RETURN)
+            .findFirst();
+    Commit commit =
+        switch (delivery.commit()) {
+          case ON_RETURN -> early.isPresent() ? Commit.BEFORE_CALL : Commit.ON_RETURN;
+          case ON_ACKNOWLEDGMENT -> Commit.ON_ACKNOWLEDGMENT;
+          case IMMEDIATELY -> Commit.IMMEDIATELY;
+        };
+    return new Container(
+        early.map(Claim::site).orElse(delivery.listener()),
+        commit,
+        delivery.transactional(),
+        handling.batch() || delivery.batchElement().isPresent(),
+        handling.awaitsResult() || delivery.awaitsResult(),
+        delivery.ordersAcknowledgments(),
+        failure(flow, delivery, handling));
+  }
+
+  /** A handler that is not known is taken to do what the default one does. */
+  private static Failure failure(FlowFact flow, Delivery delivery, Handling handling) {
+    Optional<Claim> claim =
+        flow.claims().stream()
+            .filter(each -> each.fact() instanceof Claim.Failure)
+            .max(Comparator.comparing(each -> (Claim.Failure) each.fact()));
+    Claim.Failure fact =
+        claim.map(each -> (Claim.Failure) each.fact()).orElse(Claim.Failure.RETRIED_THEN_SKIPPED);
+    Outcome outcome =
+        switch (fact) {
+          case REDELIVERED -> Outcome.REDELIVERED;
+          case SET_ASIDE -> Outcome.SET_ASIDE;
+          case RETRIED_THEN_SKIPPED, SKIPPED -> Outcome.SKIPPED;
+        };
+    Optional<Delivery.ErrorHandler> handler = delivery.errorHandler();
+    boolean retries =
+        fact != Claim.Failure.SKIPPED
+            || handler.filter(each -> each.means() == Means.LOGGING_RECOVERER).isPresent();
+    return new Failure(
+        claim.map(Claim::site).orElse(delivery.listener()),
+        fact == Claim.Failure.RETRIED_THEN_SKIPPED || handling.retries().orElse(retries),
+        outcome,
+        delivery.transactional() && handler.filter(each -> !each.afterRollback()).isPresent());
+  }
+}

@@ -1,0 +1,241 @@
+package dev.eoslint.analyzer.dialect.flow;
+
+import dev.eoslint.analyzer.checker.program.Container;
+import dev.eoslint.analyzer.checker.program.Container.Commit;
+import dev.eoslint.analyzer.checker.program.Container.Failure;
+import dev.eoslint.analyzer.checker.program.Container.Outcome;
+import dev.eoslint.analyzer.checker.program.Program;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.lowering.Lowering;
+import dev.eoslint.analyzer.engine.record.Recording.Root;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.Delivery;
+import dev.eoslint.analyzer.model.SettingValue;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Describes a flow as the programs that the crash checker runs. */
+final class Programs {
+  private static final Set<String> INITIALIZERS = Set.of("init", "open");
+
+  /** A program, with the event behind each of its steps that has one. */
+  record Described(Program program, Map<Step, Event> events, Role role) {}
+
+  /** What a program is to its flow. */
+  enum Role {
+    PIPELINE,
+    /** A function of a topology, job or reactive chain whose engine makes its own claims. */
+    USER_CODE,
+    /** What an error handler does with a failed record. */
+    RECOVERER
+  }
+
+  /**
+   * Returns the programs of a flow; none if it has no code to run.
+   *
+   * @throws Lowering.TooLarge if the code is too large to be checked
+   */
+  List<Described> of(FlowCode code) {
+    Journal journal = code.journal();
+    if (code.loop().isPresent()) {
+      return loop(code, code.loop().get()).stream().toList();
+    } else if (code.onlyProduces()) {
+      return sender(code).stream().toList();
+    } else if (journal.trace().delivery().isPresent()
+        && journal.listener().filter(code.flow()::equals).isPresent()) {
+      return Stream.concat(
+              listener(code, journal.trace().delivery().get()).stream(), recoverer(code).stream())
+          .toList();
+    }
+    return userCode(code);
+  }
+
+  private static Optional<Described> loop(FlowCode code, PollLoop loop) {
+    Event poll = loop.poll();
+    boolean autoCommit =
+        SettingValue.of(
+                loop.consumer().map(ClientFact::configs).orElse(List.of()),
+                "enable.auto.commit",
+                "true",
+                poll.site())
+            .is("true");
+    return loop.site()
+        .flatMap(site -> threadOf(poll, code))
+        .map(
+            root ->
+                describe(
+                    code,
+                    code.journal(),
+                    List.of(root),
+                    Optional.empty(),
+                    autoCommit,
+                    Role.PIPELINE));
+  }
+
+  private static Optional<Described> sender(FlowCode code) {
+    Site entry = code.flow().entry();
+    return declaredRoot(code)
+        .map(
+            root -> {
+              Commit commit =
+                  code.has(event -> event.isSend() && isRelay(event))
+                      ? Commit.SCHEDULE
+                      : Commit.CALLER;
+              return describe(
+                  code,
+                  code.journal(),
+                  List.of(root),
+                  Optional.of(repeating(entry, commit)),
+                  false,
+                  Role.PIPELINE);
+            });
+  }
+
+  /** A job without parameters can only get what it sends from the rows that it reads. */
+  private static boolean isRelay(Event send) {
+    Set<Integer> queries = send.step().orElseThrow().queries();
+    Frame frame = send.frame();
+    boolean overRows =
+        frame.iterations().stream()
+            .anyMatch(loop -> !Collections.disjoint(loop.sources(), queries));
+    return frame.entered().stream()
+        .filter(
+            method ->
+                method.declaration().parameters().isEmpty()
+                    && dev.eoslint.analyzer.dialect.inject.Handlers.threads(method).isEmpty())
+        .anyMatch(
+            job ->
+                overRows
+                    || (dev.eoslint.analyzer.dialect.inject.Handlers.isOne(job)
+                        && (!queries.isEmpty() || !frame.loops().isEmpty())));
+  }
+
+  private static Optional<Described> listener(FlowCode code, Delivery delivery) {
+    Container container = Containers.of(code.flow(), delivery, code.journal().trace().handling());
+    return declaredRoot(code)
+        .map(
+            root ->
+                describe(
+                    code,
+                    code.journal(),
+                    List.of(root),
+                    Optional.of(container),
+                    false,
+                    Role.PIPELINE));
+  }
+
+  /** A function bean only returns the code that gets the records, which then runs as a root. */
+  private static Optional<Root> declaredRoot(FlowCode code) {
+    Site declaration = code.flow().origin().declaration();
+    List<Root> roots =
+        code.journal().trace().recording().roots().stream()
+            .filter(root -> !root.frame().isStartup() && !root.frame().handlesException())
+            .toList();
+    Optional<Root> declared = roots.stream()
+        .filter(root -> root.method().filter(method -> method.declaration().site().equals(declaration)).isPresent())
+        .filter(root -> root.parameters() > 0 || code.onlyProduces())
+        .findFirst();
+    return declared.isPresent() ? declared : return code.events(event -> event.isWork() && event.frame().detachments() == 0)
+        .flatMap(event -> threadOf(event, code).stream())
+        .filter(roots::contains)
+        .findFirst()
+        .or(
+            () ->
+                roots.stream()
+                    .filter(root -> declaration.contains(root.site()))
+                    .reduce((first, last) -> last))
+        .or(() -> roots.stream().reduce((first, last) -> last));
+  }
+
+  private static Optional<Described> recoverer(FlowCode code) {
+    return code.journal()
+        .trace()
+        .handling()
+        .recoverer()
+        .flatMap(
+            recoverer ->
+                code.journal()
+                    .all()
+                    .of(recoverer.trace())
+                    .map(
+                        journal ->
+                            describe(
+                                code,
+                                journal,
+                                List.of(recoverer.code()),
+                                Optional.of(repeating(recoverer.handler(), Commit.ON_RETURN)),
+                                false,
+                                Role.RECOVERER)));
+  }
+
+  private static List<Described> userCode(FlowCode code) {
+    List<Described> found = new ArrayList<>();
+    List<Root> initializers = new ArrayList<>();
+    Set<List<Object>> seen = new HashSet<>();
+    for (Root root : code.journal().trace().recording().ranIn(code.flow())) {
+      if (root.method().isPresent() && INITIALIZERS.contains(root.name())) {
+        initializers.add(root);
+      } else if (getsRecords(root) && seen.add(List.of(root.site(), root.frame().path()))) {
+        List<Root> roots = new ArrayList<>();
+        initializers.stream()
+            .filter(
+                each ->
+                    root.method().isPresent() && each.frame().self().equals(root.frame().self()))
+            .reduce((first, last) -> last)
+            .ifPresent(roots::add);
+        roots.add(root);
+        found.add(
+            describe(
+                code,
+                code.journal(),
+                roots,
+                Optional.of(repeating(root.site(), Commit.ON_RETURN)),
+                false,
+                Role.USER_CODE));
+      }
+    }
+    return found;
+  }
+
+  /** Suppliers and {@code close()} take no arguments. */
+  private static boolean getsRecords(Root root) {
+    return root.parameters() > 0;
+  }
+
+  private static Optional<Root> threadOf(Event event, FlowCode code) {
+    return code.journal().trace().recording().threadOf(event.site(), event.frame().path());
+  }
+
+  private static Container repeating(Site site, Commit commit) {
+    return new Container(
+        site,
+        commit,
+        /* transactional= */ false,
+        /* batch= */ false,
+        /* awaitsResult= */ true,
+        /* ordersAcknowledgments= */ false,
+        new Failure(site, true, Outcome.REDELIVERED, false));
+  }
+
+  private static Described describe(
+      FlowCode code,
+      Journal journal,
+      List<Root> roots,
+      Optional<Container> container,
+      boolean autoCommit,
+      Role role) {
+    FlowMarks marks = new FlowMarks(code, journal, role);
+    Program program =
+        new Program(
+            Lowering.lower(journal.trace().recording(), roots, marks), container, autoCommit);
+    return new Described(program, marks.events(), role);
+  }
+}

@@ -1,0 +1,77 @@
+package dev.eoslint.analyzer.dialect.spring;
+
+import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.Advice.Propagation;
+import dev.eoslint.analyzer.checker.program.Advice.Resource;
+import dev.eoslint.analyzer.checker.program.Exceptions;
+import dev.eoslint.analyzer.checker.program.Routine;
+import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
+import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
+import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.facts.Adviser;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Describes the proxies of {@link MethodProxies} to the crash checker. */
+record ProxyAdvice(KafkaManagers managers) implements Adviser {
+  @Override
+  public List<Advice> around(
+      MethodSymbol method, Frame frame, Function<MethodSymbol, Routine> lower) {
+    List<Advice> found = new ArrayList<>();
+    Optional<MergedAnnotation> async = ProxyAnnotations.async(method);
+    Optional<MergedAnnotation> transactional = ProxyAnnotations.transactional(method);
+    List<MergedAnnotation> listeners = MergedAnnotations.on(method, MethodProxies.EVENT_LISTENER);
+    if ((async.isEmpty() && transactional.isEmpty() && listeners.isEmpty())
+        || !isIntercepted(method, frame)) {
+      return found;
+    }
+    listeners.stream()
+        .filter(
+            listener ->
+                !frame.path().isEmpty()
+                    && !ProxyAnnotations.constant(listener, "phase").equals("BEFORE_COMMIT"))
+        .findFirst()
+        .ifPresent(listener -> found.add(new Advice.AfterCommit(listener.site())));
+    async.ifPresent(annotation -> found.add(new Advice.Async(annotation.site())));
+    transactional.flatMap(this::transaction).ifPresent(found::add);
+    return found;
+  }
+
+  /** Quarkus and Micronaut generate subclasses, which see calls on {@code this} too. */
+  private static boolean isIntercepted(MethodSymbol method, Frame frame) {
+    return MethodProxies.isIntercepted(method, frame)
+        || method.owner().project().filesContaining("org.springframework").isEmpty();
+  }
+
+  private Optional<Advice> transaction(MergedAnnotation annotation) {
+    String propagation = ProxyAnnotations.propagation(annotation);
+    if (propagation.equals("SUPPORTS") || propagation.equals("NEVER")) {
+      return Optional.empty();
+    }
+    boolean kafka =
+        managers.select(ProxyAnnotations.managerName(annotation)) == KafkaManagers.Manager.KAFKA;
+    return Optional.of(
+        new Advice.Transaction(
+            annotation.site(),
+            kafka ? Resource.KAFKA : Resource.DATABASE,
+            switch (propagation) {
+              case "REQUIRES_NEW" -> Propagation.NEW;
+              case "NOT_SUPPORTED" -> Propagation.SUSPEND;
+              default -> Propagation.JOIN;
+            },
+            "",
+            classes(annotation, "rollbackFor", "rollbackOn", "rollbackForClassName"),
+            classes(annotation, "noRollbackFor", "dontRollbackOn", "noRollbackForClassName")));
+  }
+
+  private static List<String> classes(MergedAnnotation annotation, String... members) {
+    return annotation.elements(members).stream()
+        .flatMap(value -> value.className().or(value::text).stream())
+        .map(Exceptions::nameOf)
+        .toList();
+  }
+}

@@ -1,0 +1,124 @@
+package dev.eoslint.analyzer.dialect.spring.delivery;
+
+import dev.eoslint.analyzer.dialect.inject.Execution;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.record.Recording;
+import dev.eoslint.analyzer.engine.spi.Engine;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.facts.Handling;
+import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
+import java.util.Optional;
+
+/** Error handlers and recoverers that the project writes itself. */
+final class ProjectHandlers {
+  private ProjectHandlers() {}
+
+  /** Returns the handler of the framework that a subclass makes with {@code super(...)}. */
+  static Optional<AbstractValue> inherited(AbstractValue handler, Execution at) {
+    return at.state()
+        .object(handler, Instance.class)
+        .map(Instance::type)
+        .flatMap(
+            type ->
+                type.superTypes().stream()
+                    .filter(parent -> ErrorHandlerSemantics.RETRYING.contains(parent.name()))
+                    .findFirst()
+                    .flatMap(parent -> superCall(type, parent, at)));
+  }
+
+  private static Optional<AbstractValue> superCall(TypeSymbol type, JavaType parent, Execution at) {
+    for (Method constructor : type.declaration().methods()) {
+      Optional<Statement> first =
+          constructor.body().flatMap(body -> body.statements().stream().findFirst());
+      if (first.orElse(null) instanceof Statement.ConstructorCall call && call.toSuper()) {
+        List<AbstractValue> arguments =
+            call.arguments().stream()
+                .map(argument -> evaluate(argument, constructor, type, at))
+                .toList();
+        return new ErrorHandlerSemantics()
+            .call(
+                new Invocation(
+                    call.site(),
+                    Optional.of(parent),
+                    Optional.empty(),
+                    "<init>",
+                    arguments,
+                    at.state(),
+                    at.frame(),
+                    at.engine()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Of a parameter, only its type is known here. */
+  private static AbstractValue evaluate(
+      Expression argument, Method constructor, TypeSymbol type, Execution at) {
+    return constructor.parameters().stream()
+        .filter(
+            parameter ->
+                argument instanceof Expression.Name name
+                    && name.identifier().equals(parameter.name()))
+        .findFirst()
+        .<AbstractValue>map(parameter -> AbstractValue.ofType(type.resolve(parameter.type())))
+        .orElseGet(() -> at.engine().evaluate(argument, type, at.state(), at.frame()));
+  }
+
+  /**
+   * Returns the project's code that takes a failed record, and runs it if that has not happened.
+   *
+   * @param creation where the handler of the framework is created, which has run its recoverer
+   */
+  static Optional<Handling.Recoverer> recoverer(
+      AbstractValue handler, Optional<Site> creation, Trace trace, Execution at) {
+    Recording recording = trace.recording();
+    if (creation.isPresent()) {
+      return recording.ranAt(creation.get()).stream()
+          .reduce((first, last) -> last)
+          .map(code -> new Handling.Recoverer(creation.get(), trace, code));
+    }
+    int before = recording.roots().size();
+    Frame frame = at.frame().elsewhere();
+    if (at.state().object(handler, Closure.class).isPresent()) {
+      at.engine().run(handler, List.of(), at.state().fork(), frame, Engine.Timing.IN_PLACE);
+    }
+    at.state()
+        .object(handler, Instance.class)
+        .map(Instance::type)
+        .ifPresent(
+            type ->
+                type.declaration().methods().stream()
+                    .filter(method -> ErrorHandlerSemantics.CALLBACKS.contains(method.name()))
+                    .findFirst()
+                    .ifPresent(
+                        method ->
+                            at.engine()
+                                .invoke(
+                                    new MethodSymbol(type, method),
+                                    handler,
+                                    method.parameters().stream()
+                                        .<AbstractValue>map(
+                                            parameter ->
+                                                AbstractValue.ofType(
+                                                    type.resolve(parameter.type())))
+                                        .toList(),
+                                    at.state().fork(),
+                                    frame,
+                                    method.nameSite())));
+    return recording.roots().stream()
+        .skip(before)
+        .findFirst()
+        .map(code -> new Handling.Recoverer(code.site(), trace, code));
+  }
+}

@@ -1,0 +1,19 @@
+package dev.eoslint.analyzer.facts;
+
+import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.Routine;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.List;
+import java.util.function.Function;
+
+/** Says what the proxies of a framework do around methods. */
+public interface Adviser {
+  /**
+   * Returns the advice of a method, outermost first.
+   *
+   * @param frame the one that it ran in
+   * @param lower lowers a method that the proxy calls instead
+   */
+  List<Advice> around(MethodSymbol method, Frame frame, Function<MethodSymbol, Routine> lower);
+}

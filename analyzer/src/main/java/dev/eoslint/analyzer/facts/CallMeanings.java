@@ -1,0 +1,81 @@
+package dev.eoslint.analyzer.facts;
+
+import dev.eoslint.analyzer.checker.program.Step.Check;
+import dev.eoslint.analyzer.checker.program.Step.Write;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.record.Recording;
+import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Site;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** What dialects know of single calls of one execution, beyond the steps of its trace. */
+public final class CallMeanings {
+  private final Map<Place, Supplier<Check>> checks = new HashMap<>();
+  private final Map<Place, Supplier<Write>> writes = new HashMap<>();
+  private final Set<Site> managed = new HashSet<>();
+  private final Set<Place> lazy = new HashSet<>();
+  private final Recording recording;
+
+  /** A call in one calling context. */
+  public record Place(Site site, List<CallStep> path) {
+    /** What happens inside an entity is placed at the call that enters it. */
+    public static Place of(Site site, Frame frame) {
+      return new Place(
+          site, frame.path().stream().takeWhile(call -> !call.site().equals(site)).toList());
+    }
+  }
+
+  CallMeanings(Recording recording) {
+    this.recording = recording;
+  }
+
+  /** Says that a call takes effect now, which is at a subscription if it has already returned. */
+  public void happens(Site site, Frame frame) {
+    if (!recording.isInProgress(site)) {
+      lazy.add(Place.of(site, frame));
+    }
+  }
+
+  public boolean isLazy(Place place) {
+    return lazy.contains(place);
+  }
+
+  /** Says what the result of a call tells, which is only known once all code has run. */
+  public void checks(Place place, Supplier<Check> check) {
+    checks.putIfAbsent(place, check);
+  }
+
+  /** Says how a call changes a store, whose name is only known once all code has run. */
+  public void writes(Place place, Supplier<Write> write) {
+    writes.putIfAbsent(place, write);
+  }
+
+  public Optional<Check> checkAt(Place place) {
+    return Optional.ofNullable(checks.get(place)).map(Supplier::get);
+  }
+
+  public Optional<Write> writeAt(Place place) {
+    return Optional.ofNullable(writes.get(place)).map(Supplier::get);
+  }
+
+  /** Returns the calls that check or write a store. */
+  public Stream<Place> accesses() {
+    return Stream.concat(checks.keySet().stream(), writes.keySet().stream());
+  }
+
+  /** Says that the framework holds the input's offset back until {@code send} has succeeded. */
+  public void manages(Site send) {
+    managed.add(send);
+  }
+
+  public boolean isManaged(Site send) {
+    return managed.contains(send);
+  }
+}
