@@ -139,20 +139,27 @@ final class Programs {
         code.journal().trace().recording().roots().stream()
             .filter(root -> !root.frame().isStartup() && !root.frame().handlesException())
             .toList();
-    Optional<Root> declared = roots.stream()
-        .filter(root -> root.method().filter(method -> method.declaration().site().equals(declaration)).isPresent())
-        .filter(root -> root.parameters() > 0 || code.onlyProduces())
-        .findFirst();
-    return declared.isPresent() ? declared : return code.events(event -> event.isWork() && event.frame().detachments() == 0)
-        .flatMap(event -> threadOf(event, code).stream())
-        .filter(roots::contains)
-        .findFirst()
-        .or(
-            () ->
-                roots.stream()
-                    .filter(root -> declaration.contains(root.site()))
-                    .reduce((first, last) -> last))
-        .or(() -> roots.stream().reduce((first, last) -> last));
+    Optional<Root> declared =
+        roots.stream()
+            .filter(
+                root ->
+                    root.method()
+                        .filter(method -> method.declaration().site().equals(declaration))
+                        .isPresent())
+            .filter(root -> root.parameters() > 0 || code.onlyProduces())
+            .findFirst();
+    return declared.isPresent()
+        ? declared
+        : code.events(event -> event.isWork() && event.frame().detachments() == 0)
+            .flatMap(event -> threadOf(event, code).stream())
+            .filter(roots::contains)
+            .findFirst()
+            .or(
+                () ->
+                    roots.stream()
+                        .filter(root -> declaration.contains(root.site()))
+                        .reduce((first, last) -> last))
+            .or(() -> roots.stream().reduce((first, last) -> last));
   }
 
   private static Optional<Described> recoverer(FlowCode code) {

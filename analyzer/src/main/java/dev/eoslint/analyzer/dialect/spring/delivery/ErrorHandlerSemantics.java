@@ -39,6 +39,8 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
   /** Attribute of a container factory: what takes a record whose transaction has rolled back. */
   public static final String AFTER_ROLLBACK = "after-rollback processor";
 
+  static final String RECOVERER = "recoverer";
+
   private static final String MEANS = "means";
   static final String BOUNDED = "bounded";
   private static final String LISTENER = SpringTypes.KAFKA + "listener.";
@@ -105,6 +107,7 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
     if (type.equals(STOPPING)) {
       attributes.put(BackOffs.ENDLESS, AbstractValue.opaque());
     } else if (!BACK_OFFS.contains(type)) {
+      call.argument(0).ifPresent(recoverer -> attributes.put(RECOVERER, recoverer));
       BackOffs.givenTo(call).ifPresent(backOff -> attributes.putAll(backOff.attributes()));
       Optional<Means> means =
           LOGGING.contains(type) ? Optional.of(Means.LOGGING_HANDLER) : afterRetries(call);

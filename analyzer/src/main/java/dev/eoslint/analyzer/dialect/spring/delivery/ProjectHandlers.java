@@ -78,16 +78,22 @@ final class ProjectHandlers {
   /**
    * Returns the project's code that takes a failed record, and runs it if that has not happened.
    *
-   * @param creation where the handler of the framework is created, which has run its recoverer
+   * @param creation where the handler of the framework is created
    */
   static Optional<Handling.Recoverer> recoverer(
       AbstractValue handler, Optional<Site> creation, Trace trace, Execution at) {
     Recording recording = trace.recording();
-    if (creation.isPresent()) {
-      return recording.ranAt(creation.get()).stream()
-          .reduce((first, last) -> last)
-          .map(code -> new Handling.Recoverer(creation.get(), trace, code));
-    }
+    AbstractValue own = at.attribute(handler, ErrorHandlerSemantics.RECOVERER).orElse(handler);
+    Optional<Recording.Root> ran =
+        at.state()
+            .object(own, Closure.class)
+            .flatMap(closure -> recording.runOf(closure.code().site(), List.of()));
+    return ran.or(() -> run(own, recording, at))
+        .map(code -> new Handling.Recoverer(creation.orElse(code.site()), trace, code));
+  }
+
+  private static Optional<Recording.Root> run(
+      AbstractValue handler, Recording recording, Execution at) {
     int before = recording.roots().size();
     Frame frame = at.frame().elsewhere();
     if (at.state().object(handler, Closure.class).isPresent()) {
@@ -116,9 +122,6 @@ final class ProjectHandlers {
                                     at.state().fork(),
                                     frame,
                                     method.nameSite())));
-    return recording.roots().stream()
-        .skip(before)
-        .findFirst()
-        .map(code -> new Handling.Recoverer(code.site(), trace, code));
+    return recording.roots().stream().skip(before).findFirst();
   }
 }
