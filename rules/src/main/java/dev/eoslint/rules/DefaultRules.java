@@ -40,6 +40,7 @@ public final class DefaultRules {
           "delivery-timeout-too-small",
           "dual-write",
           "duplicate-check-skips-send",
+          "duplicate-check-skips-work",
           "error-swallowed-in-transaction",
           "exactly-once-sink-without-checkpoints",
           "external-effect-in-transaction",

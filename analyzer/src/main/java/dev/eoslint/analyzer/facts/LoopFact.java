@@ -15,7 +15,7 @@ public final class LoopFact {
   private final Set<ConsumerLoop.EarlyCommit> earlyCommits = new LinkedHashSet<>();
   private final Set<ConsumerLoop.SkippedFailure> skippedFailures = new LinkedHashSet<>();
   private final Set<ConsumerLoop.HandOver> handOvers = new LinkedHashSet<>();
-  private boolean waiting;
+
   private boolean keepsPositions;
 
   LoopFact(Site poll, Optional<ClientFact> consumer) {
@@ -46,11 +46,6 @@ public final class LoopFact {
     handOvers.add(handOver);
   }
 
-  /** Says that the loop waits for other threads. */
-  public void markWaiting() {
-    waiting = true;
-  }
-
   /** Says that the code sets the positions of the consumer. */
   public void markKeepingPositions() {
     keepsPositions = true;
@@ -69,8 +64,8 @@ public final class LoopFact {
     return List.copyOf(skippedFailures);
   }
 
-  /** Returns what other threads get, none if the loop waits for them. */
+  /** Returns what other threads get. */
   public List<ConsumerLoop.HandOver> handOvers() {
-    return waiting ? List.of() : List.copyOf(handOvers);
+    return List.copyOf(handOvers);
   }
 }

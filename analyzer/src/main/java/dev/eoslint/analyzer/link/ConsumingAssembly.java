@@ -51,9 +51,7 @@ final class ConsumingAssembly {
         transactional.contains(loop.poll()),
         loop.keepsPositions(),
         loop.earlyCommits(),
-        loop.skippedFailures().stream()
-            .filter(failure -> facts.loops().isProcessing(failure.processing()))
-            .toList(),
+        loop.skippedFailures(),
         loop.handOvers());
   }
 

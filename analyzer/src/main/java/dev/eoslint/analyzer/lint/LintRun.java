@@ -155,10 +155,12 @@ final class LintRun {
 
   private List<Finding> judge(KafkaApplication application) {
     List<Finding> judged = new ArrayList<>();
+    Counterexamples counterexamples = new Counterexamples(application);
     for (RuleDescription description : active) {
       Rule rule = rules.get(description.name());
       if (rule != null) {
-        judged.addAll(judge(description, () -> rule.judge(application)));
+        judged.addAll(
+            judge(description, () -> counterexamples.addedTo(rule.judge(application), rule)));
       }
     }
     return judged;

@@ -100,6 +100,51 @@ public sealed interface DeliveryHazard {
       Site site, Value topic, Optional<Site> reliance, List<CallStep> path, Explanation explanation)
       implements DeliveryHazard {}
 
+  /**
+   * A loss or duplicate that the search for failures has found, and that no other hazard describes.
+   *
+   * @param site the cause
+   * @param other a second place, as the kind says
+   * @param work the send or effect that is lost or repeated
+   * @param topic that of a send; empty if it is not known
+   */
+  record ProvenHarm(
+      Site site,
+      Kind kind,
+      Site other,
+      Site work,
+      String topic,
+      List<CallStep> path,
+      Counterexample counterexample)
+      implements DeliveryHazard {
+    /** The mistake. Later releases may add more. */
+    public enum Kind {
+      EARLY_COMMIT,
+      COMMIT_IN_DATABASE_TRANSACTION,
+      COMMIT_AFTER_FAILURE,
+      UNPROCESSED,
+      UNCONFIRMED_SEND,
+      /** An unconfirmed send on whose delivery nothing depends. */
+      UNOBSERVED_SEND,
+      HAND_OFF,
+      OUT_OF_ORDER,
+      BUFFERED,
+      SWALLOWED,
+      SWALLOWED_IN_TRANSACTION,
+      NOT_RECOVERED,
+      IGNORED_STATUS,
+      NOT_REWOUND,
+      MARKED_EARLY,
+      /** As {@link #MARKED_EARLY}, where the work is the send at the site. */
+      SEND_SKIPPED,
+      SHARED_KEY,
+      INVERTED_CHECK,
+      RETRIED_IN_TRANSACTION,
+      OFFSET_LEFT_OUT,
+      REPLAYED
+    }
+  }
+
   /** A send returns a publisher, and nothing subscribes to it. */
   record UnsubscribedSend(Site site, List<CallStep> path) implements DeliveryHazard {}
 

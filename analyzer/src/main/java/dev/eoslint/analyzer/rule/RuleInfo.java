@@ -35,4 +35,10 @@ public @interface RuleInfo {
 
   /** Whether its problems can have an automatic fix. */
   boolean fixable() default false;
+
+  /**
+   * Returns whether its problems are losses or duplicates. One that has no counterexample then gets
+   * that of a verdict's weakness at the same place.
+   */
+  boolean showsFailure() default false;
 }

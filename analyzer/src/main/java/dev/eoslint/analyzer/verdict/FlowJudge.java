@@ -122,14 +122,17 @@ final class FlowJudge {
           : own;
     }
     Claim confirmation = output.confirmation().get();
-    Grounds confirmed = own.and(ofClaim(confirmation));
+    Grounds confirmed =
+        confirmation.fact() == Confirmation.IGNORED && output.grounds().shows(Harm.LOSS)
+            ? own
+            : own.and(ofClaim(confirmation));
     if (isInTransaction(output)) {
       return confirmed.and(clients.ofTransactionalOutput(output));
     }
-    return confirmed.and(clients.ofPlainOutput(output)).and(sentAgain(output, confirmation));
+    return confirmed.and(clients.ofPlainOutput(output)).and(sentAgain(output));
   }
 
-  private Grounds sentAgain(Flow.Output output, Claim confirmation) {
+  private Grounds sentAgain(Flow.Output output) {
     Site site = output.site();
     KafkaApplication application = surroundings.application();
     if (!onlyProduces()) {
@@ -138,6 +141,7 @@ final class FlowJudge {
               ? "This send is not in the transaction of the offsets, so a retry sends it again."
               : "No transaction holds both this send and the offset, so a crash between them sends it again.";
       return redelivery()
+          .filter(commit -> !output.grounds().shows(Harm.DUPLICATE))
           .map(commit -> Grounds.broken(Harm.DUPLICATE, site, text))
           .orElse(Grounds.NONE);
     } else if (application.sending().repeated().stream()
@@ -148,7 +152,7 @@ final class FlowJudge {
           site,
           "The code sends the record again after a failure that does not tell whether it was written.");
     }
-    return confirmation.fact() == Confirmation.IGNORED ? Grounds.NONE : repeatedByCaller(site);
+    return repeatedByCaller(site);
   }
 
   private static Grounds repeatedByCaller(Site site) {

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.delivery;
 
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.RepeatedSend;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -7,6 +8,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.ProvenHarms;
 import java.util.List;
 
 /**
@@ -21,11 +23,20 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
+    showsFailure = true,
     tags = {"producer", "idempotence"})
 public final class ApplicationLevelResend implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
+    return ProvenHarms.addedTo(
+        problemsOf(application),
+        application,
+        ProvenHarm.Kind.RETRIED_IN_TRANSACTION,
+        ProvenHarm.Kind.REPLAYED);
+  }
+
+  private static List<Problem> problemsOf(KafkaApplication application) {
     return application.sending().repeated().stream()
         .filter(send -> PlainProducers.isPlain(send.producer()))
         .map(ApplicationLevelResend::problem)

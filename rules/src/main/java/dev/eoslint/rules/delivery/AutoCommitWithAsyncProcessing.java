@@ -2,6 +2,7 @@ package dev.eoslint.rules.delivery;
 
 import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.ConsumerLoop.HandOver;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -10,6 +11,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.ListenerProblems;
+import dev.eoslint.rules.hazard.ProvenHarms;
 import dev.eoslint.rules.setting.AutoCommit;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +29,20 @@ import java.util.Optional;
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
+    showsFailure = true,
     tags = {"consumer", "offsets", "threads"})
 public final class AutoCommitWithAsyncProcessing implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
+    return ProvenHarms.addedTo(
+        problemsOf(application),
+        application,
+        ProvenHarm.Kind.HAND_OFF,
+        ProvenHarm.Kind.OUT_OF_ORDER);
+  }
+
+  private static List<Problem> problemsOf(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
     for (ConsumerLoop loop : application.plainConsuming().plainLoops()) {
       Optional<AutoCommit> auto = AutoCommit.of(loop.consumer(), application);

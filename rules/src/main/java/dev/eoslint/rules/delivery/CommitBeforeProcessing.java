@@ -2,6 +2,7 @@ package dev.eoslint.rules.delivery;
 
 import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.ConsumerLoop.EarlyCommit;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -10,6 +11,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.ListenerProblems;
+import dev.eoslint.rules.hazard.ProvenHarms;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,11 +27,21 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
+    showsFailure = true,
     tags = {"consumer", "offsets"})
 public final class CommitBeforeProcessing implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
+    return ProvenHarms.addedTo(
+        problemsOf(application),
+        application,
+        ProvenHarm.Kind.EARLY_COMMIT,
+        ProvenHarm.Kind.COMMIT_IN_DATABASE_TRANSACTION,
+        ProvenHarm.Kind.BUFFERED);
+  }
+
+  private static List<Problem> problemsOf(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
     for (ConsumerLoop loop : application.plainConsuming().plainLoops()) {
       for (EarlyCommit commit : Consumers.oncePerSite(loop.earlyCommits(), EarlyCommit::commit)) {

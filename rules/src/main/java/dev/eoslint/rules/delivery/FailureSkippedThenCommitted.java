@@ -2,6 +2,7 @@ package dev.eoslint.rules.delivery;
 
 import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.ConsumerLoop.SkippedFailure;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -10,6 +11,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.ListenerProblems;
+import dev.eoslint.rules.hazard.ProvenHarms;
 import dev.eoslint.rules.setting.AutoCommit;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,11 +33,22 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
+    showsFailure = true,
     tags = {"consumer", "offsets", "failures"})
 public final class FailureSkippedThenCommitted implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
+    return ProvenHarms.addedTo(
+        problemsOf(application),
+        application,
+        ProvenHarm.Kind.COMMIT_AFTER_FAILURE,
+        ProvenHarm.Kind.SWALLOWED,
+        ProvenHarm.Kind.NOT_RECOVERED,
+        ProvenHarm.Kind.IGNORED_STATUS);
+  }
+
+  private static List<Problem> problemsOf(KafkaApplication application) {
     Map<Site, Problem> problems = new LinkedHashMap<>();
     for (ConsumerLoop loop : application.plainConsuming().plainLoops()) {
       for (SkippedFailure failure : loop.skippedFailures()) {

@@ -1,6 +1,7 @@
 package dev.eoslint.rules.delivery;
 
 import dev.eoslint.analyzer.model.DeliveryDependency;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
@@ -10,6 +11,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.ProvenHarms;
 import dev.eoslint.rules.hazard.SendProblems;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -31,6 +33,7 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
+    showsFailure = true,
     tags = {"producer", "durability"})
 public final class UncheckedSend implements Rule {
 
@@ -39,6 +42,14 @@ public final class UncheckedSend implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
+    return ProvenHarms.addedTo(
+        problemsOf(application),
+        application,
+        ProvenHarm.Kind.UNCONFIRMED_SEND,
+        ProvenHarm.Kind.UNOBSERVED_SEND);
+  }
+
+  private static List<Problem> problemsOf(KafkaApplication application) {
     Map<Cause, Problem> problems = new LinkedHashMap<>();
     for (UnobservedSend send : application.sending().unchecked()) {
       if (losesFailures(send.producer())) {

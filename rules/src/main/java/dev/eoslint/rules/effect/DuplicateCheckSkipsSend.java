@@ -1,6 +1,7 @@
 package dev.eoslint.rules.effect;
 
 import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.GuardedSend;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
@@ -10,6 +11,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.ProvenHarms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,11 +29,16 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
+    showsFailure = true,
     tags = {"transactions", "effects", "idempotency"})
 public final class DuplicateCheckSkipsSend implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
+    return ProvenHarms.addedTo(problemsOf(application), application, ProvenHarm.Kind.SEND_SKIPPED);
+  }
+
+  private static List<Problem> problemsOf(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
     for (Pipeline pipeline : application.pipelines()) {
       pipeline

@@ -21,6 +21,7 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
+    showsFailure = true,
     tags = {"transactions", "effects", "idempotency"})
 public final class ExternalEffectInTransaction implements Rule {
 

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
+    showsFailure = true,
     tags = {"consumer", "effects", "idempotency"})
 public final class ExternalEffectWithoutIdempotencyKey implements Rule {
 

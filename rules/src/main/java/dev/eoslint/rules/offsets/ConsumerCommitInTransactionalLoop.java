@@ -24,6 +24,7 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
+    showsFailure = true,
     tags = {"consumer", "transactions", "offsets"})
 public final class ConsumerCommitInTransactionalLoop implements Rule {
 

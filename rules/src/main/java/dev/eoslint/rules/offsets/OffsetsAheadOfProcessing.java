@@ -1,6 +1,7 @@
 package dev.eoslint.rules.offsets;
 
 import dev.eoslint.analyzer.model.AheadOffsets;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
@@ -8,6 +9,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.HazardText;
+import dev.eoslint.rules.hazard.ProvenHarms;
 import java.util.List;
 
 /**
@@ -22,11 +24,16 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
+    showsFailure = true,
     tags = {"consumer", "transactions", "offsets"})
 public final class OffsetsAheadOfProcessing implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
+    return ProvenHarms.addedTo(problemsOf(application), application, ProvenHarm.Kind.UNPROCESSED);
+  }
+
+  private static List<Problem> problemsOf(KafkaApplication application) {
     return application.consuming().aheadOffsets().stream()
         .map(OffsetsAheadOfProcessing::problem)
         .toList();

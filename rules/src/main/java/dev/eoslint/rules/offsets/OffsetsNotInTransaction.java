@@ -2,6 +2,7 @@ package dev.eoslint.rules.offsets;
 
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Consumer;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.ProducerCall;
@@ -13,6 +14,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.ProvenHarms;
 import dev.eoslint.rules.setting.Keys;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +32,17 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
+    showsFailure = true,
     tags = {"consumer", "transactions", "offsets"})
 public final class OffsetsNotInTransaction implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
+    return ProvenHarms.addedTo(
+        problemsOf(application), application, ProvenHarm.Kind.OFFSET_LEFT_OUT);
+  }
+
+  private static List<Problem> problemsOf(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
     for (Pipeline pipeline : application.pipelines()) {
       pipeline

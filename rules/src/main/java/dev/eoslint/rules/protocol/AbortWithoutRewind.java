@@ -1,5 +1,6 @@
 package dev.eoslint.rules.protocol;
 
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -8,6 +9,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.HazardText;
+import dev.eoslint.rules.hazard.ProvenHarms;
 import java.util.List;
 
 /**
@@ -21,11 +23,16 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
+    showsFailure = true,
     tags = {"consumer", "transactions", "offsets"})
 public final class AbortWithoutRewind implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
+    return ProvenHarms.addedTo(problemsOf(application), application, ProvenHarm.Kind.NOT_REWOUND);
+  }
+
+  private static List<Problem> problemsOf(KafkaApplication application) {
     return application.protocol().pollingFaults(PollingFault.Kind.POLLS_ON_AFTER_ABORT).stream()
         .map(AbortWithoutRewind::problem)
         .toList();

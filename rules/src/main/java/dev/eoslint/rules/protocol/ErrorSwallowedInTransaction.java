@@ -1,5 +1,6 @@
 package dev.eoslint.rules.protocol;
 
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
@@ -10,6 +11,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.ListenerProblems;
+import dev.eoslint.rules.hazard.ProvenHarms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +29,7 @@ import java.util.Set;
     since = "0.1.0",
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
+    showsFailure = true,
     tags = {"producer", "transactions", "errors"})
 public final class ErrorSwallowedInTransaction implements Rule {
 
@@ -39,6 +42,11 @@ public final class ErrorSwallowedInTransaction implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
+    return ProvenHarms.addedTo(
+        problemsOf(application), application, ProvenHarm.Kind.SWALLOWED_IN_TRANSACTION);
+  }
+
+  private static List<Problem> problemsOf(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
     for (ProducerCall call : application.protocol().calls(ProducerCall.Kind.COMMIT)) {
       for (ProducerState.InTransaction open : call.before(ProducerState.InTransaction.class)) {

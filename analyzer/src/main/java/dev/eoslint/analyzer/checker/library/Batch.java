@@ -9,22 +9,33 @@ import org.jspecify.annotations.Nullable;
 final class Batch implements Aggregate, Model {
   private final List<Rec> records;
 
-  Batch(List<Rec> records) { this.records = records; }
+  Batch(List<Rec> records) {
+    this.records = records;
+  }
 
   @Override
-  public List<Val> elements() { return List.copyOf(records); }
+  public List<Val> elements() {
+    return List.copyOf(records);
+  }
 
   @Override
-  public Iterable<Val> parts() { return elements(); }
+  public Iterable<Val> parts() {
+    return elements();
+  }
 
   @Override
   public @Nullable Val answer(LibraryCall call) {
     return switch (call.method()) {
-      case "records" -> Sequence.list(records.stream().filter(record -> isOf(record, call.argument(0))).toList());
-      case "partitions" -> new Sequence(Sequence.Kind.SET, records.stream().map(record -> new Partition(record.partition())).toList());
+      case "records" ->
+          Sequence.list(records.stream().filter(record -> isOf(record, call.argument(0))).toList());
+      case "partitions" ->
+          new Sequence(
+              Sequence.Kind.SET,
+              records.stream().map(record -> new Partition(record.partition())).toList());
       case "nextOffsets" -> {
         Table next = new Table(false);
-        records.forEach(record -> next.put(new Partition(record.partition()), new Offset(record.offset() + 1)));
+        records.forEach(
+            record -> next.put(new Partition(record.partition()), new Offset(record.offset() + 1)));
         yield next;
       }
       default -> Sequence.list(records).answer(call);
@@ -32,6 +43,7 @@ final class Batch implements Aggregate, Model {
   }
 
   private static boolean isOf(Rec record, Val partitionOrTopic) {
-    return !(partitionOrTopic instanceof Partition partition) || partition.number() == record.partition();
+    return !(partitionOrTopic instanceof Partition partition)
+        || partition.number() == record.partition();
   }
 }

@@ -8,22 +8,33 @@ import org.jspecify.annotations.Nullable;
 public final class Cell implements Model {
   private Val value;
 
-  private Cell(Val value) { this.value = value; }
+  private Cell(Val value) {
+    this.value = value;
+  }
 
   static @Nullable Val create(LibraryCall call) {
     if (!call.method().equals("<init>")) {
       return null;
     }
-    Val zero = call.type().equals("AtomicBoolean") ? FALSE : call.type().equals("AtomicReference") ? NULL : Num.constant(0);
+    Val zero =
+        call.type().equals("AtomicBoolean")
+            ? FALSE
+            : call.type().equals("AtomicReference") ? NULL : Num.constant(0);
     return new Cell(call.arguments().isEmpty() ? zero : call.argument(0));
   }
 
-  public Val get() { return value; }
+  public Val get() {
+    return value;
+  }
 
-  public void set(Val other) { value = other; }
+  public void set(Val other) {
+    value = other;
+  }
 
   @Override
-  public Iterable<Val> parts() { return List.of(value); }
+  public Iterable<Val> parts() {
+    return List.of(value);
+  }
 
   @Override
   public @Nullable Val answer(LibraryCall call) {
@@ -33,17 +44,25 @@ public final class Cell implements Model {
       case "set", "lazySet", "setRelease", "getAndSet" -> value = call.argument(0);
       case "reset" -> value = Num.constant(0);
       // A count that is shared between threads is one of records.
-      case "incrementAndGet", "getAndIncrement", "increment" -> value = Operands.operate(call, "+", before, Num.size(1));
-      case "decrementAndGet", "getAndDecrement", "decrement" -> value = Operands.operate(call, "-", before, Num.size(1));
-      case "addAndGet", "getAndAdd", "add" -> value = Operands.operate(call, "+", before, call.argument(0));
+      case "incrementAndGet", "getAndIncrement", "increment" ->
+          value = Operands.operate(call, "+", before, Num.size(1));
+      case "decrementAndGet", "getAndDecrement", "decrement" ->
+          value = Operands.operate(call, "-", before, Num.size(1));
+      case "addAndGet", "getAndAdd", "add" ->
+          value = Operands.operate(call, "+", before, call.argument(0));
       case "updateAndGet", "getAndUpdate" -> value = Operands.apply(call, 0, before);
-      case "accumulateAndGet", "getAndAccumulate" -> value = Operands.apply(call, 1, before, call.argument(0));
+      case "accumulateAndGet", "getAndAccumulate" ->
+          value = Operands.apply(call, 1, before, call.argument(0));
       case "compareAndSet", "weakCompareAndSet" -> {
-        boolean same = before.equals(call.argument(0)) || Operands.holds(call, Operands.operate(call, "==", before, call.argument(0)));
+        boolean same =
+            before.equals(call.argument(0))
+                || Operands.holds(call, Operands.operate(call, "==", before, call.argument(0)));
         value = same ? call.argument(1) : before;
         return Val.of(same);
       }
-      default -> { return null; }
+      default -> {
+        return null;
+      }
     }
     return call.method().startsWith("getAnd") ? before : value;
   }

@@ -8,46 +8,76 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a method of {@code Collectors} returns: the call itself, which is read when a stream ends. */
+/**
+ * What a method of {@code Collectors} returns: the call itself, which is read when a stream ends.
+ */
 record Collector(LibraryCall call) implements Val {
   static final Val IDENTITY = Data.named("Function.identity");
 
   static @Nullable Val create(LibraryCall call) {
     return switch (call.method()) {
-      case "toList", "toUnmodifiableList", "toSet", "toUnmodifiableSet", "toCollection", "toMap", "toUnmodifiableMap", "toConcurrentMap",
-          "groupingBy", "groupingByConcurrent", "partitioningBy", "mapping", "collectingAndThen", "counting", "maxBy", "minBy" -> new Collector(call);
+      case "toList",
+          "toUnmodifiableList",
+          "toSet",
+          "toUnmodifiableSet",
+          "toCollection",
+          "toMap",
+          "toUnmodifiableMap",
+          "toConcurrentMap",
+          "groupingBy",
+          "groupingByConcurrent",
+          "partitioningBy",
+          "mapping",
+          "collectingAndThen",
+          "counting",
+          "maxBy",
+          "minBy" ->
+          new Collector(call);
       default -> null;
     };
   }
 
   /** One that is not modelled, such as {@code joining}, makes data of all the elements. */
   static Val collect(Val collector, List<Val> items) {
-    return collector instanceof Collector known ? known.of(items) : Data.of("collect", collector, Sequence.list(items));
+    return collector instanceof Collector known
+        ? known.of(items)
+        : Data.of("collect", collector, Sequence.list(items));
   }
 
   private Val of(List<Val> items) {
     return switch (call.method()) {
       case "toSet", "toUnmodifiableSet" -> new Sequence(Sequence.Kind.SET, items);
-      case "toCollection" -> new Sequence(Operands.apply(call, 0) instanceof Sequence made ? made.kind() : Sequence.Kind.LIST, items);
+      case "toCollection" ->
+          new Sequence(
+              Operands.apply(call, 0) instanceof Sequence made ? made.kind() : Sequence.Kind.LIST,
+              items);
       case "toMap", "toUnmodifiableMap", "toConcurrentMap" -> toMap(items);
       case "groupingBy", "groupingByConcurrent", "partitioningBy" -> grouped(items);
-      case "mapping" -> collect(call.argument(1), items.stream().map(each -> part(0, each)).toList());
+      case "mapping" ->
+          collect(call.argument(1), items.stream().map(each -> part(0, each)).toList());
       case "collectingAndThen" -> Operands.apply(call, 1, collect(call.argument(0), items));
       case "counting" -> Num.size(items.size());
       case "maxBy" -> Sequence.optional(Operands.last(Order.sorted(call, call.argument(0), items)));
-      case "minBy" -> Sequence.optional(Operands.first(Order.sorted(call, call.argument(0), items)));
+      case "minBy" ->
+          Sequence.optional(Operands.first(Order.sorted(call, call.argument(0), items)));
       default -> Sequence.list(items);
     };
   }
 
-  private Val part(int function, Val item) { return call.argument(function).equals(IDENTITY) ? item : Operands.applyTo(call, function, item); }
+  private Val part(int function, Val item) {
+    return call.argument(function).equals(IDENTITY) ? item : Operands.applyTo(call, function, item);
+  }
 
   private Val toMap(List<Val> items) {
     Table table = new Table(false);
     for (Val item : items) {
       Val key = part(0, item);
       Val value = part(1, item);
-      table.put(key, table.has(key) && call.arguments().size() > 2 ? Operands.apply(call, 2, table.get(key), value) : value);
+      table.put(
+          key,
+          table.has(key) && call.arguments().size() > 2
+              ? Operands.apply(call, 2, table.get(key), value)
+              : value);
     }
     return table;
   }
@@ -64,7 +94,13 @@ record Collector(LibraryCall call) implements Val {
       groups.computeIfAbsent(key, absent -> new ArrayList<>()).add(item);
     }
     Table table = new Table(false);
-    groups.forEach((key, group) -> table.put(key, call.arguments().size() > 1 ? collect(Operands.last(call.arguments()), group) : Sequence.list(group)));
+    groups.forEach(
+        (key, group) ->
+            table.put(
+                key,
+                call.arguments().size() > 1
+                    ? collect(Operands.last(call.arguments()), group)
+                    : Sequence.list(group)));
     return table;
   }
 }

@@ -14,16 +14,35 @@ final class Containers {
   static @Nullable Val create(LibraryCall call) {
     return switch (call.type()) {
       case "[]" -> call.method().equals("of") ? Sequence.list(call.arguments()) : null;
-      case "List", "ImmutableList", "ArrayList", "LinkedList", "CopyOnWriteArrayList", "Vector" -> sequence(Sequence.Kind.LIST, call);
-      case "ArrayDeque", "ArrayBlockingQueue", "LinkedBlockingQueue", "LinkedBlockingDeque", "ConcurrentLinkedQueue",
-          "ConcurrentLinkedDeque", "LinkedTransferQueue", "SynchronousQueue" -> sequence(Sequence.Kind.QUEUE, call);
+      case "List", "ImmutableList", "ArrayList", "LinkedList", "CopyOnWriteArrayList", "Vector" ->
+          sequence(Sequence.Kind.LIST, call);
+      case "ArrayDeque",
+          "ArrayBlockingQueue",
+          "LinkedBlockingQueue",
+          "LinkedBlockingDeque",
+          "ConcurrentLinkedQueue",
+          "ConcurrentLinkedDeque",
+          "LinkedTransferQueue",
+          "SynchronousQueue" ->
+          sequence(Sequence.Kind.QUEUE, call);
       case "PriorityQueue", "PriorityBlockingQueue" -> sequence(Sequence.Kind.PRIORITY_QUEUE, call);
-      case "Set", "ImmutableSet", "HashSet", "LinkedHashSet", "CopyOnWriteArraySet" -> sequence(Sequence.Kind.SET, call);
+      case "Set", "ImmutableSet", "HashSet", "LinkedHashSet", "CopyOnWriteArraySet" ->
+          sequence(Sequence.Kind.SET, call);
       case "TreeSet", "ConcurrentSkipListSet" -> sequence(Sequence.Kind.SORTED_SET, call);
-      case "Map", "ImmutableMap", "HashMap", "LinkedHashMap", "ConcurrentHashMap", "Hashtable" -> table(false, call);
+      case "Map", "ImmutableMap", "HashMap", "LinkedHashMap", "ConcurrentHashMap", "Hashtable" ->
+          table(false, call);
       case "TreeMap", "ConcurrentSkipListMap" -> table(true, call);
-      case "SimpleEntry", "SimpleImmutableEntry" -> new Entry(call.argument(0), call.argument(1), null);
-      case "Collections", "Arrays", "Lists", "Sets", "Maps", "Iterables", "ListUtils", "CollectionUtils" -> helper(call);
+      case "SimpleEntry", "SimpleImmutableEntry" ->
+          new Entry(call.argument(0), call.argument(1), null);
+      case "Collections",
+          "Arrays",
+          "Lists",
+          "Sets",
+          "Maps",
+          "Iterables",
+          "ListUtils",
+          "CollectionUtils" ->
+          helper(call);
       default -> null;
     };
   }
@@ -31,16 +50,27 @@ final class Containers {
   /** Tells a collection to copy from a capacity or a comparator, which are settings at most. */
   private static boolean copies(LibraryCall call) {
     return call.argument(0) instanceof Aggregate
-        || (call.argument(0) instanceof Data data && (data.records() != 0 || data.is(Data.ANSWER) || call.method().equals("copyOf")));
+        || (call.argument(0) instanceof Data data
+            && (data.records() != 0 || data.is(Data.ANSWER) || call.method().equals("copyOf")));
   }
 
   private static @Nullable Val sequence(Sequence.Kind kind, LibraryCall call) {
     return switch (call.method()) {
       case "of" -> new Sequence(kind, call.arguments());
-      case "<init>", "copyOf", "newArrayList", "newLinkedList", "newHashSet", "newConcurrentHashSet" -> {
+      case "<init>",
+          "copyOf",
+          "newArrayList",
+          "newLinkedList",
+          "newHashSet",
+          "newConcurrentHashSet" -> {
         Sequence created = new Sequence(kind, List.of());
-        boolean varargs = call.method().startsWith("new") && (call.arguments().size() > 1 || !(call.argument(0) instanceof Aggregate));
-        Sequences.addAll(created, varargs ? call.arguments() : copies(call) ? Operands.elements(call, 0) : List.of(), call);
+        boolean varargs =
+            call.method().startsWith("new")
+                && (call.arguments().size() > 1 || !(call.argument(0) instanceof Aggregate));
+        Sequences.addAll(
+            created,
+            varargs ? call.arguments() : copies(call) ? Operands.elements(call, 0) : List.of(),
+            call);
         yield created;
       }
       default -> null;
@@ -61,9 +91,15 @@ final class Containers {
         }
       }
       case "ofEntries" -> Tables.putAll(table, Sequence.list(Operands.spread(call)), call);
-      case "entry" -> { return new Entry(call.argument(0), call.argument(1), null); }
-      case "newKeySet" -> { return new Sequence(Sequence.Kind.SET, List.of()); }
-      default -> { return null; }
+      case "entry" -> {
+        return new Entry(call.argument(0), call.argument(1), null);
+      }
+      case "newKeySet" -> {
+        return new Sequence(Sequence.Kind.SET, List.of());
+      }
+      default -> {
+        return null;
+      }
     }
     return table;
   }
@@ -74,20 +110,37 @@ final class Containers {
       case "emptyList", "singletonList" -> Sequence.list(call.arguments());
       case "emptySet", "singleton" -> new Sequence(Sequence.Kind.SET, call.arguments());
       case "newSetFromMap" -> new Sequence(Sequence.Kind.SET, List.of());
-      case "asList" -> first instanceof Data && call.arguments().size() == 1 ? first : Sequence.list(Operands.spread(call));
+      case "asList" ->
+          first instanceof Data && call.arguments().size() == 1
+              ? first
+              : Sequence.list(Operands.spread(call));
       case "stream" -> Sequence.stream(Operands.elements(call, 0));
       case "newArrayList", "newLinkedList" -> sequence(Sequence.Kind.LIST, call);
       case "newHashSet", "newConcurrentHashSet" -> sequence(Sequence.Kind.SET, call);
-      case "emptyMap", "singletonMap", "newHashMap", "newLinkedHashMap", "newConcurrentMap" -> table(false, call);
+      case "emptyMap", "singletonMap", "newHashMap", "newLinkedHashMap", "newConcurrentMap" ->
+          table(false, call);
       case "partition" -> Sequence.list(chunks(Operands.elements(call, 0), call.argument(1)));
       case "isEmpty" -> first instanceof Aggregate all ? Val.of(all.elements().isEmpty()) : null;
-      case "isNotEmpty" -> first instanceof Aggregate all ? Val.of(!all.elements().isEmpty()) : null;
+      case "isNotEmpty" ->
+          first instanceof Aggregate all ? Val.of(!all.elements().isEmpty()) : null;
       case "getLast" -> Operands.last(Operands.elements(call, 0));
       case "max" -> Operands.last(Order.sorted(call, call.argument(1), Operands.elements(call, 0)));
-      case "min" -> Operands.first(Order.sorted(call, call.argument(1), Operands.elements(call, 0)));
-      case "sort" -> first instanceof Sequence list ? Sequences.replace(list, Order.sorted(call, call.argument(1), list.elements())) : null;
-      case "addAll" -> first instanceof Sequence list ? Val.of(Sequences.addAll(list, call.arguments().subList(1, call.arguments().size()), call)) : null;
-      default -> call.method().startsWith("unmodifiable") || call.method().startsWith("synchronized") ? first : null;
+      case "min" ->
+          Operands.first(Order.sorted(call, call.argument(1), Operands.elements(call, 0)));
+      case "sort" ->
+          first instanceof Sequence list
+              ? Sequences.replace(list, Order.sorted(call, call.argument(1), list.elements()))
+              : null;
+      case "addAll" ->
+          first instanceof Sequence list
+              ? Val.of(
+                  Sequences.addAll(
+                      list, call.arguments().subList(1, call.arguments().size()), call))
+              : null;
+      default ->
+          call.method().startsWith("unmodifiable") || call.method().startsWith("synchronized")
+              ? first
+              : null;
     };
   }
 

@@ -10,13 +10,19 @@ final class Cursor implements Aggregate, Model {
   private final Sequence source;
   private int next;
 
-  Cursor(Sequence source) { this.source = source; }
+  Cursor(Sequence source) {
+    this.source = source;
+  }
 
   @Override
-  public List<Val> elements() { return source.elements().subList(Math.min(next, source.size()), source.size()); }
+  public List<Val> elements() {
+    return source.elements().subList(Math.min(next, source.size()), source.size());
+  }
 
   @Override
-  public Iterable<Val> parts() { return elements(); }
+  public Iterable<Val> parts() {
+    return elements();
+  }
 
   @Override
   public @Nullable Val answer(LibraryCall call) {

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 record Entry(Val key, Val value, @Nullable Table owner) implements Model {
   @Override
-  public Iterable<Val> parts() { return List.of(key, value); }
+  public Iterable<Val> parts() {
+    return List.of(key, value);
+  }
 
   @Override
   public @Nullable Val answer(LibraryCall call) {

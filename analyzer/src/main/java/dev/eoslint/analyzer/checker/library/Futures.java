@@ -21,7 +21,8 @@ final class Futures {
   static @Nullable Val create(LibraryCall call) {
     return switch (call.method()) {
       case "<init>", "create" -> new Promise();
-      case "completedFuture", "completedStage", "immediateFuture", "immediateVoidFuture" -> completed(call.argument(0));
+      case "completedFuture", "completedStage", "immediateFuture", "immediateVoidFuture" ->
+          completed(call.argument(0));
       case "failedFuture", "failedStage", "immediateFailedFuture" -> {
         Promise failed = new Promise();
         failed.fail(Operands.failure(call.argument(0)));
@@ -41,8 +42,11 @@ final class Futures {
     switch (call.method()) {
       // The other names are those of the sinks and emitters of reactive libraries.
       case "complete", "set", "success" -> self.complete(call.argument(0));
-      case "completeExceptionally", "setException", "error", "fail" -> self.fail(Operands.failure(call.argument(0)));
-      default -> { return query(self, call); }
+      case "completeExceptionally", "setException", "error", "fail" ->
+          self.fail(Operands.failure(call.argument(0)));
+      default -> {
+        return query(self, call);
+      }
     }
     return Val.of(pending);
   }
@@ -51,15 +55,31 @@ final class Futures {
     return switch (call.method()) {
       case "get" -> join(self, "ExecutionException", call);
       case "join" -> join(self, "CompletionException", call);
-      case "getNow", "resultNow" -> self.isDone() ? join(self, "CompletionException", call) : call.argument(0);
+      case "getNow", "resultNow" ->
+          self.isDone() ? join(self, "CompletionException", call) : call.argument(0);
       case "exceptionNow" -> failureOf(self);
       case "isDone" -> Val.of(isDone(self, call));
       case "isCompletedExceptionally" -> Val.of(self.failure().isPresent());
       case "isCancelled", "cancel" -> Val.FALSE;
-      case "orTimeout", "completeOnTimeout", "toCompletableFuture", "toCompletionStage", "completable", "copy", "minimalCompletionStage" -> self;
-      case "addCallback" -> call.arguments().size() == 1
-          ? listen(self, call.argument(0), call)
-          : after(self, false, call, () -> self.failure().isPresent() ? Operands.apply(call, 1, failureOf(self)) : Operands.apply(call, 0, self.result()));
+      case "orTimeout",
+          "completeOnTimeout",
+          "toCompletableFuture",
+          "toCompletionStage",
+          "completable",
+          "copy",
+          "minimalCompletionStage" ->
+          self;
+      case "addCallback" ->
+          call.arguments().size() == 1
+              ? listen(self, call.argument(0), call)
+              : after(
+                  self,
+                  false,
+                  call,
+                  () ->
+                      self.failure().isPresent()
+                          ? Operands.apply(call, 1, failureOf(self))
+                          : Operands.apply(call, 0, self.result()));
       case "addListener" -> after(self, false, call, () -> Operands.apply(call, 0));
       default -> stage(self, call);
     };
@@ -67,24 +87,53 @@ final class Futures {
 
   private static @Nullable Val stage(Promise self, LibraryCall call) {
     String method = call.method();
-    String name = method.endsWith("Async") ? method.substring(0, method.length() - "Async".length()) : method;
+    String name =
+        method.endsWith("Async") ? method.substring(0, method.length() - "Async".length()) : method;
     return switch (name) {
-      case "thenApply", "thenAccept", "thenCompose" -> after(self, name.equals("thenCompose"), call, () -> Operands.apply(call, 0, outcome(self)));
-      case "thenRun" -> after(self, false, call, () -> {
-        outcome(self);
-        return Operands.apply(call, 0);
-      });
+      case "thenApply", "thenAccept", "thenCompose" ->
+          after(
+              self, name.equals("thenCompose"), call, () -> Operands.apply(call, 0, outcome(self)));
+      case "thenRun" ->
+          after(
+              self,
+              false,
+              call,
+              () -> {
+                outcome(self);
+                return Operands.apply(call, 0);
+              });
       case "thenCombine", "thenAcceptBoth", "runAfterBoth" -> {
         Promise other = promiseOf(call.argument(0));
-        yield after(all(List.of(self, other)), false, call, () -> Operands.apply(call, 1, outcome(self), outcome(other)));
+        yield after(
+            all(List.of(self, other)),
+            false,
+            call,
+            () -> Operands.apply(call, 1, outcome(self), outcome(other)));
       }
-      case "whenComplete" -> after(self, false, call, () -> {
-        Operands.apply(call, 0, self.result(), failureOf(self));
-        return outcome(self);
-      });
-      case "handle" -> after(self, false, call, () -> recovered(self, Operands.apply(call, 0, self.result(), failureOf(self)), call));
-      case "exceptionally", "exceptionallyCompose" -> after(self, name.endsWith("Compose"), call,
-          () -> self.failure().isEmpty() ? self.result() : recovered(self, Operands.apply(call, 0, failureOf(self)), call));
+      case "whenComplete" ->
+          after(
+              self,
+              false,
+              call,
+              () -> {
+                Operands.apply(call, 0, self.result(), failureOf(self));
+                return outcome(self);
+              });
+      case "handle" ->
+          after(
+              self,
+              false,
+              call,
+              () -> recovered(self, Operands.apply(call, 0, self.result(), failureOf(self)), call));
+      case "exceptionally", "exceptionallyCompose" ->
+          after(
+              self,
+              name.endsWith("Compose"),
+              call,
+              () ->
+                  self.failure().isEmpty()
+                      ? self.result()
+                      : recovered(self, Operands.apply(call, 0, failureOf(self)), call));
       default -> null;
     };
   }
@@ -93,24 +142,32 @@ final class Futures {
   private static Val recovered(Promise source, Val result, LibraryCall call) {
     if (source.failure().isPresent()) {
       Promise fallback = promiseOf(result);
-      fallback.whenDone(() -> {
-        if (fallback.failure().isEmpty()) {
-          call.host().handled(call.op());
-        }
-      });
+      fallback.whenDone(
+          () -> {
+            if (fallback.failure().isEmpty()) {
+              call.host().handled(call.op());
+            }
+          });
     }
     return result;
   }
 
   /** Returns the promise of code that runs once {@code source} is done, however it ends. */
-  private static Promise after(Promise source, boolean composes, LibraryCall call, Supplier<Val> code) {
+  private static Promise after(
+      Promise source, boolean composes, LibraryCall call, Supplier<Val> code) {
     Promise next = new Promise();
     next.dependsOn(List.of(source));
-    source.whenDone(() -> {
-      Promise ran = call.method().endsWith("Async") ? call.host().spawn(call.op(), Threads.isOrdered(Operands.last(call.arguments())), code) : attempt(code);
-      next.dependsOn(List.of(ran));
-      ran.whenDone(() -> follow(next, composes && ran.result() instanceof Promise inner ? inner : ran));
-    });
+    source.whenDone(
+        () -> {
+          Promise ran =
+              call.method().endsWith("Async")
+                  ? call.host()
+                      .spawn(call.op(), Threads.isOrdered(Operands.last(call.arguments())), code)
+                  : attempt(code);
+          next.dependsOn(List.of(ran));
+          ran.whenDone(
+              () -> follow(next, composes && ran.result() instanceof Promise inner ? inner : ran));
+        });
     return next;
   }
 
@@ -126,18 +183,23 @@ final class Futures {
 
   private static void follow(Promise follower, Promise leader) {
     follower.dependsOn(follower.equals(leader) ? List.of() : List.of(leader));
-    leader.whenDone(() -> leader.failure().ifPresentOrElse(follower::fail, () -> follower.complete(leader.result())));
+    leader.whenDone(
+        () ->
+            leader
+                .failure()
+                .ifPresentOrElse(follower::fail, () -> follower.complete(leader.result())));
   }
 
   private static Promise all(List<Promise> parts) {
     Promise all = new Promise();
     all.dependsOn(parts);
-    Runnable check = () -> {
-      if (parts.stream().allMatch(Promise::isDone)) {
-        parts.forEach(part -> part.failure().ifPresent(all::fail));
-        all.complete(Sequence.list(parts.stream().map(Promise::result).toList()));
-      }
-    };
+    Runnable check =
+        () -> {
+          if (parts.stream().allMatch(Promise::isDone)) {
+            parts.forEach(part -> part.failure().ifPresent(all::fail));
+            all.complete(Sequence.list(parts.stream().map(Promise::result).toList()));
+          }
+        };
     parts.forEach(part -> part.whenDone(check));
     check.run();
     return all;
@@ -151,18 +213,25 @@ final class Futures {
   }
 
   private static Val listen(Promise source, Val callback, LibraryCall call) {
-    return after(source, false, call, () -> {
-      boolean failed = source.failure().isPresent();
-      List<Val> arguments = List.of(failed ? failureOf(source) : source.result());
-      return call.host().applyMethod(callback, failed ? "onFailure" : "onSuccess", arguments, call.op()).orElse(Val.NULL);
-    });
+    return after(
+        source,
+        false,
+        call,
+        () -> {
+          boolean failed = source.failure().isPresent();
+          List<Val> arguments = List.of(failed ? failureOf(source) : source.result());
+          return call.host()
+              .applyMethod(callback, failed ? "onFailure" : "onSuccess", arguments, call.op())
+              .orElse(Val.NULL);
+        });
   }
 
   private static Val join(Promise promise, String wrapper, LibraryCall call) {
     try {
       return Values.await(promise, call.host());
     } catch (Thrown thrown) {
-      throw new Thrown(thrown.failure().is(wrapper) ? thrown.failure() : Failure.of(wrapper, thrown.failure()));
+      throw new Thrown(
+          thrown.failure().is(wrapper) ? thrown.failure() : Failure.of(wrapper, thrown.failure()));
     }
   }
 
@@ -188,11 +257,19 @@ final class Futures {
     return done.result();
   }
 
-  private static Val failureOf(Promise promise) { return promise.failure().isPresent() ? promise.failure().get() : Val.NULL; }
+  private static Val failureOf(Promise promise) {
+    return promise.failure().isPresent() ? promise.failure().get() : Val.NULL;
+  }
 
-  private static Promise completed(Val value) { return attempt(() -> value); }
+  private static Promise completed(Val value) {
+    return attempt(() -> value);
+  }
 
-  private static Promise promiseOf(Val value) { return value instanceof Promise promise ? promise : completed(value); }
+  private static Promise promiseOf(Val value) {
+    return value instanceof Promise promise ? promise : completed(value);
+  }
 
-  private static List<Promise> promises(List<Val> values) { return values.stream().map(Futures::promiseOf).toList(); }
+  private static List<Promise> promises(List<Val> values) {
+    return values.stream().map(Futures::promiseOf).toList();
+  }
 }

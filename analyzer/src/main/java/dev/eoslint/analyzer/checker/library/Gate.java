@@ -16,14 +16,18 @@ final class Gate implements Model {
     this.count = Operands.number(initial, MANY);
   }
 
-  static @Nullable Val create(LibraryCall call) { return call.method().equals("<init>") ? new Gate(call.argument(0)) : null; }
+  static @Nullable Val create(LibraryCall call) {
+    return call.method().equals("<init>") ? new Gate(call.argument(0)) : null;
+  }
 
   @Override
   public @Nullable Val answer(LibraryCall call) {
     switch (call.method()) {
       case "countDown" -> count = Math.max(0, count - 1);
       case "release" -> count += permits(call);
-      case "getCount", "availablePermits" -> { return Operands.isNumber(initial) ? Num.size(count) : Operands.opaque(call); }
+      case "getCount", "availablePermits" -> {
+        return Operands.isNumber(initial) ? Num.size(count) : Operands.opaque(call);
+      }
       case "await" -> {
         call.host().awaitUntil(() -> count == 0);
         return Val.of(count == 0 || !Operands.isNumber(initial));
@@ -37,13 +41,19 @@ final class Gate implements Model {
         count -= free ? wanted : 0;
         return Val.of(free);
       }
-      default -> { return null; }
+      default -> {
+        return null;
+      }
     }
     return NULL;
   }
 
-  /** An unknown number is taken to be all permits, which is how a program waits for all its tasks. */
+  /**
+   * An unknown number is taken to be all permits, which is how a program waits for all its tasks.
+   */
   private long permits(LibraryCall call) {
-    return call.arguments().size() % 2 == 0 ? 1 : Operands.number(call.argument(0), Operands.number(initial, MANY));
+    return call.arguments().size() % 2 == 0
+        ? 1
+        : Operands.number(call.argument(0), Operands.number(initial, MANY));
   }
 }

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 /** What a library model may ask of the machine that runs the program. */
 public interface Host {
   /**
-   * Calls a function: a lambda, or an object whose method is among the callbacks of {@code call}. An
-   * unknown function returns what its arguments flow into.
+   * Calls a function: a lambda, or an object whose method is among the callbacks of {@code call}.
+   * An unknown function returns what its arguments flow into.
    */
   @CanIgnoreReturnValue
   Val apply(Val function, List<Val> arguments, Op.Call call);
@@ -32,11 +32,15 @@ public interface Host {
   /** Returns {@code left OPERATOR right} as a program computes it. */
   Val operate(String operator, Val left, Val right, Site site);
 
-  /** Runs {@code code} as the round of a loop for {@code element}, whose record its steps are for. */
+  /**
+   * Runs {@code code} as the round of a loop for {@code element}, whose record its steps are for.
+   */
   @CanIgnoreReturnValue
   Val forElement(Val element, Supplier<Val> code);
 
-  /** Returns the elements of an {@link Aggregate}, or one that stands for those of another value. */
+  /**
+   * Returns the elements of an {@link Aggregate}, or one that stands for those of another value.
+   */
   List<Val> elements(Val collection);
 
   /** Says that {@code call} puts {@code element} into {@code collection}. */

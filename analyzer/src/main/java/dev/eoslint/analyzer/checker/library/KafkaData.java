@@ -18,8 +18,11 @@ final class KafkaData {
     if (!call.method().equals("<init>")) {
       return null;
     } else if (call.type().equals("OffsetAndMetadata")) {
-      return Operands.isNumber(call.argument(0)) ? new Offset((int) Operands.number(call.argument(0), 0)) : Operands.opaque(call);
-    } else if (call.argument(1) instanceof Num number && (number.value() == 0 || number.value() == 1)) {
+      return Operands.isNumber(call.argument(0))
+          ? new Offset((int) Operands.number(call.argument(0), 0))
+          : Operands.opaque(call);
+    } else if (call.argument(1) instanceof Num number
+        && (number.value() == 0 || number.value() == 1)) {
       return new Partition((int) number.value());
     }
     return call.argument(1) instanceof Partition partition ? partition : Operands.opaque(call);
@@ -54,7 +57,8 @@ final class KafkaData {
       case "isPresent", "next" -> Val.TRUE;
       case "isEmpty", "wasNull" -> Val.FALSE;
       case "orElse", "orElseGet", "orElseThrow" -> offset;
-      case "map", "flatMap", "ifPresent", "ifPresentOrElse", "forEach" -> Operands.apply(call, 0, offset);
+      case "map", "flatMap", "ifPresent", "ifPresentOrElse", "forEach" ->
+          Operands.apply(call, 0, offset);
       default -> call.arguments().isEmpty() || call.method().startsWith("get") ? offset : null;
     };
   }

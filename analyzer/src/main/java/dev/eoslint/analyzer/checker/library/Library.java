@@ -28,10 +28,18 @@ public final class Library {
       case "Stream", "IntStream", "LongStream", "StreamSupport" -> Streams.create(call);
       case "Collectors", "" -> Collector.create(call);
       case "Comparator" -> Order.create(call);
-      case "AtomicBoolean", "AtomicInteger", "AtomicLong", "AtomicReference", "LongAdder" -> Cell.create(call);
-      case "StringBuilder", "StringBuffer", "StringJoiner" -> call.method().equals("<init>") ? new Text(call.derived()) : null;
-      case "CompletableFuture", "Futures", "SettableFuture", "SettableListenableFuture" -> Futures.create(call);
-      case "Thread", "Executors", "MoreExecutors", "ThreadPoolExecutor", "ExecutorCompletionService" -> Threads.create(call);
+      case "AtomicBoolean", "AtomicInteger", "AtomicLong", "AtomicReference", "LongAdder" ->
+          Cell.create(call);
+      case "StringBuilder", "StringBuffer", "StringJoiner" ->
+          call.method().equals("<init>") ? new Text(call.derived()) : null;
+      case "CompletableFuture", "Futures", "SettableFuture", "SettableListenableFuture" ->
+          Futures.create(call);
+      case "Thread",
+          "Executors",
+          "MoreExecutors",
+          "ThreadPoolExecutor",
+          "ExecutorCompletionService" ->
+          Threads.create(call);
       case "CountDownLatch", "Semaphore" -> Gate.create(call);
       case "Mono", "Flux", "Uni", "Multi", "Retry" -> Sources.create(call);
       default -> Containers.create(call);

@@ -13,13 +13,19 @@ import org.jspecify.annotations.Nullable;
  * @param receiver {@code null} for a static method or a constructor
  */
 public record LibraryCall(Op.Call op, @Nullable Val receiver, List<Val> arguments, Host host) {
-  public String method() { return op.method(); }
+  public String method() {
+    return op.method();
+  }
 
   /** Returns the simple name of the type; empty if it is not known. */
-  public String type() { return op.type().substring(op.type().lastIndexOf('.') + 1); }
+  public String type() {
+    return op.type().substring(op.type().lastIndexOf('.') + 1);
+  }
 
   /** Returns an argument; {@link Val#NULL} if there is none. */
-  public Val argument(int index) { return index < arguments.size() ? arguments.get(index) : Val.NULL; }
+  public Val argument(int index) {
+    return index < arguments.size() ? arguments.get(index) : Val.NULL;
+  }
 
   /** Returns a result of which only is known that all operands flow into it. */
   public Data derived() {

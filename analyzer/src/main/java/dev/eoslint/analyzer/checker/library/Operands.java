@@ -29,57 +29,88 @@ final class Operands {
   }
 
   static boolean holds(LibraryCall call, Val condition) {
-    return condition.equals(Val.TRUE) || (!condition.equals(Val.FALSE) && call.host().decide(condition, call.op().site(), true));
+    return condition.equals(Val.TRUE)
+        || (!condition.equals(Val.FALSE) && call.host().decide(condition, call.op().site(), true));
   }
 
   /** Returns whether the predicate that is the first argument accepts an element. */
   static boolean accepts(LibraryCall call, Val element) {
-    return call.host().forElement(element, () -> Val.of(holds(call, apply(call, 0, element)))).equals(Val.TRUE);
+    return call.host()
+        .forElement(element, () -> Val.of(holds(call, apply(call, 0, element))))
+        .equals(Val.TRUE);
   }
 
   static Val operate(LibraryCall call, String operator, Val left, Val right) {
     return call.host().operate(operator, left, right, call.op().site());
   }
 
-  static Val not(Val value) { return value instanceof Data data ? data.not() : Val.of(value.equals(Val.FALSE)); }
+  static Val not(Val value) {
+    return value instanceof Data data ? data.not() : Val.of(value.equals(Val.FALSE));
+  }
 
-  static boolean hasFunction(LibraryCall call) { return call.arguments().stream().anyMatch(call.host()::isFunction); }
+  static boolean hasFunction(LibraryCall call) {
+    return call.arguments().stream().anyMatch(call.host()::isFunction);
+  }
 
-  static List<Val> elements(LibraryCall call, int index) { return call.host().elements(call.argument(index)); }
+  static List<Val> elements(LibraryCall call, int index) {
+    return call.host().elements(call.argument(index));
+  }
 
   /** Returns the arguments of a varargs method, which may be given as one array or list. */
   static List<Val> spread(LibraryCall call) {
-    return call.arguments().size() == 1 && call.argument(0) instanceof Aggregate all ? all.elements() : call.arguments();
+    return call.arguments().size() == 1 && call.argument(0) instanceof Aggregate all
+        ? all.elements()
+        : call.arguments();
   }
 
-  static Val first(List<Val> values) { return values.isEmpty() ? Val.NULL : values.get(0); }
+  static Val first(List<Val> values) {
+    return values.isEmpty() ? Val.NULL : values.get(0);
+  }
 
-  static Val last(List<Val> values) { return values.isEmpty() ? Val.NULL : values.get(values.size() - 1); }
+  static Val last(List<Val> values) {
+    return values.isEmpty() ? Val.NULL : values.get(values.size() - 1);
+  }
 
-  static boolean isNumber(Val value) { return value instanceof Num || value instanceof Offset; }
+  static boolean isNumber(Val value) {
+    return value instanceof Num || value instanceof Offset;
+  }
 
   static long number(Val value, long otherwise) {
-    return value instanceof Num number ? number.value() : value instanceof Offset offset ? offset.value() : otherwise;
+    return value instanceof Num number
+        ? number.value()
+        : value instanceof Offset offset ? offset.value() : otherwise;
   }
 
   /** Returns a number as a position from 0 to {@code size}. */
-  static int position(Val value, int otherwise, int size) { return (int) Math.max(0, Math.min(size, number(value, otherwise))); }
+  static int position(Val value, int otherwise, int size) {
+    return (int) Math.max(0, Math.min(size, number(value, otherwise)));
+  }
 
-  static Data opaque(LibraryCall call) { return call.derived().with(Data.OPAQUE); }
+  static Data opaque(LibraryCall call) {
+    return call.derived().with(Data.OPAQUE);
+  }
 
-  static Failure failure(Val value) { return value instanceof Failure failure ? failure : Failure.of("RuntimeException"); }
+  static Failure failure(Val value) {
+    return value instanceof Failure failure ? failure : Failure.of("RuntimeException");
+  }
 
   /** Returns what a value is compared by in a collection. */
   static Val key(Val value) {
     if (value instanceof Num number) {
       return Num.constant(number.value());
     }
-    return value instanceof Entry entry ? new Entry(key(entry.key()), key(entry.value()), null) : value;
+    return value instanceof Entry entry
+        ? new Entry(key(entry.key()), key(entry.value()), null)
+        : value;
   }
 
-  /** Returns whether a key that equals none of {@code keys} may still be one, as data may be a constant. */
+  /**
+   * Returns whether a key that equals none of {@code keys} may still be one, as data may be a
+   * constant.
+   */
   static boolean mayBeAmong(Val key, List<Val> keys) {
-    return !key.equals(Val.NULL) && keys.stream().anyMatch(each -> (each instanceof Data) != (key instanceof Data));
+    return !key.equals(Val.NULL)
+        && keys.stream().anyMatch(each -> (each instanceof Data) != (key instanceof Data));
   }
 
   static void found(LibraryCall call, Val key) {

@@ -15,7 +15,8 @@ final class Optionals {
     return switch (call.method()) {
       case "of", "empty" -> Sequence.optional(call.argument(0));
       // Data may be null, so it stands for its own Optional until the program asks.
-      case "ofNullable" -> call.argument(0) instanceof Data data ? data : Sequence.optional(call.argument(0));
+      case "ofNullable" ->
+          call.argument(0) instanceof Data data ? data : Sequence.optional(call.argument(0));
       default -> null;
     };
   }
@@ -27,7 +28,10 @@ final class Optionals {
       case "isEmpty" -> Val.of(!present);
       case "get", "getAsLong", "getAsInt", "orElseThrow" -> {
         if (!present) {
-          throw new Thrown(call.arguments().isEmpty() ? Failure.of("NoSuchElementException") : Operands.failure(Operands.apply(call, 0)));
+          throw new Thrown(
+              call.arguments().isEmpty()
+                  ? Failure.of("NoSuchElementException")
+                  : Operands.failure(Operands.apply(call, 0)));
         }
         yield content;
       }
@@ -35,10 +39,14 @@ final class Optionals {
       case "orElseGet" -> present ? content : Operands.apply(call, 0);
       case "or" -> present ? self : Operands.apply(call, 0);
       case "ifPresent" -> present ? Operands.apply(call, 0, content) : Val.NULL;
-      case "ifPresentOrElse" -> present ? Operands.apply(call, 0, content) : Operands.apply(call, 1);
+      case "ifPresentOrElse" ->
+          present ? Operands.apply(call, 0, content) : Operands.apply(call, 1);
       case "map" -> present ? Sequence.optional(Operands.apply(call, 0, content)) : self;
       case "flatMap" -> present ? Operands.apply(call, 0, content) : self;
-      case "filter" -> present && Operands.holds(call, Operands.apply(call, 0, content)) ? self : Sequence.optional(Val.NULL);
+      case "filter" ->
+          present && Operands.holds(call, Operands.apply(call, 0, content))
+              ? self
+              : Sequence.optional(Val.NULL);
       case "stream" -> Sequence.stream(present ? List.of(content) : List.of());
       default -> null;
     };

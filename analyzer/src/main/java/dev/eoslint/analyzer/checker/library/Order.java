@@ -21,7 +21,9 @@ record Order(@Nullable LibraryCall key, boolean reversed) implements Model {
 
   @Override
   public @Nullable Val answer(LibraryCall call) {
-    return call.method().equals("reversed") ? new Order(key, !reversed) : call.method().startsWith("thenComparing") ? this : null;
+    return call.method().equals("reversed")
+        ? new Order(key, !reversed)
+        : call.method().startsWith("thenComparing") ? this : null;
   }
 
   /** Compares numbers; other values tie, so that they keep the order in which they came. */
@@ -29,7 +31,9 @@ record Order(@Nullable LibraryCall key, boolean reversed) implements Model {
     if (left instanceof Partition one && right instanceof Partition other) {
       return Integer.compare(one.number(), other.number());
     }
-    return Operands.isNumber(left) && Operands.isNumber(right) ? Long.compare(Operands.number(left, 0), Operands.number(right, 0)) : 0;
+    return Operands.isNumber(left) && Operands.isNumber(right)
+        ? Long.compare(Operands.number(left, 0), Operands.number(right, 0))
+        : 0;
   }
 
   static int compare(LibraryCall call, Val comparator, Val left, Val right) {
@@ -37,11 +41,14 @@ record Order(@Nullable LibraryCall key, boolean reversed) implements Model {
       return (order.reversed ? -1 : 1) * natural(order.keyOf(left), order.keyOf(right));
     }
     return call.host().isFunction(comparator)
-        ? Long.signum(Operands.number(call.host().apply(comparator, List.of(left, right), call.op()), 0))
+        ? Long.signum(
+            Operands.number(call.host().apply(comparator, List.of(left, right), call.op()), 0))
         : natural(left, right);
   }
 
-  private Val keyOf(Val element) { return key == null ? element : Operands.apply(key, 0, element); }
+  private Val keyOf(Val element) {
+    return key == null ? element : Operands.apply(key, 0, element);
+  }
 
   /** Sorts by insertion, which unlike {@code List.sort} accepts an inconsistent comparator. */
   static List<Val> sorted(LibraryCall call, Val comparator, List<Val> values) {

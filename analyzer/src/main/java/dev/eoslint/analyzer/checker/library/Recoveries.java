@@ -24,33 +24,78 @@ final class Recoveries {
     int last = Math.max(0, call.arguments().size() - 1);
     Val filter = last == 0 ? Val.NULL : call.argument(0);
     return switch (name) {
-      case "onErrorResume" -> onFailure(source, filter, call, failure -> Signals.flat(Operands.apply(call, last, failure), call.host()));
-      case "onErrorReturn" -> onFailure(source, filter, call, failure -> Signals.just(call.argument(last)));
-      case "onErrorComplete" -> onFailure(source, call.argument(0), call, failure -> Signals.of(List.of()));
-      case "onErrorContinue" -> onFailure(source, filter, call, failure -> {
-        // The items after the one that failed would go on, which this does not model.
-        call.host().doubts(call.op());
-        return out -> Operands.apply(call, last, failure, Data.named("item"));
-      });
-      case "onErrorMap" -> onFailure(source, filter, call, failure -> { throw new Thrown(Operands.failure(Operands.apply(call, last, failure))); });
-      case "doOnError" -> onFailure(source, filter, call, failure -> failAfter(() -> Operands.apply(call, last, failure), failure));
+      case "onErrorResume" ->
+          onFailure(
+              source,
+              filter,
+              call,
+              failure -> Signals.flat(Operands.apply(call, last, failure), call.host()));
+      case "onErrorReturn" ->
+          onFailure(source, filter, call, failure -> Signals.just(call.argument(last)));
+      case "onErrorComplete" ->
+          onFailure(source, call.argument(0), call, failure -> Signals.of(List.of()));
+      case "onErrorContinue" ->
+          onFailure(
+              source,
+              filter,
+              call,
+              failure -> {
+                // The items after the one that failed would go on, which this does not model.
+                call.host().doubts(call.op());
+                return out -> Operands.apply(call, last, failure, Data.named("item"));
+              });
+      case "onErrorMap" ->
+          onFailure(
+              source,
+              filter,
+              call,
+              failure -> {
+                throw new Thrown(Operands.failure(Operands.apply(call, last, failure)));
+              });
+      case "doOnError" ->
+          onFailure(
+              source,
+              filter,
+              call,
+              failure -> failAfter(() -> Operands.apply(call, last, failure), failure));
       case "retry" -> retry(source, call.argument(0));
-      case "retryWhen" -> retry(source, call.argument(0) instanceof Sources.Retries retries ? retries.count() : Val.NULL);
-      case "doFinally", "doAfterTerminate" -> out -> {
-        Promise ran = Futures.attempt(() -> {
-          source.subscribe(out);
-          return Val.NULL;
-        });
-        Operands.apply(call, 0, Data.named("signal").with(Data.OPAQUE));
-        ran.failure().ifPresent(failure -> { throw new Thrown(failure); });
-      };
-      case "eventually", "doOnTerminate" -> out -> {
-        List<Val> items = new ArrayList<>();
-        Optional<Failure> failure = Signals.failureOf(source, items::add);
-        Values.await(Operands.apply(call, 0, Operands.last(items), failure.isPresent() ? failure.get() : Val.NULL, Val.FALSE), call.host());
-        failure.ifPresent(cause -> { throw new Thrown(cause); });
-        items.forEach(out);
-      };
+      case "retryWhen" ->
+          retry(
+              source,
+              call.argument(0) instanceof Sources.Retries retries ? retries.count() : Val.NULL);
+      case "doFinally", "doAfterTerminate" ->
+          out -> {
+            Promise ran =
+                Futures.attempt(
+                    () -> {
+                      source.subscribe(out);
+                      return Val.NULL;
+                    });
+            Operands.apply(call, 0, Data.named("signal").with(Data.OPAQUE));
+            ran.failure()
+                .ifPresent(
+                    failure -> {
+                      throw new Thrown(failure);
+                    });
+          };
+      case "eventually", "doOnTerminate" ->
+          out -> {
+            List<Val> items = new ArrayList<>();
+            Optional<Failure> failure = Signals.failureOf(source, items::add);
+            Values.await(
+                Operands.apply(
+                    call,
+                    0,
+                    Operands.last(items),
+                    failure.isPresent() ? failure.get() : Val.NULL,
+                    Val.FALSE),
+                call.host());
+            failure.ifPresent(
+                cause -> {
+                  throw new Thrown(cause);
+                });
+            items.forEach(out);
+          };
       default -> {
         if (Operands.hasFunction(call) && !isHarmless(name)) {
           call.host().doubts(call.op());
@@ -63,7 +108,17 @@ final class Recoveries {
   /** Logging, and the parts of an HTTP request, leave the outcome as it is. */
   private static boolean isHarmless(String name) {
     return switch (name) {
-      case "log", "onStatus", "onRawStatus", "uri", "headers", "cookies", "attributes", "contextWrite", "exchangeToMono", "exchangeToFlux" -> true;
+      case "log",
+          "onStatus",
+          "onRawStatus",
+          "uri",
+          "headers",
+          "cookies",
+          "attributes",
+          "contextWrite",
+          "exchangeToMono",
+          "exchangeToFlux" ->
+          true;
       default -> name.startsWith("doOn");
     };
   }
@@ -73,23 +128,32 @@ final class Recoveries {
     throw new Thrown(failure);
   }
 
-  static Publisher onFailure(Publisher source, Val filter, LibraryCall call, Function<Failure, Publisher> fallback) {
-    return out -> Signals.failureOf(source, out).ifPresent(failure -> {
-      if (!matches(filter, failure, call)) {
-        throw new Thrown(failure);
-      }
-      List<Val> items = Signals.all(fallback.apply(failure));
-      call.host().handled(call.op());
-      items.forEach(out);
-    });
+  static Publisher onFailure(
+      Publisher source, Val filter, LibraryCall call, Function<Failure, Publisher> fallback) {
+    return out ->
+        Signals.failureOf(source, out)
+            .ifPresent(
+                failure -> {
+                  if (!matches(filter, failure, call)) {
+                    throw new Thrown(failure);
+                  }
+                  List<Val> items = Signals.all(fallback.apply(failure));
+                  call.host().handled(call.op());
+                  items.forEach(out);
+                });
   }
 
   /** A filter is a predicate or a class, which is known only if it comes as its name. */
   private static boolean matches(Val filter, Failure failure, LibraryCall call) {
     if (filter instanceof Literal literal) {
-      return !(literal.value() instanceof String type) || failure.is(Exceptions.nameOf(type.replace(".class", "")));
+      return !(literal.value() instanceof String type)
+          || failure.is(Exceptions.nameOf(type.replace(".class", "")));
     }
-    return Operands.holds(call, call.host().isFunction(filter) ? call.host().apply(filter, List.of(failure), call.op()) : Data.of("matches", filter, failure));
+    return Operands.holds(
+        call,
+        call.host().isFunction(filter)
+            ? call.host().apply(filter, List.of(failure), call.op())
+            : Data.of("matches", filter, failure));
   }
 
   static Publisher onItemOrFailure(Publisher source, LibraryCall call) {
@@ -97,7 +161,10 @@ final class Recoveries {
     return out -> {
       Promise ran = Futures.attempt(() -> Values.await(source, call.host()));
       Optional<Failure> failure = ran.failure();
-      Val result = Values.await(Operands.apply(call, 0, ran.result(), failure.isPresent() ? failure.get() : Val.NULL), call.host());
+      Val result =
+          Values.await(
+              Operands.apply(call, 0, ran.result(), failure.isPresent() ? failure.get() : Val.NULL),
+              call.host());
       if (failure.isPresent()) {
         if (peeks) {
           throw new Thrown(failure.get());

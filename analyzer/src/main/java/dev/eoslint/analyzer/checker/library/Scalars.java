@@ -22,15 +22,22 @@ final class Scalars {
     return switch (call.method()) {
       case "equals" -> operands == 2 ? equal(call, left, right) : null;
       case "isNull" -> receiver == null ? Operands.operate(call, "==", left, Val.NULL) : null;
-      case "nonNull" -> receiver == null ? Operands.not(Operands.operate(call, "==", left, Val.NULL)) : null;
-      case "compare", "compareTo" -> numbers || (left instanceof Data && left.equals(right)) ? Num.constant(Order.natural(left, right)) : null;
+      case "nonNull" ->
+          receiver == null ? Operands.not(Operands.operate(call, "==", left, Val.NULL)) : null;
+      case "compare", "compareTo" ->
+          numbers || (left instanceof Data && left.equals(right))
+              ? Num.constant(Order.natural(left, right))
+              : null;
       case "max", "min" -> numbers ? extreme(call.method().equals("max"), left, right) : null;
       case "sum", "addExact" -> operands == 2 ? Operands.operate(call, "+", left, right) : null;
       case "requireNonNull", "checkNotNull", "toIntExact" -> receiver == null ? left : null;
       case "requireNonNullElse" -> left.equals(Val.NULL) ? right : left;
-      case "valueOf", "parseLong", "<init>" -> receiver == null && isBox(call.type()) && passes(call, left) ? left : null;
-      case "longValue", "intValue", "booleanValue", "toMillis" -> left instanceof Num || left instanceof Literal ? left : null;
-      case "currentTimeMillis", "nanoTime", "now" -> Data.named(call.op().site().toString()).with(Data.LOAD);
+      case "valueOf", "parseLong", "<init>" ->
+          receiver == null && isBox(call.type()) && passes(call, left) ? left : null;
+      case "longValue", "intValue", "booleanValue", "toMillis" ->
+          left instanceof Num || left instanceof Literal ? left : null;
+      case "currentTimeMillis", "nanoTime", "now" ->
+          Data.named(call.op().site().toString()).with(Data.LOAD);
       case "ofMillis" -> duration(call, 1);
       case "ofSeconds" -> duration(call, 1_000);
       case "ofMinutes" -> duration(call, 60_000);
@@ -42,23 +49,36 @@ final class Scalars {
 
   private static Val equal(LibraryCall call, Val left, Val right) {
     if (left instanceof Aggregate one && right instanceof Aggregate other) {
-      return Val.of(one.elements().stream().map(Operands::key).toList().equals(other.elements().stream().map(Operands::key).toList()));
+      return Val.of(
+          one.elements().stream()
+              .map(Operands::key)
+              .toList()
+              .equals(other.elements().stream().map(Operands::key).toList()));
     }
-    return left instanceof Literal ? Operands.operate(call, "==", right, left) : Operands.operate(call, "==", left, right);
+    return left instanceof Literal
+        ? Operands.operate(call, "==", right, left)
+        : Operands.operate(call, "==", left, right);
   }
 
   /** The result is an offset if either operand is, as with a start value of 0 or -1. */
   private static Val extreme(boolean greatest, Val left, Val right) {
     Val chosen = (Order.natural(left, right) >= 0) == greatest ? left : right;
     long value = Operands.number(chosen, 0);
-    return (left instanceof Offset || right instanceof Offset) && value == (int) value ? new Offset((int) value) : chosen;
+    return (left instanceof Offset || right instanceof Offset) && value == (int) value
+        ? new Offset((int) value)
+        : chosen;
   }
 
-  private static boolean isBox(String type) { return type.equals("Long") || type.equals("Integer") || type.equals("Boolean"); }
+  private static boolean isBox(String type) {
+    return type.equals("Long") || type.equals("Integer") || type.equals("Boolean");
+  }
 
   private static boolean passes(LibraryCall call, Val value) {
     boolean text = value instanceof Literal literal && literal.value() instanceof String;
-    return !text && (!call.method().equals("parseLong") || value instanceof Offset || (value instanceof Data data && data.is(Data.ANSWER)));
+    return !text
+        && (!call.method().equals("parseLong")
+            || value instanceof Offset
+            || (value instanceof Data data && data.is(Data.ANSWER)));
   }
 
   private static @Nullable Val duration(LibraryCall call, long millis) {

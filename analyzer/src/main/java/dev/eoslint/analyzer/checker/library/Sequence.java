@@ -10,7 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The content of a list, queue, set, array, stream or {@code Optional}. */
 final class Sequence implements Aggregate, Model {
-  enum Kind { LIST, QUEUE, PRIORITY_QUEUE, SET, SORTED_SET, STREAM, OPTIONAL }
+  enum Kind {
+    LIST,
+    QUEUE,
+    PRIORITY_QUEUE,
+    SET,
+    SORTED_SET,
+    STREAM,
+    OPTIONAL
+  }
 
   private final Kind kind;
   private final List<Val> items = new ArrayList<>();
@@ -23,21 +31,37 @@ final class Sequence implements Aggregate, Model {
     content.forEach(this::add);
   }
 
-  static Sequence list(List<? extends Val> content) { return new Sequence(Kind.LIST, content); }
+  static Sequence list(List<? extends Val> content) {
+    return new Sequence(Kind.LIST, content);
+  }
 
-  static Sequence stream(List<? extends Val> content) { return new Sequence(Kind.STREAM, content); }
+  static Sequence stream(List<? extends Val> content) {
+    return new Sequence(Kind.STREAM, content);
+  }
 
-  static Sequence optional(Val content) { return new Sequence(Kind.OPTIONAL, content.equals(NULL) ? List.of() : List.of(content)); }
+  static Sequence optional(Val content) {
+    return new Sequence(Kind.OPTIONAL, content.equals(NULL) ? List.of() : List.of(content));
+  }
 
-  Kind kind() { return kind; }
+  Kind kind() {
+    return kind;
+  }
 
-  boolean isSet() { return kind == Kind.SET || kind == Kind.SORTED_SET; }
+  boolean isSet() {
+    return kind == Kind.SET || kind == Kind.SORTED_SET;
+  }
 
-  int size() { return items.size(); }
+  int size() {
+    return items.size();
+  }
 
-  Val get(int index) { return items.get(index); }
+  Val get(int index) {
+    return items.get(index);
+  }
 
-  void set(int index, Val value) { items.set(index, value); }
+  void set(int index, Val value) {
+    items.set(index, value);
+  }
 
   int indexOf(Val value) {
     Val key = Operands.key(value);
@@ -56,7 +80,9 @@ final class Sequence implements Aggregate, Model {
       return false;
     }
     int index = items.size();
-    while ((kind == Kind.SORTED_SET || kind == Kind.PRIORITY_QUEUE) && index > 0 && Order.natural(items.get(index - 1), value) > 0) {
+    while ((kind == Kind.SORTED_SET || kind == Kind.PRIORITY_QUEUE)
+        && index > 0
+        && Order.natural(items.get(index - 1), value) > 0) {
       index--;
     }
     insert(index, value, () -> {});
@@ -103,10 +129,14 @@ final class Sequence implements Aggregate, Model {
   }
 
   @Override
-  public List<Val> elements() { return List.copyOf(items); }
+  public List<Val> elements() {
+    return List.copyOf(items);
+  }
 
   @Override
-  public Iterable<Val> parts() { return items; }
+  public Iterable<Val> parts() {
+    return items;
+  }
 
   @Override
   public @Nullable Val answer(LibraryCall call) {

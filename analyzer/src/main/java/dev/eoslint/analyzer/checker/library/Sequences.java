@@ -21,9 +21,13 @@ final class Sequences {
       case "isEmpty" -> Val.of(size == 0);
       case "remainingCapacity" -> Data.named("capacity").with(Data.LOAD);
       case "contains" -> contains(self, first, call);
-      case "containsAll" -> Val.of(Operands.elements(call, 0).stream().allMatch(each -> self.indexOf(each) >= 0));
+      case "containsAll" ->
+          Val.of(Operands.elements(call, 0).stream().allMatch(each -> self.indexOf(each) >= 0));
       case "indexOf" -> new Num(self.indexOf(first), Val.Origin.COUNTER);
-      case "get" -> isIndex(first, size) ? self.get(Operands.position(first, 0, size)) : Operands.opaque(call);
+      case "get" ->
+          isIndex(first, size)
+              ? self.get(Operands.position(first, 0, size))
+              : Operands.opaque(call);
       case "getFirst", "first", "element" -> size == 0 ? Operands.opaque(call) : self.get(0);
       case "getLast", "last" -> size == 0 ? Operands.opaque(call) : self.get(size - 1);
       case "peek", "peekFirst" -> Operands.first(self.elements());
@@ -38,7 +42,8 @@ final class Sequences {
         int end = Operands.position(call.argument(1), size, size);
         yield self.view(self.elements().subList(Operands.position(first, 0, end), end));
       }
-      case "headSet", "tailSet" -> self.view(self.elements().stream().filter(each -> isInRange(each, call)).toList());
+      case "headSet", "tailSet" ->
+          self.view(self.elements().stream().filter(each -> isInRange(each, call)).toList());
       default -> change(self, call);
     };
   }
@@ -47,10 +52,14 @@ final class Sequences {
     Val first = call.argument(0);
     int size = self.size();
     return switch (call.method()) {
-      case "add" -> call.arguments().size() == 2 ? insert(self, Operands.position(first, size, size), call.argument(1), call) : Val.of(add(self, first, call));
+      case "add" ->
+          call.arguments().size() == 2
+              ? insert(self, Operands.position(first, size, size), call.argument(1), call)
+              : Val.of(add(self, first, call));
       case "offer", "put", "addLast", "offerLast", "putLast" -> Val.of(add(self, first, call));
       case "addFirst", "offerFirst", "push", "putFirst" -> insert(self, 0, first, call);
-      case "addAll" -> Val.of(addAll(self, call.host().elements(Operands.last(call.arguments())), call));
+      case "addAll" ->
+          Val.of(addAll(self, call.host().elements(Operands.last(call.arguments())), call));
       case "set" -> set(self, call);
       case "remove" -> call.arguments().isEmpty() ? take(self, true, call) : remove(self, first);
       case "poll", "pollFirst", "removeFirst", "pop", "take", "takeFirst" -> take(self, true, call);
@@ -59,7 +68,9 @@ final class Sequences {
       case "removeIf" -> Val.of(self.removeIf(each -> Operands.accepts(call, each)));
       case "removeAll", "retainAll" -> {
         Sequence others = Sequence.list(Operands.elements(call, 0));
-        yield Val.of(self.removeIf(each -> (others.indexOf(each) >= 0) == call.method().equals("removeAll")));
+        yield Val.of(
+            self.removeIf(
+                each -> (others.indexOf(each) >= 0) == call.method().equals("removeAll")));
       }
       case "drainTo" -> drain(self, call);
       case "sort" -> replace(self, Order.sorted(call, first, self.elements()));
@@ -68,13 +79,19 @@ final class Sequences {
     };
   }
 
-  private static boolean isIndex(Val index, int size) { return Operands.number(index, -1) >= 0 && Operands.number(index, -1) < size; }
+  private static boolean isIndex(Val index, int size) {
+    return Operands.number(index, -1) >= 0 && Operands.number(index, -1) < size;
+  }
 
-  /** Returns whether a key belongs to the head or tail of a sorted set or map that a call asks for. */
+  /**
+   * Returns whether a key belongs to the head or tail of a sorted set or map that a call asks for.
+   */
   static boolean isInRange(Val key, LibraryCall call) {
     boolean head = call.method().startsWith("head");
     int order = Order.natural(key, call.argument(0));
-    return order == 0 ? (call.arguments().size() > 1 ? call.argument(1).equals(Val.TRUE) : !head) : (order < 0) == head;
+    return order == 0
+        ? (call.arguments().size() > 1 ? call.argument(1).equals(Val.TRUE) : !head)
+        : (order < 0) == head;
   }
 
   static List<Val> reversed(List<Val> values) {
@@ -127,7 +144,9 @@ final class Sequences {
 
   /** The length of an array is not known, so it grows to the index; an unknown index appends. */
   private static Val set(Sequence self, LibraryCall call) {
-    int index = Operands.position(call.argument(0), self.size(), Math.max(self.size(), Operands.MOST_ELEMENTS));
+    int index =
+        Operands.position(
+            call.argument(0), self.size(), Math.max(self.size(), Operands.MOST_ELEMENTS));
     while (self.size() <= index) {
       self.insert(self.size(), Val.NULL, () -> {});
     }

@@ -16,9 +16,13 @@ import java.util.function.Function;
 final class Signals {
   private Signals() {}
 
-  static Publisher just(Val value) { return out -> out.accept(value); }
+  static Publisher just(Val value) {
+    return out -> out.accept(value);
+  }
 
-  static Publisher of(List<Val> values) { return values::forEach; }
+  static Publisher of(List<Val> values) {
+    return values::forEach;
+  }
 
   static List<Val> all(Publisher source) {
     List<Val> items = new ArrayList<>();
@@ -28,29 +32,40 @@ final class Signals {
 
   /** Returns what a function has answered with as a publisher. */
   static Publisher flat(Val value, Host host) {
-    return value instanceof Publisher publisher ? publisher : out -> out.accept(Values.await(value, host));
+    return value instanceof Publisher publisher
+        ? publisher
+        : out -> out.accept(Values.await(value, host));
   }
 
   /** Runs {@code step} for each item, as the round of a loop. */
   static Publisher each(Publisher source, LibraryCall call, BiConsumer<Val, Consumer<Val>> step) {
-    return out -> source.subscribe(item -> call.host().forElement(item, () -> {
-      step.accept(item, out);
-      return Val.NULL;
-    }));
+    return out ->
+        source.subscribe(
+            item ->
+                call.host()
+                    .forElement(
+                        item,
+                        () -> {
+                          step.accept(item, out);
+                          return Val.NULL;
+                        }));
   }
 
   /** Runs a source to its end, and goes on with what {@code next} makes of all its items. */
-  static Publisher gathered(Publisher source, Function<List<Val>, Publisher> next) { return out -> next.apply(all(source)).subscribe(out); }
+  static Publisher gathered(Publisher source, Function<List<Val>, Publisher> next) {
+    return out -> next.apply(all(source)).subscribe(out);
+  }
 
   /** Runs a source and returns its own failure. One from further down the chain is thrown on. */
   static Optional<Failure> failureOf(Publisher source, Consumer<Val> out) {
     boolean[] downstream = {false};
     try {
-      source.subscribe(item -> {
-        downstream[0] = true;
-        out.accept(item);
-        downstream[0] = false;
-      });
+      source.subscribe(
+          item -> {
+            downstream[0] = true;
+            out.accept(item);
+            downstream[0] = false;
+          });
       return Optional.empty();
     } catch (Thrown thrown) {
       if (downstream[0]) {
@@ -62,14 +77,19 @@ final class Signals {
 
   /** Drops the answer of a query that finds nothing, for which a {@code Mono} is empty. */
   static Publisher found(Publisher source, LibraryCall call) {
-    return out -> source.subscribe(item -> {
-      if (!isAbsent(item, call)) {
-        out.accept(item);
-      }
-    });
+    return out ->
+        source.subscribe(
+            item -> {
+              if (!isAbsent(item, call)) {
+                out.accept(item);
+              }
+            });
   }
 
   static boolean isAbsent(Val item, LibraryCall call) {
-    return item instanceof Data data && data.is(Data.ANSWER) && !data.is(Data.SCALAR) && !Operands.holds(call, data);
+    return item instanceof Data data
+        && data.is(Data.ANSWER)
+        && !data.is(Data.SCALAR)
+        && !Operands.holds(call, data);
   }
 }

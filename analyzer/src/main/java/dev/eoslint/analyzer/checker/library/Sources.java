@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The static methods of Reactor and the {@code createFrom}, {@code combine} and {@code join} of Mutiny. */
+/**
+ * The static methods of Reactor and the {@code createFrom}, {@code combine} and {@code join} of
+ * Mutiny.
+ */
 final class Sources {
   private Sources() {}
 
@@ -18,14 +21,21 @@ final class Sources {
   private record Factory() implements Model {
     @Override
     public @Nullable Val answer(LibraryCall call) {
-      return call.arguments().isEmpty() && (call.method().equals("all") || call.method().equals("concatenating") || call.method().equals("merging")) ? this : create(call);
+      return call.arguments().isEmpty()
+              && (call.method().equals("all")
+                  || call.method().equals("concatenating")
+                  || call.method().equals("merging"))
+          ? this
+          : create(call);
     }
   }
 
   /** A {@code Retry} of Reactor. */
   record Retries(Val count) implements Model {
     @Override
-    public Val answer(LibraryCall call) { return call.method().equals("maxAttempts") ? new Retries(call.argument(0)) : this; }
+    public Val answer(LibraryCall call) {
+      return call.method().equals("maxAttempts") ? new Retries(call.argument(0)) : this;
+    }
   }
 
   static @Nullable Val create(LibraryCall call) {
@@ -42,24 +52,48 @@ final class Sources {
     Host host = call.host();
     return switch (call.method()) {
       case "just" -> Signals.of(call.arguments());
-      case "items" -> out -> (host.isFunction(call.argument(0)) ? host.elements(supplied(call)) : Operands.spread(call)).forEach(out);
+      case "items" ->
+          out ->
+              (host.isFunction(call.argument(0))
+                      ? host.elements(supplied(call))
+                      : Operands.spread(call))
+                  .forEach(out);
       case "item" -> out -> out.accept(supplied(call));
       case "voidItem", "nullItem" -> Signals.just(Val.NULL);
       case "empty", "never", "nothing" -> Signals.of(List.of());
       case "delay" -> Signals.just(Num.constant(0));
-      case "justOrEmpty", "fromCallable", "fromSupplier" -> out -> emitUnlessNull(supplied(call), out);
+      case "justOrEmpty", "fromCallable", "fromSupplier" ->
+          out -> emitUnlessNull(supplied(call), out);
       case "fromRunnable" -> out -> Operands.apply(call, 0);
-      case "fromFuture", "fromCompletionStage" -> out -> emitUnlessNull(Values.await(supplied(call), host), out);
-      case "fromIterable", "fromStream", "fromArray", "iterable" -> out -> host.elements(supplied(call)).forEach(out);
-      case "defer", "deferContextual", "deferred", "from", "publisher", "uni", "completionStage", "future" -> out -> Signals.flat(supplied(call), host).subscribe(out);
-      case "error", "failure" -> out -> { throw new Thrown(Operands.failure(supplied(call))); };
-      case "create", "emitter" -> call.type().equals("Flux") ? null : out -> {
-        Promise sink = new Promise();
-        Operands.apply(call, 0, sink);
-        out.accept(Values.await(sink, host));
-      };
-      case "concat", "merge", "mergeSequential", "streams" -> out -> Operands.spread(call).forEach(each -> Signals.flat(each, host).subscribe(out));
-      case "when", "whenDelayError" -> out -> Operands.spread(call).forEach(each -> Values.await(each, host));
+      case "fromFuture", "fromCompletionStage" ->
+          out -> emitUnlessNull(Values.await(supplied(call), host), out);
+      case "fromIterable", "fromStream", "fromArray", "iterable" ->
+          out -> host.elements(supplied(call)).forEach(out);
+      case "defer",
+          "deferContextual",
+          "deferred",
+          "from",
+          "publisher",
+          "uni",
+          "completionStage",
+          "future" ->
+          out -> Signals.flat(supplied(call), host).subscribe(out);
+      case "error", "failure" ->
+          out -> {
+            throw new Thrown(Operands.failure(supplied(call)));
+          };
+      case "create", "emitter" ->
+          call.type().equals("Flux")
+              ? null
+              : out -> {
+                Promise sink = new Promise();
+                Operands.apply(call, 0, sink);
+                out.accept(Values.await(sink, host));
+              };
+      case "concat", "merge", "mergeSequential", "streams" ->
+          out -> Operands.spread(call).forEach(each -> Signals.flat(each, host).subscribe(out));
+      case "when", "whenDelayError" ->
+          out -> Operands.spread(call).forEach(each -> Values.await(each, host));
       case "zip", "unis", "all" -> out -> out.accept(zipped(call));
       default -> null;
     };
@@ -67,14 +101,23 @@ final class Sources {
 
   private static Val zipped(LibraryCall call) {
     Host host = call.host();
-    List<Val> sources = call.argument(0) instanceof Aggregate all ? all.elements() : call.arguments();
-    List<Val> results = sources.stream().filter(each -> !host.isFunction(each)).map(each -> Values.await(each, host)).toList();
+    List<Val> sources =
+        call.argument(0) instanceof Aggregate all ? all.elements() : call.arguments();
+    List<Val> results =
+        sources.stream()
+            .filter(each -> !host.isFunction(each))
+            .map(each -> Values.await(each, host))
+            .toList();
     Val combiner = Operands.last(call.arguments());
-    return host.isFunction(combiner) ? host.apply(combiner, results, call.op()) : Sequence.list(results);
+    return host.isFunction(combiner)
+        ? host.apply(combiner, results, call.op())
+        : Sequence.list(results);
   }
 
   /** Returns the first argument, or what it supplies if it is a function. */
-  static Val supplied(LibraryCall call) { return call.host().isFunction(call.argument(0)) ? Operands.apply(call, 0) : call.argument(0); }
+  static Val supplied(LibraryCall call) {
+    return call.host().isFunction(call.argument(0)) ? Operands.apply(call, 0) : call.argument(0);
+  }
 
   private static void emitUnlessNull(Val value, Consumer<Val> out) {
     if (value instanceof Sequence optional && optional.kind() == Sequence.Kind.OPTIONAL) {

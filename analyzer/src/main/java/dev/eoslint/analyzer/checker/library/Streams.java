@@ -26,7 +26,10 @@ final class Streams {
       return List.of(Operands.opaque(call));
     }
     long end = to.value() + (call.method().equals("range") ? 0 : 1);
-    return LongStream.range(from.value(), end).limit(Operands.MOST_ELEMENTS).<Val>mapToObj(each -> new Num(each, Val.Origin.COUNTER)).toList();
+    return LongStream.range(from.value(), end)
+        .limit(Operands.MOST_ELEMENTS)
+        .<Val>mapToObj(each -> new Num(each, Val.Origin.COUNTER))
+        .toList();
   }
 
   static @Nullable Val call(List<Val> items, LibraryCall call) {
@@ -76,7 +79,9 @@ final class Streams {
     };
   }
 
-  static List<Val> map(List<Val> items, LibraryCall call) { return items.stream().map(each -> Operands.applyTo(call, 0, each)).toList(); }
+  static List<Val> map(List<Val> items, LibraryCall call) {
+    return items.stream().map(each -> Operands.applyTo(call, 0, each)).toList();
+  }
 
   private static List<Val> flat(List<Val> collections, LibraryCall call) {
     return collections.stream().flatMap(each -> call.host().elements(each).stream()).toList();
@@ -87,7 +92,8 @@ final class Streams {
     Val result = seeded ? call.argument(0) : Operands.first(items);
     for (Val item : seeded || items.isEmpty() ? items : items.subList(1, items.size())) {
       Val sofar = result;
-      result = call.host().forElement(item, () -> Operands.apply(call, seeded ? 1 : 0, sofar, item));
+      result =
+          call.host().forElement(item, () -> Operands.apply(call, seeded ? 1 : 0, sofar, item));
     }
     return seeded ? result : Sequence.optional(result);
   }

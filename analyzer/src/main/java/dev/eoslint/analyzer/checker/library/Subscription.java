@@ -22,17 +22,20 @@ final class Subscription implements Model {
     promise = call.host().spawn(call.op(), false, () -> run(source));
   }
 
-  Promise promise() { return promise; }
+  Promise promise() {
+    return promise;
+  }
 
   private Val run(Publisher source) {
     LibraryCall call = consumers;
     try {
-      source.subscribe(item -> {
-        items.add(item);
-        if (call.host().isFunction(call.argument(0))) {
-          Operands.applyTo(call, 0, item);
-        }
-      });
+      source.subscribe(
+          item -> {
+            items.add(item);
+            if (call.host().isFunction(call.argument(0))) {
+              Operands.applyTo(call, 0, item);
+            }
+          });
     } catch (Thrown thrown) {
       if (!call.host().isFunction(call.argument(1))) {
         throw thrown;
@@ -41,7 +44,9 @@ final class Subscription implements Model {
       call.host().handled(call.op());
       return NULL;
     }
-    return call.host().isFunction(call.argument(2)) ? Operands.apply(call, 2) : Operands.last(items);
+    return call.host().isFunction(call.argument(2))
+        ? Operands.apply(call, 2)
+        : Operands.last(items);
   }
 
   @Override

@@ -17,7 +17,9 @@ final class Table implements Aggregate, Model {
   private final boolean sorted;
   private @Nullable Table parent;
 
-  Table(boolean sorted) { this.sorted = sorted; }
+  Table(boolean sorted) {
+    this.sorted = sorted;
+  }
 
   List<Entry> entries() {
     List<Entry> all = new ArrayList<>(content.values());
@@ -27,16 +29,26 @@ final class Table implements Aggregate, Model {
     return all;
   }
 
-  List<Val> keys() { return entries().stream().map(Entry::key).toList(); }
+  List<Val> keys() {
+    return entries().stream().map(Entry::key).toList();
+  }
 
-  int size() { return content.size(); }
+  int size() {
+    return content.size();
+  }
 
-  boolean has(Val key) { return content.containsKey(Operands.key(key)); }
+  boolean has(Val key) {
+    return content.containsKey(Operands.key(key));
+  }
 
-  Val get(Val key) { return valueOf(content.get(Operands.key(key))); }
+  Val get(Val key) {
+    return valueOf(content.get(Operands.key(key)));
+  }
 
   @CanIgnoreReturnValue
-  Val put(Val key, Val value) { return valueOf(content.put(Operands.key(key), new Entry(key, value, this))); }
+  Val put(Val key, Val value) {
+    return valueOf(content.put(Operands.key(key), new Entry(key, value, this)));
+  }
 
   @CanIgnoreReturnValue
   Val remove(Val key) {
@@ -46,29 +58,40 @@ final class Table implements Aggregate, Model {
     return valueOf(content.remove(Operands.key(key)));
   }
 
-  private static Val valueOf(@Nullable Entry entry) { return entry == null ? NULL : entry.value(); }
+  private static Val valueOf(@Nullable Entry entry) {
+    return entry == null ? NULL : entry.value();
+  }
 
   /** Returns a copy of a part of each entry, whose removal removes the entry. */
   Sequence view(Sequence.Kind kind, Function<Entry, Val> part) {
     Sequence view = new Sequence(kind, List.of());
-    entries().forEach(entry -> view.insert(view.size(), part.apply(entry), () -> remove(entry.key())));
+    entries()
+        .forEach(entry -> view.insert(view.size(), part.apply(entry), () -> remove(entry.key())));
     return view;
   }
 
   /** Returns a copy of the entries of some keys, whose removal also removes them from this. */
   Table range(Predicate<Val> keys) {
     Table range = new Table(sorted);
-    entries().stream().filter(entry -> keys.test(entry.key())).forEach(entry -> range.put(entry.key(), entry.value()));
+    entries().stream()
+        .filter(entry -> keys.test(entry.key()))
+        .forEach(entry -> range.put(entry.key(), entry.value()));
     range.parent = this;
     return range;
   }
 
   @Override
-  public List<Val> elements() { return List.copyOf(entries()); }
+  public List<Val> elements() {
+    return List.copyOf(entries());
+  }
 
   @Override
-  public Iterable<Val> parts() { return elements(); }
+  public Iterable<Val> parts() {
+    return elements();
+  }
 
   @Override
-  public @Nullable Val answer(LibraryCall call) { return Tables.call(this, call); }
+  public @Nullable Val answer(LibraryCall call) {
+    return Tables.call(this, call);
+  }
 }

@@ -17,7 +17,8 @@ final class Tables {
       case "get" -> lookUp(self, self.get(key), Val.NULL, call);
       case "getOrDefault" -> lookUp(self, self.get(key), call.argument(1), call);
       case "containsKey" -> lookUp(self, Val.TRUE, Val.FALSE, call);
-      case "containsValue" -> Val.of(self.view(Sequence.Kind.QUEUE, Entry::value).indexOf(key) >= 0);
+      case "containsValue" ->
+          Val.of(self.view(Sequence.Kind.QUEUE, Entry::value).indexOf(key) >= 0);
       case "keySet", "navigableKeySet" -> self.view(Sequence.Kind.SET, Entry::key);
       case "values" -> self.view(Sequence.Kind.QUEUE, Entry::value);
       case "entrySet" -> self.view(Sequence.Kind.SET, entry -> entry);
@@ -47,7 +48,8 @@ final class Tables {
         }
       }
       case "replace" -> {
-        boolean matches = !absent && (call.arguments().size() == 2 || isSame(before, call.argument(1)));
+        boolean matches =
+            !absent && (call.arguments().size() == 2 || isSame(before, call.argument(1)));
         if (matches) {
           store(self, key, Operands.last(call.arguments()), call);
         }
@@ -60,26 +62,46 @@ final class Tables {
         }
         return call.arguments().size() == 1 ? before : Val.of(matches);
       }
-      case "computeIfAbsent" -> { return absent ? update(self, key, Operands.apply(call, 1, key), call) : before; }
-      case "computeIfPresent" -> { return absent ? before : update(self, key, Operands.apply(call, 1, key, before), call); }
-      case "compute" -> { return update(self, key, Operands.apply(call, 1, key, before), call); }
-      case "merge" -> { return update(self, key, absent ? call.argument(1) : Operands.apply(call, 2, before, call.argument(1)), call); }
+      case "computeIfAbsent" -> {
+        return absent ? update(self, key, Operands.apply(call, 1, key), call) : before;
+      }
+      case "computeIfPresent" -> {
+        return absent ? before : update(self, key, Operands.apply(call, 1, key, before), call);
+      }
+      case "compute" -> {
+        return update(self, key, Operands.apply(call, 1, key, before), call);
+      }
+      case "merge" -> {
+        return update(
+            self,
+            key,
+            absent ? call.argument(1) : Operands.apply(call, 2, before, call.argument(1)),
+            call);
+      }
       case "putAll" -> putAll(self, key, call);
-      case "replaceAll" -> self.entries().forEach(entry -> self.put(entry.key(), applyTo(entry, call)));
+      case "replaceAll" ->
+          self.entries().forEach(entry -> self.put(entry.key(), applyTo(entry, call)));
       case "clear" -> self.keys().forEach(self::remove);
       case "pollFirstEntry", "pollLastEntry" -> {
-        Val end = call.method().equals("pollFirstEntry") ? Operands.first(self.elements()) : Operands.last(self.elements());
+        Val end =
+            call.method().equals("pollFirstEntry")
+                ? Operands.first(self.elements())
+                : Operands.last(self.elements());
         if (end instanceof Entry entry) {
           self.remove(entry.key());
         }
         return end;
       }
-      default -> { return null; }
+      default -> {
+        return null;
+      }
     }
     return before;
   }
 
-  private static boolean isSame(Val left, Val right) { return Operands.key(left).equals(Operands.key(right)); }
+  private static boolean isSame(Val left, Val right) {
+    return Operands.key(left).equals(Operands.key(right));
+  }
 
   @CanIgnoreReturnValue
   private static Val applyTo(Entry entry, LibraryCall call) {

@@ -12,10 +12,14 @@ final class Text implements Aggregate, Model {
   private final Data start;
   private final List<Val> pieces = new ArrayList<>();
 
-  Text(Data start) { this.start = start; }
+  Text(Data start) {
+    this.start = start;
+  }
 
   @Override
-  public List<Val> elements() { return List.copyOf(pieces); }
+  public List<Val> elements() {
+    return List.copyOf(pieces);
+  }
 
   @Override
   public Iterable<Val> parts() {
@@ -37,10 +41,18 @@ final class Text implements Aggregate, Model {
           pieces.clear();
         }
       }
-      case "length" -> { return Num.size(pieces.size()); }
-      case "isEmpty" -> { return Val.of(pieces.isEmpty()); }
-      case "toString" -> { return call.derived(); }
-      default -> { return null; }
+      case "length" -> {
+        return Num.size(pieces.size());
+      }
+      case "isEmpty" -> {
+        return Val.of(pieces.isEmpty());
+      }
+      case "toString" -> {
+        return call.derived();
+      }
+      default -> {
+        return null;
+      }
     }
     return this;
   }

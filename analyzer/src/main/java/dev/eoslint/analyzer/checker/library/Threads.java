@@ -19,18 +19,27 @@ final class Threads {
   private Threads() {}
 
   static @Nullable Val create(LibraryCall call) {
-    Val sized = Operands.number(call.argument(call.type().equals("ThreadPoolExecutor") ? 1 : 0), 0) == 1 ? ORDERED : POOL;
+    Val sized =
+        Operands.number(call.argument(call.type().equals("ThreadPoolExecutor") ? 1 : 0), 0) == 1
+            ? ORDERED
+            : POOL;
     return switch (call.method()) {
-      case "<init>" -> switch (call.type()) {
-        case "Thread" -> new Worker(call);
-        case "ExecutorCompletionService" -> new Completions(call.argument(0));
-        default -> sized;
-      };
+      case "<init>" ->
+          switch (call.type()) {
+            case "Thread" -> new Worker(call);
+            case "ExecutorCompletionService" -> new Completions(call.argument(0));
+            default -> sized;
+          };
       case "startVirtualThread" -> new Worker(call).start(call);
       case "sleep" -> sleep(Operands.number(call.argument(0), 0), call);
       case "yield", "onSpinWait" -> sleep(0, call);
       case "newSingleThreadExecutor", "newSingleThreadScheduledExecutor" -> ORDERED;
-      case "newFixedThreadPool", "newScheduledThreadPool", "newCachedThreadPool", "newWorkStealingPool", "newVirtualThreadPerTaskExecutor" -> sized;
+      case "newFixedThreadPool",
+          "newScheduledThreadPool",
+          "newCachedThreadPool",
+          "newWorkStealingPool",
+          "newVirtualThreadPerTaskExecutor" ->
+          sized;
       case "directExecutor", "newDirectExecutorService" -> DIRECT;
       case "listeningDecorator" -> call.argument(0);
       default -> null;
@@ -39,10 +48,17 @@ final class Threads {
 
   static @Nullable Val call(Val receiver, LibraryCall call) {
     return switch (call.method()) {
-      case "execute", "submit", "submitListenable", "submitCompletable", "schedule", "scheduleAtFixedRate", "scheduleWithFixedDelay" ->
+      case "execute",
+          "submit",
+          "submitListenable",
+          "submitCompletable",
+          "schedule",
+          "scheduleAtFixedRate",
+          "scheduleWithFixedDelay" ->
           startsTask(receiver, call) ? submit(receiver, call.argument(0), call) : null;
       case "invokeAll" -> {
-        List<Promise> tasks = Operands.elements(call, 0).stream().map(task -> submit(receiver, task, call)).toList();
+        List<Promise> tasks =
+            Operands.elements(call, 0).stream().map(task -> submit(receiver, task, call)).toList();
         call.host().awaitUntil(() -> tasks.stream().allMatch(Promise::isDone));
         yield Sequence.list(tasks);
       }
@@ -52,7 +68,14 @@ final class Threads {
       case "start" -> startsThread(call) ? new Worker(call).start(call) : null;
       case "unstarted", "newThread" -> Operands.hasFunction(call) ? new Worker(call) : null;
       case "sleep" -> sleep(Operands.number(call.argument(0), 0) * millisOf(receiver), call);
-      case "await", "awaitUninterruptibly", "acquire", "acquireUninterruptibly", "join", "take", "awaitAdvance", "arriveAndAwaitAdvance" -> {
+      case "await",
+          "awaitUninterruptibly",
+          "acquire",
+          "acquireUninterruptibly",
+          "join",
+          "take",
+          "awaitAdvance",
+          "arriveAndAwaitAdvance" -> {
         if (!call.op().type().startsWith("java.util.concurrent.")) {
           yield null;
         }
@@ -64,7 +87,9 @@ final class Threads {
     };
   }
 
-  static boolean isOrdered(Val executor) { return executor.equals(ORDERED); }
+  static boolean isOrdered(Val executor) {
+    return executor.equals(ORDERED);
+  }
 
   static Promise submit(Val executor, Val task, LibraryCall call) {
     Supplier<Val> code = () -> call.host().apply(task, List.of(), call.op());
@@ -75,20 +100,30 @@ final class Threads {
 
   private static boolean isExecutor(Val receiver, LibraryCall call) {
     String type = call.type();
-    return receiver.equals(ORDERED) || receiver.equals(POOL) || receiver.equals(DIRECT) || type.equals(ONE_THREAD)
-        || type.contains("Executor") || type.contains("Scheduler") || type.contains("ThreadPool") || type.equals("ForkJoinPool");
+    return receiver.equals(ORDERED)
+        || receiver.equals(POOL)
+        || receiver.equals(DIRECT)
+        || type.equals(ONE_THREAD)
+        || type.contains("Executor")
+        || type.contains("Scheduler")
+        || type.contains("ThreadPool")
+        || type.equals("ForkJoinPool");
   }
 
   /** Templates have an {@code execute} too, which runs its function in place. */
   private static boolean startsTask(Val receiver, LibraryCall call) {
     return isExecutor(receiver, call)
-        || (call.host().isFunction(call.argument(0)) && (call.op().detaches() || call.type().contains("Pool") || !call.method().equals("execute")));
+        || (call.host().isFunction(call.argument(0))
+            && (call.op().detaches()
+                || call.type().contains("Pool")
+                || !call.method().equals("execute")));
   }
 
   private static boolean startsThread(LibraryCall call) {
     return call.arguments().isEmpty()
         ? call.op().callbacks().stream().anyMatch(each -> each.name().equals("run"))
-        : Operands.hasFunction(call) && (call.op().detaches() || call.op().type().startsWith("java.lang.Thread"));
+        : Operands.hasFunction(call)
+            && (call.op().detaches() || call.op().type().startsWith("java.lang.Thread"));
   }
 
   private static Val finish(LibraryCall call) {
@@ -117,12 +152,20 @@ final class Threads {
     private final LibraryCall creation;
     private @Nullable Promise running;
 
-    Worker(LibraryCall creation) { this.creation = creation; }
+    Worker(LibraryCall creation) {
+      this.creation = creation;
+    }
 
     Val start(LibraryCall call) {
       Host host = call.host();
-      Val task = creation.arguments().stream().filter(host::isFunction).findFirst()
-          .orElse(creation.arguments().isEmpty() && creation.receiver() != null ? creation.receiver() : creation.argument(0));
+      Val task =
+          creation.arguments().stream()
+              .filter(host::isFunction)
+              .findFirst()
+              .orElse(
+                  creation.arguments().isEmpty() && creation.receiver() != null
+                      ? creation.receiver()
+                      : creation.argument(0));
       // The code of an object may have been seen to run at either call.
       Op.Call seen = call.op().callbacks().isEmpty() ? creation.op() : call.op();
       running = host.spawn(call.op(), false, () -> host.apply(task, List.of(), seen));
@@ -149,7 +192,9 @@ final class Threads {
     private final Val executor;
     private final Sequence done = new Sequence(Sequence.Kind.QUEUE, List.of());
 
-    Completions(Val executor) { this.executor = executor; }
+    Completions(Val executor) {
+      this.executor = executor;
+    }
 
     @Override
     public @Nullable Val answer(LibraryCall call) {

@@ -31,16 +31,23 @@ final class Unknowns {
         if (!Operands.hasFunction(call)) {
           yield null;
         }
-        yield optional || (data.is(Data.ANSWER) && !call.type().endsWith("Stream")) ? decided(data, call) : staged(data, call);
+        yield optional || (data.is(Data.ANSWER) && !call.type().endsWith("Stream"))
+            ? decided(data, call)
+            : staged(data, call);
       }
       case "forEach", "forEachOrdered", "forEachRemaining" -> {
         // The function may be that of a map, which takes a key and a value.
-        call.host().elements(data).forEach(each -> call.host().forElement(each, () -> Operands.apply(call, 0, each, each)));
+        call.host()
+            .elements(data)
+            .forEach(
+                each -> call.host().forElement(each, () -> Operands.apply(call, 0, each, each)));
         yield Val.NULL;
       }
-      case "stream", "parallelStream" -> call.arguments().isEmpty() ? Sequence.stream(call.host().elements(data)) : null;
+      case "stream", "parallelStream" ->
+          call.arguments().isEmpty() ? Sequence.stream(call.host().elements(data)) : null;
       case "iterator" -> new Cursor(Sequence.list(call.host().elements(data)));
-      case "anyMatch", "allMatch", "noneMatch", "collect", "mapToObj", "mapToLong", "mapToInt" -> Streams.call(call.host().elements(data), call);
+      case "anyMatch", "allMatch", "noneMatch", "collect", "mapToObj", "mapToLong", "mapToInt" ->
+          Streams.call(call.host().elements(data), call);
       default -> null;
     };
   }
@@ -48,36 +55,82 @@ final class Unknowns {
   private static boolean isReactive(LibraryCall call) {
     return switch (call.type()) {
       case "Mono", "Flux", "Uni", "Multi" -> true;
-      default -> switch (call.method()) {
-        case "block", "blockLast", "blockFirst", "blockOptional", "onItem", "onErrorResume", "onErrorReturn", "doOnNext", "doOnSuccess",
-            "doOnError", "concatMap", "flatMapMany", "switchIfEmpty", "retryWhen", "subscribeOn", "publishOn", "thenReturn",
-            "replaceWithVoid", "subscribeAsCompletionStage" -> true;
-        default -> false;
-      };
+      default ->
+          switch (call.method()) {
+            case "block",
+                "blockLast",
+                "blockFirst",
+                "blockOptional",
+                "onItem",
+                "onErrorResume",
+                "onErrorReturn",
+                "doOnNext",
+                "doOnSuccess",
+                "doOnError",
+                "concatMap",
+                "flatMapMany",
+                "switchIfEmpty",
+                "retryWhen",
+                "subscribeOn",
+                "publishOn",
+                "thenReturn",
+                "replaceWithVoid",
+                "subscribeAsCompletionStage" ->
+                true;
+            default -> false;
+          };
     };
   }
 
   private static @Nullable Val ofAnswer(Data answer, LibraryCall call) {
     return switch (call.method()) {
-      case "isPresent", "next", "hasNext", "size", "count", "booleanValue", "intValue", "longValue", "getInt", "getLong", "getBoolean",
-          "get", "stream", "findFirst", "findAny", "single", "optional", "list" -> answer;
+      case "isPresent",
+          "next",
+          "hasNext",
+          "size",
+          "count",
+          "booleanValue",
+          "intValue",
+          "longValue",
+          "getInt",
+          "getLong",
+          "getBoolean",
+          "get",
+          "stream",
+          "findFirst",
+          "findAny",
+          "single",
+          "optional",
+          "list" ->
+          answer;
       case "isEmpty" -> answer.not();
       case "orElse" -> isNothing(call.argument(0)) ? answer : decided(answer, call);
       default -> null;
     };
   }
 
-  private static boolean isNothing(Val value) { return value.equals(Val.NULL) || value.equals(Val.FALSE) || Operands.number(value, 1) == 0; }
+  private static boolean isNothing(Val value) {
+    return value.equals(Val.NULL) || value.equals(Val.FALSE) || Operands.number(value, 1) == 0;
+  }
 
-  private static @Nullable Val decided(Data data, LibraryCall call) { return Optionals.call(data, Operands.holds(call, data), call); }
+  private static @Nullable Val decided(Data data, LibraryCall call) {
+    return Optionals.call(data, Operands.holds(call, data), call);
+  }
 
-  /** Without a type it may be a stream, an {@code Optional} or a {@code Mono}, which only data can go on as. */
+  /**
+   * Without a type it may be a stream, an {@code Optional} or a {@code Mono}, which only data can
+   * go on as.
+   */
   private static @Nullable Val staged(Data data, LibraryCall call) {
     List<Val> items = call.host().elements(data);
     if (call.type().endsWith("Stream") || items.size() != 1 || call.method().equals("filter")) {
-      return call.type().endsWith("Stream") || items.size() != 1 ? Streams.call(items, call) : Data.of("filter", data, Operands.apply(call, 0, data));
+      return call.type().endsWith("Stream") || items.size() != 1
+          ? Streams.call(items, call)
+          : Data.of("filter", data, Operands.apply(call, 0, data));
     }
     Val result = Operands.apply(call, 0, data);
-    return result instanceof Publisher || result instanceof Data ? result : Data.of(call.method(), data, result);
+    return result instanceof Publisher || result instanceof Data
+        ? result
+        : Data.of(call.method(), data, result);
   }
 }

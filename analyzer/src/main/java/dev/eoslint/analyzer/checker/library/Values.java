@@ -16,7 +16,9 @@ import java.util.Optional;
 public final class Values {
   private Values() {}
 
-  public static Aggregate list(List<Val> elements) { return Sequence.list(elements); }
+  public static Aggregate list(List<Val> elements) {
+    return Sequence.list(elements);
+  }
 
   public static Aggregate map(Map<Val, Val> entries) {
     Table table = new Table(false);
@@ -35,10 +37,14 @@ public final class Values {
   }
 
   /** Returns the {@code ConsumerRecords} of a poll. */
-  public static Aggregate polled(List<Rec> records) { return new Batch(List.copyOf(records)); }
+  public static Aggregate polled(List<Rec> records) {
+    return new Batch(List.copyOf(records));
+  }
 
   /** Returns the content of an atomic variable. */
-  public static Optional<Cell> flag(Val value) { return value instanceof Cell cell ? Optional.of(cell) : Optional.empty(); }
+  public static Optional<Cell> flag(Val value) {
+    return value instanceof Cell cell ? Optional.of(cell) : Optional.empty();
+  }
 
   /**
    * Waits for a promise or runs a publisher, and returns its last value; any other value as it is.

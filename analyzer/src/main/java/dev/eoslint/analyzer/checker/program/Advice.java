@@ -25,10 +25,17 @@ public sealed interface Advice {
       implements Advice {}
 
   /** What a transaction covers. */
-  enum Resource { DATABASE, KAFKA }
+  enum Resource {
+    DATABASE,
+    KAFKA
+  }
 
   /** What becomes of a transaction that is already open. */
-  enum Propagation { JOIN, NEW, SUSPEND }
+  enum Propagation {
+    JOIN,
+    NEW,
+    SUSPEND
+  }
 
   /**
    * Runs it again when it throws.
@@ -37,7 +44,12 @@ public sealed interface Advice {
    * @param retryFor empty for all exceptions
    * @param recovery runs, with the exception and the arguments, when no attempt is left
    */
-  record Retry(Site site, int attempts, long backOffMillis, List<String> retryFor, @Nullable Routine recovery)
+  record Retry(
+      Site site,
+      int attempts,
+      long backOffMillis,
+      List<String> retryFor,
+      @Nullable Routine recovery)
       implements Advice {}
 
   /** Runs it as a task of a thread pool. */

@@ -13,4 +13,5 @@ import org.jspecify.annotations.Nullable;
  *     collection or atomic variable, so that both can run one after the other
  * @param polls whether the poll is in one of its arms, or in the body of its loop
  */
-public record Branch(Site site, @Nullable Boolean decided, boolean usual, boolean quiet, boolean polls) {}
+public record Branch(
+    Site site, @Nullable Boolean decided, boolean usual, boolean quiet, boolean polls) {}

@@ -9,7 +9,8 @@ import dev.eoslint.analyzer.model.Site;
  * @param transactional whether a Kafka transaction holds the sends and the offset
  * @param batch whether one call gets all records of a poll
  * @param awaitsResult whether a returned future or publisher is part of the processing
- * @param ordersAcknowledgments whether an offset is held back until all earlier ones are acknowledged
+ * @param ordersAcknowledgments whether an offset is held back until all earlier ones are
+ *     acknowledged
  */
 public record Container(
     Site site,
@@ -43,5 +44,9 @@ public record Container(
   public record Failure(Site site, boolean retries, Outcome outcome, boolean insideTransaction) {}
 
   /** What becomes of a record when no retry is left. */
-  public enum Outcome { REDELIVERED, SET_ASIDE, SKIPPED }
+  public enum Outcome {
+    REDELIVERED,
+    SET_ASIDE,
+    SKIPPED
+  }
 }

@@ -44,8 +44,10 @@ public final class Exceptions {
 
   private static Map<String, String> superClasses(String table) {
     Map<String, String> found = new HashMap<>();
-    table.lines().map(line -> line.split(" ")).forEach(
-        names -> Arrays.stream(names).skip(1).forEach(name -> found.put(name, names[0])));
+    table
+        .lines()
+        .map(line -> line.split(" "))
+        .forEach(names -> Arrays.stream(names).skip(1).forEach(name -> found.put(name, names[0])));
     return Map.copyOf(found);
   }
 

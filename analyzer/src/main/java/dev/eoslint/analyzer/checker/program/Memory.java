@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
  * A field that the program changes, or that other code changes while it runs.
  *
  * @param initial makes its value in an object that the program does not create: a constant, or a
- *     call of the constructor of an empty collection or an atomic variable. {@code null} if unknown.
+ *     call of the constructor of an empty collection or an atomic variable. {@code null} if
+ *     unknown.
  */
 public record Memory(@Nullable Op initial, Sharing sharing) {
   /** What code outside the program does with it. */

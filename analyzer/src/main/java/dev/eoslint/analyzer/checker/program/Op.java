@@ -88,7 +88,8 @@ public sealed interface Op {
    * @param constructor runs super constructors and field initializers too
    * @param captures whether its methods see the local variables around it
    */
-  record New(Site site, List<String> types, List<Op> arguments, Routine constructor, boolean captures)
+  record New(
+      Site site, List<String> types, List<Op> arguments, Routine constructor, boolean captures)
       implements Op {}
 
   /**
@@ -109,8 +110,8 @@ public sealed interface Op {
    * @param step what the call means for delivery
    * @param callbacks the code that was seen to run during the call, other than lambdas that are
    *     written as its arguments: methods of objects, and functions from elsewhere
-   * @param detaches whether that code, or a function argument, was seen to run on another thread
-   *     or at an unknown time
+   * @param detaches whether that code, or a function argument, was seen to run on another thread or
+   *     at an unknown time
    * @param advice what the library does around the functions that it runs, outermost first
    */
   record Call(

@@ -43,24 +43,40 @@ public final class Routine {
     active = isActive;
   }
 
-  public Site site() { return site; }
+  public Site site() {
+    return site;
+  }
 
-  public String owner() { return owner; }
+  public String owner() {
+    return owner;
+  }
 
-  public String name() { return name; }
+  public String name() {
+    return name;
+  }
 
-  public List<String> parameters() { return parameters; }
+  public List<String> parameters() {
+    return parameters;
+  }
 
-  public boolean spreads() { return spreads; }
+  public boolean spreads() {
+    return spreads;
+  }
 
-  public Op body() { return body; }
+  public Op body() {
+    return body;
+  }
 
-  public List<Advice> advice() { return advice; }
+  public List<Advice> advice() {
+    return advice;
+  }
 
   /**
-   * Returns whether it, or what it calls, has a step other than {@link Step.Parse}, makes an offset,
-   * ends the process, or uses threads, futures or reactive chains. Only the branches of active
-   * routines are searched.
+   * Returns whether it, or what it calls, has a step other than {@link Step.Parse}, makes an
+   * offset, ends the process, or uses threads, futures or reactive chains. Only the branches of
+   * active routines are searched.
    */
-  public boolean isActive() { return active; }
+  public boolean isActive() {
+    return active;
+  }
 }

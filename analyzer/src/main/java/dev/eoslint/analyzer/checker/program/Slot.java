@@ -1,7 +1,5 @@
 package dev.eoslint.analyzer.checker.program;
 
-
-
 /**
  * A field.
  *

@@ -15,10 +15,14 @@ import org.jspecify.annotations.Nullable;
 public record Step(Site site, List<CallStep> path, String name, boolean lazy, Action action) {
   @Override
   @SuppressWarnings("ReferenceEquality") // steps are keys in the inner loop of the search
-  public boolean equals(Object other) { return this == other; }
+  public boolean equals(Object other) {
+    return this == other;
+  }
 
   @Override
-  public int hashCode() { return site.startLine() * 31 + site.endColumn(); }
+  public int hashCode() {
+    return site.startLine() * 31 + site.endColumn();
+  }
 
   /** Returns whether it does something with a record that must not be lost. */
   public boolean isWork() {
@@ -33,9 +37,29 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
 
   /** A call of the pipeline's consumer or transactional producer, or of its container. */
   public enum Client implements Action {
-    OPEN, SUBSCRIBE, ASSIGN, UNSUBSCRIBE, POLL, COMMIT, COMMIT_ASYNC, SEEK, SEEK_TO_BEGINNING,
-    SEEK_TO_END, POSITION, COMMITTED, ASSIGNMENT, BEGINNING_OFFSETS, END_OFFSETS, PAUSE, RESUME, CLOSE,
-    INIT_TRANSACTIONS, BEGIN, SEND_OFFSETS, COMMIT_TRANSACTION, ABORT,
+    OPEN,
+    SUBSCRIBE,
+    ASSIGN,
+    UNSUBSCRIBE,
+    POLL,
+    COMMIT,
+    COMMIT_ASYNC,
+    SEEK,
+    SEEK_TO_BEGINNING,
+    SEEK_TO_END,
+    POSITION,
+    COMMITTED,
+    ASSIGNMENT,
+    BEGINNING_OFFSETS,
+    END_OFFSETS,
+    PAUSE,
+    RESUME,
+    CLOSE,
+    INIT_TRANSACTIONS,
+    BEGIN,
+    SEND_OFFSETS,
+    COMMIT_TRANSACTION,
+    ABORT,
     /** {@code flush()} or {@code close()} of any producer. */
     FLUSH,
     ACKNOWLEDGE,
@@ -135,7 +159,13 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
    * @param guards whether the processing writes what it reads, so that a condition on its result
    *     that cannot be computed is taken to go the other way for a repetition
    */
-  public record Check(String store, boolean claims, boolean byState, boolean scalar, String column, boolean guards) {}
+  public record Check(
+      String store,
+      boolean claims,
+      boolean byState,
+      boolean scalar,
+      String column,
+      boolean guards) {}
 
   /** A change of a store. */
   public record Write(String store, Change change) {}

@@ -53,10 +53,14 @@ public record Data(int records, long fields, int traits, long symbol) implements
   private static final int DEEPEST = 4;
 
   /** Returns a value that depends on nothing in the program. */
-  public static Data named(String name) { return new Data(0, 0, 0, name.hashCode()); }
+  public static Data named(String name) {
+    return new Data(0, 0, 0, name.hashCode());
+  }
 
   /** Returns what the computation {@code name} makes of its operands. */
-  public static Data of(String name, Val... operands) { return of(name, Arrays.asList(operands)); }
+  public static Data of(String name, Val... operands) {
+    return of(name, Arrays.asList(operands));
+  }
 
   public static Data of(String name, Iterable<Val> operands) {
     Data result = named(name);
@@ -68,7 +72,11 @@ public record Data(int records, long fields, int traits, long symbol) implements
 
   private Data and(Val operand, int depth) {
     if (operand instanceof Data other) {
-      return merged(other.records, other.fields, other.traits & INHERITED, other.symbol + (other.traits & NEGATED));
+      return merged(
+          other.records,
+          other.fields,
+          other.traits & INHERITED,
+          other.symbol + (other.traits & NEGATED));
     } else if (operand instanceof Rec record) {
       return merged(1 << record.index(), WHOLE, 0, 1);
     } else if (operand instanceof Offset offset) {
@@ -76,7 +84,9 @@ public record Data(int records, long fields, int traits, long symbol) implements
     } else if (operand instanceof Partition partition) {
       return merged(0, PARTITION, 0, 3 + 16L * partition.number());
     } else if (operand instanceof Num number) {
-      return number.origin() == Origin.SIZE ? merged(0, 0, LOAD, 4) : merged(0, 0, 0, number.origin() == Origin.CONSTANT ? number.value() : 5);
+      return number.origin() == Origin.SIZE
+          ? merged(0, 0, LOAD, 4)
+          : merged(0, 0, 0, number.origin() == Origin.CONSTANT ? number.value() : 5);
     } else if (operand instanceof Literal literal) {
       return merged(0, 0, 0, Objects.hashCode(literal.value()));
     }
@@ -86,31 +96,51 @@ public record Data(int records, long fields, int traits, long symbol) implements
         result = result.and(part, depth - 1);
       }
     }
-    int own = operand instanceof Failure ? OPAQUE : operand instanceof Aggregate && result.records != records ? BULK : 0;
+    int own =
+        operand instanceof Failure
+            ? OPAQUE
+            : operand instanceof Aggregate && result.records != records ? BULK : 0;
     // The symbol of a container must not depend on how many records it holds.
     return new Data(result.records, result.fields, result.traits | own, symbol * 31 + 6);
   }
 
   private Data merged(int moreRecords, long moreFields, int moreTraits, long operand) {
-    return new Data(records | moreRecords, fields | moreFields, traits | moreTraits, symbol * 1_000_003 + operand);
+    return new Data(
+        records | moreRecords,
+        fields | moreFields,
+        traits | moreTraits,
+        symbol * 1_000_003 + operand);
   }
 
-  /** Returns the property {@code name} of a value; {@code getId}, {@code id()} and {@code id} agree. */
+  /**
+   * Returns the property {@code name} of a value; {@code getId}, {@code id()} and {@code id} agree.
+   */
   public static Data select(Val owner, String name) {
     String property = name.replaceFirst("^(get|is)(?=[A-Z])", "").toLowerCase(Locale.ROOT);
     Data all = of(property, owner);
     return (all.fields & WHOLE) == 0
         ? all
-        : all.withFields((all.fields & ELEMENT) | 1L << (FIRST_NAMED + Math.floorMod(property.hashCode(), Long.SIZE - FIRST_NAMED)));
+        : all.withFields(
+            (all.fields & ELEMENT)
+                | 1L
+                    << (FIRST_NAMED + Math.floorMod(property.hashCode(), Long.SIZE - FIRST_NAMED)));
   }
 
-  public boolean is(int trait) { return (traits & trait) != 0; }
+  public boolean is(int trait) {
+    return (traits & trait) != 0;
+  }
 
-  public Data with(int trait) { return new Data(records, fields, traits | trait, symbol); }
+  public Data with(int trait) {
+    return new Data(records, fields, traits | trait, symbol);
+  }
 
-  public Data withFields(long others) { return new Data(records, others, traits, symbol); }
+  public Data withFields(long others) {
+    return new Data(records, others, traits, symbol);
+  }
 
-  public Data withRecords(int others) { return new Data(others, fields, traits, symbol); }
+  public Data withRecords(int others) {
+    return new Data(others, fields, traits, symbol);
+  }
 
   /** Returns the opposite boolean, or for an answer whether it is empty. */
   public Data not() {

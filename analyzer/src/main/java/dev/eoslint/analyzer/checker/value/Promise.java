@@ -13,15 +13,25 @@ public final class Promise implements Val {
   private List<Promise> needs = List.of();
 
   /** Says which promises have to settle for this one to, so that a wait runs only those. */
-  public void dependsOn(List<Promise> others) { needs = List.copyOf(others); }
+  public void dependsOn(List<Promise> others) {
+    needs = List.copyOf(others);
+  }
 
-  public List<Promise> needs() { return needs; }
+  public List<Promise> needs() {
+    return needs;
+  }
 
-  public boolean isDone() { return result != null || failure != null; }
+  public boolean isDone() {
+    return result != null || failure != null;
+  }
 
-  public Val result() { return result == null ? NULL : result; }
+  public Val result() {
+    return result == null ? NULL : result;
+  }
 
-  public Optional<Failure> failure() { return Optional.ofNullable(failure); }
+  public Optional<Failure> failure() {
+    return Optional.ofNullable(failure);
+  }
 
   public void complete(Val value) {
     if (!isDone()) {

@@ -1,7 +1,5 @@
 package dev.eoslint.analyzer.checker.value;
 
-
-
 /** Carries an exception of the program through the code that runs it. */
 public final class Thrown extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -12,5 +10,7 @@ public final class Thrown extends RuntimeException {
     this.failure = failure;
   }
 
-  public Failure failure() { return failure; }
+  public Failure failure() {
+    return failure;
+  }
 }

@@ -9,19 +9,27 @@ public interface Val {
   Val TRUE = new Literal(true);
   Val FALSE = new Literal(false);
 
-  static Val of(boolean value) { return value ? TRUE : FALSE; }
+  static Val of(boolean value) {
+    return value ? TRUE : FALSE;
+  }
 
   /** Returns the values that it holds, whose data flows into whatever is made of it. */
-  default Iterable<Val> parts() { return List.of(); }
+  default Iterable<Val> parts() {
+    return List.of();
+  }
 
   /** {@code null}, a boolean, or a string or enum constant by its text. */
   record Literal(@Nullable Object value) implements Val {}
 
   /** An exact number. */
   record Num(long value, Origin origin) implements Val {
-    public static Num constant(long value) { return new Num(value, Origin.CONSTANT); }
+    public static Num constant(long value) {
+      return new Num(value, Origin.CONSTANT);
+    }
 
-    public static Num size(long value) { return new Num(value, Origin.SIZE); }
+    public static Num size(long value) {
+      return new Num(value, Origin.SIZE);
+    }
   }
 
   /** What a number is. */

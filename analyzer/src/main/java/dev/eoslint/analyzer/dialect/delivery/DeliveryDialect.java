@@ -30,9 +30,6 @@ public final class DeliveryDialect implements Dialect {
         new DatabaseHazards(trace, producers).find().forEach(facts::addHazard);
         new DependentSteps(trace, facts).find().forEach(facts.sending()::add);
         new StraySends(trace, producers).find().forEach(facts::addHazard);
-        trace.delivery().stream()
-            .flatMap(delivery -> new ListenerHazards(trace, delivery, producers).find())
-            .forEach(facts::addHazard);
       }
     }
   }

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.EffectSink;
-import dev.eoslint.analyzer.dialect.kafka.consumer.PlainLoops;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ConsumerTypestate;
 import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
 import dev.eoslint.analyzer.dialect.kafka.typestate.OpenTransactions;
@@ -34,21 +33,18 @@ import java.util.stream.Stream;
 final class EffectPlacement implements EffectSink {
 
   private final FactCollector facts;
-  private final PlainLoops loops;
+
   private final Map<Effect, Set<ScopeFact>> writtenIn = new HashMap<>();
   private final List<Runnable> pending = new ArrayList<>();
 
   EffectPlacement(FactCollector facts) {
     this.facts = facts;
-    this.loops = new PlainLoops(facts);
   }
 
   @Override
   public void happens(Effect effect, Invocation invocation) {
     Operation.of(effect).ifPresent(operation -> facts.trace().add(operation, invocation));
-    if (effect.repetition() != Effect.Repetition.READS_ONLY) {
-      loops.processes(invocation);
-    }
+
     for (InTransaction transaction : open(invocation)) {
       writtenIn.computeIfAbsent(effect, fresh -> new LinkedHashSet<>()).add(transaction.scope());
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** What a flow does that the analysis cannot follow. Each is a gap or a stated assumption. */
-record BlindSpots(FlowCode code, Steps steps) {
+record BlindSpots(FlowCode code, Search search) {
 
   private static final String DECLARE =
       "Declare what it does under 'effects' in the settings, or include its sources.";
@@ -59,7 +59,7 @@ record BlindSpots(FlowCode code, Steps steps) {
                   "'%s' is not in the sources and may have an effect.".formatted(call),
                   DECLARE)
               .and(Grounds.assumed(site, "'%s' has done its work when it returns.".formatted(call)))
-              .and(steps.of(event, false)));
+              .and(search.of(event)));
     } else if (risk == Risk.COMPUTES || call.contains(".")) {
       flow.noteUnseenWork(
           Grounds.assumed(

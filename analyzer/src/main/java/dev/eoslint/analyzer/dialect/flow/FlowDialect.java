@@ -90,18 +90,19 @@ public final class FlowDialect implements Dialect {
     FlowFact flow = code.flow();
     code.reached().forEach(flow::reaches);
     code.journal().givenUp().map(FlowFacts::givenUp).ifPresent(flow::note);
-    Handlers handlers = new Handlers(code);
-    Steps steps = new Steps(code, handlers, hazards);
-    new Outputs(code, steps).find().forEach(flow::add);
-    new Effects(code, steps).addTo(flow);
+    Search search = Search.of(code, hazards);
+    new Findings(code, search, facts).report();
+    new Outputs(code, search).find().forEach(flow::add);
+    new Effects(code, search).addTo(flow);
     if (code.loop().isPresent()) {
-      new LoopEvidence(code, code.loop().get(), handlers, facts).addTo(flow);
+      new LoopEvidence(code, code.loop().get(), search, facts).addTo(flow);
     }
     if (flow.origin().kind() != Flow.Kind.PRODUCER) {
-      new BlindSpots(code, steps).addTo(flow);
+      new BlindSpots(code, search).addTo(flow);
       flow.note(new MemoryState(code).find());
-      flow.note(handlers.skippedRecords());
+
       flow.note(hazards.ofWhole(code));
     }
+    flow.note(search.ofWhole());
   }
 }

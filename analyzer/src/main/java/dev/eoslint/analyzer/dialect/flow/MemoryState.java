@@ -46,9 +46,7 @@ record MemoryState(FlowCode code) {
                         .stream());
     Stream<Grounds> totals =
         code.isTransactional()
-            ? Stream.concat(
-                code.events(Event::isSend).flatMap(this::totalsIn),
-                new LastSeenMarks(code).find().map(MemoryState::notRolledBack))
+            ? code.events(Event::isSend).flatMap(this::totalsIn)
             : Stream.empty();
     return Grounds.all(Stream.of(queues, collections, totals).flatMap(Function.identity()));
   }

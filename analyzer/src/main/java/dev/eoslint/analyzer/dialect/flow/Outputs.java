@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.flow;
 
+import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.dialect.flow.Event.Trait;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FlowFact;
@@ -11,8 +12,6 @@ import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Claim.Confirmation;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Grounds;
-import dev.eoslint.analyzer.model.Grounds.Harm;
-import dev.eoslint.analyzer.model.GuardedSend;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Value;
@@ -21,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The sends of a flow, and how each is confirmed. */
-record Outputs(FlowCode code, Steps steps) {
+record Outputs(FlowCode code, Search search) {
 
   /** Returns the outputs. One that a dialect has stated keeps its confirmation. */
   List<FlowFact.Output> find() {
@@ -43,22 +42,12 @@ record Outputs(FlowCode code, Steps steps) {
                     send,
                     known.topic(),
                     known.producer(),
-                    new Outcome(
-                        known.confirmation(),
-                        known.grounds(),
-                        known
-                            .confirmation()
-                            .filter(claim -> claim.fact() == Confirmation.IN_TRANSACTION)
-                            .isPresent())));
+                    new Outcome(known.confirmation(), known.grounds())));
   }
 
   private FlowFact.Output output(
       Event send, Value topic, Optional<ClientFact> producer, Outcome outcome) {
-    Grounds grounds =
-        outcome
-            .grounds()
-            .and(steps.of(send, outcome.inTransaction()))
-            .and(skippedByGuard(send, outcome));
+    Grounds grounds = outcome.grounds().and(search.of(send));
     return new FlowFact.Output(send.site(), topic, producer, outcome.claim(), grounds);
   }
 
@@ -96,8 +85,30 @@ record Outputs(FlowCode code, Steps steps) {
           "The producer is transactional, but no transaction is certainly open at this send.",
           "Begin, send and commit on one path, without a flag between them.");
     }
-    return new PlainSends(code, steps)
-        .confirmation(send, visits.stream().anyMatch(visit -> visit.has(Trait.ACTIVE_CALLBACK)));
+    return plain(send);
+  }
+
+  private Outcome plain(Event send) {
+    Site site = send.site();
+    Optional<Violation> ignored =
+        search
+            .violationsOf(send)
+            .filter(
+                each -> each.cause() == Violation.Cause.UNCONFIRMED_SEND && each.doubt().isEmpty())
+            .findFirst();
+    if (ignored.isPresent()) {
+      return Outcome.of(Confirmation.IGNORED, site, Causes.describe(ignored.get()));
+    } else if (!search.reaches(send)) {
+      return Outcome.unknown(
+          site,
+          "No run of the search reaches this send.",
+          "Send from the code that gets the record, and wait for the result.");
+    }
+    Outcome awaited =
+        Outcome.of(Confirmation.AWAITED, site, "The code waits for the result of the send.");
+    return code.journal().isHandedOut(send.step().orElseThrow()) && code.onlyProduces()
+        ? awaited.and(Grounds.assumed(site, "Whoever gets the result of the send waits for it."))
+        : awaited;
   }
 
   private Outcome inTransactions(Event send, List<ScopeFact> open) {
@@ -113,10 +124,9 @@ record Outputs(FlowCode code, Steps steps) {
             && open.stream().allMatch(scope -> has("sendOffsetsToTransaction", scope));
     if (withOffsets) {
       return Outcome.of(
-              Confirmation.IN_TRANSACTION,
-              send.site(),
-              "The send is in the transaction that commits the offsets.")
-          .transactional();
+          Confirmation.IN_TRANSACTION,
+          send.site(),
+          "The send is in the transaction that commits the offsets.");
     }
     return ownTransaction(begin);
   }
@@ -133,7 +143,7 @@ record Outputs(FlowCode code, Steps steps) {
 
   private Outcome ownTransaction(Site begin) {
     String text = "The commit of its transaction fails unless the broker has the record.";
-    return Outcome.of(Confirmation.AWAITED, begin, text).transactional();
+    return Outcome.of(Confirmation.AWAITED, begin, text);
   }
 
   private Outcome ofFramework(Event send) {
@@ -148,7 +158,7 @@ record Outputs(FlowCode code, Steps steps) {
                         && known.configs().stream().allMatch(ClientConfig::complete))
             .isPresent();
     if (plain || (around.kafka().isEmpty() && !transactional)) {
-      return new PlainSends(code, steps).confirmation(send, false);
+      return plain(send);
     } else if (around.kafka().isEmpty()) {
       return withoutKafkaTransaction(send, around);
     } else if (around
@@ -186,7 +196,7 @@ record Outputs(FlowCode code, Steps steps) {
     if (code.onlyProduces() || code.loop().isPresent() || around.database().isPresent()) {
       return synchronizedWith
           .map(boundary -> ownTransaction(boundary.site()))
-          .orElseGet(() -> new PlainSends(code, steps).confirmation(send, false));
+          .orElseGet(() -> plain(send));
     }
     return synchronizedWith.isPresent()
         ? ownTransaction(synchronizedWith.get().site())
@@ -201,10 +211,9 @@ record Outputs(FlowCode code, Steps steps) {
     transaction.producer().map(ClientFact::creation).ifPresent(code.flow()::reaches);
     Outcome joined =
         Outcome.of(
-                Confirmation.IN_TRANSACTION,
-                send.site(),
-                "The send is in the transaction that commits the offsets.")
-            .transactional();
+            Confirmation.IN_TRANSACTION,
+            send.site(),
+            "The send is in the transaction that commits the offsets.");
     if (producer.isPresent()
         && transaction.producer().filter(producer.get()::isSameClient).isPresent()) {
       return joined;
@@ -213,26 +222,5 @@ record Outputs(FlowCode code, Steps steps) {
         send.site(),
         "The sources do not show that this send uses the producer of the container's transaction.",
         "Build the template and the transaction manager on one producer factory, and inject the template by name.");
-  }
-
-  /** A redelivered record finds its mark and skips the send that was rolled back or never made. */
-  private Grounds skippedByGuard(Event send, Outcome outcome) {
-    return Grounds.all(
-        code.events(event -> event.isAt(send.site(), send.frame().path()))
-            .flatMap(event -> event.as(Event.Judged.class).stream())
-            .flatMap(judged -> judged.action().get().stream())
-            .filter(GuardedSend.class::isInstance)
-            .map(GuardedSend.class::cast)
-            .filter(
-                guarded ->
-                    outcome.inTransaction()
-                        || guarded.order() != GuardedSend.Order.WITH_ENCLOSING_DATABASE_COMMIT)
-            .map(
-                guarded ->
-                    Grounds.broken(
-                        Harm.LOSS,
-                        guarded.check(),
-                        "After a crash, '%s' finds the record marked and skips a send that never took effect."
-                            .formatted(guarded.call()))));
   }
 }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.checker.program.Container.Failure;
 import dev.eoslint.analyzer.checker.program.Container.Outcome;
 import dev.eoslint.analyzer.checker.program.Program;
 import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.lowering.Lowering;
 import dev.eoslint.analyzer.engine.record.Recording.Root;
@@ -109,13 +110,11 @@ final class Programs {
     return frame.entered().stream()
         .filter(
             method ->
-                method.declaration().parameters().isEmpty()
-                    && dev.eoslint.analyzer.dialect.inject.Handlers.threads(method).isEmpty())
+                method.declaration().parameters().isEmpty() && Handlers.threads(method).isEmpty())
         .anyMatch(
             job ->
                 overRows
-                    || (dev.eoslint.analyzer.dialect.inject.Handlers.isOne(job)
-                        && (!queries.isEmpty() || !frame.loops().isEmpty())));
+                    || (Handlers.isOne(job) && (!queries.isEmpty() || !frame.loops().isEmpty())));
   }
 
   private static Optional<Described> listener(FlowCode code, Delivery delivery) {

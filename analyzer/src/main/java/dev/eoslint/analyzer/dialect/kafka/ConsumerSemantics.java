@@ -7,10 +7,8 @@ import dev.eoslint.analyzer.dialect.kafka.consumer.PlainLoops;
 import dev.eoslint.analyzer.dialect.kafka.consumer.RebalanceCommits;
 import dev.eoslint.analyzer.dialect.kafka.consumer.RebalanceListeners;
 import dev.eoslint.analyzer.dialect.kafka.consumer.Rounds;
-import dev.eoslint.analyzer.dialect.kafka.consumer.StartupPolls;
 import dev.eoslint.analyzer.dialect.kafka.consumer.StaticMembers;
 import dev.eoslint.analyzer.dialect.kafka.consumer.Subscriptions;
-import dev.eoslint.analyzer.dialect.kafka.consumer.UnawaitedTasks;
 import dev.eoslint.analyzer.dialect.kafka.offsets.BatchEnds;
 import dev.eoslint.analyzer.dialect.kafka.offsets.ConsumerCommits;
 import dev.eoslint.analyzer.dialect.kafka.transaction.CountedBatches;
@@ -31,9 +29,7 @@ import dev.eoslint.analyzer.facts.GroupCallFact;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
-import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.ProducerCall;
-import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
@@ -41,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** {@code KafkaConsumer}: creation, subscriptions, polls, commits. */
 final class ConsumerSemantics {
@@ -55,8 +50,6 @@ final class ConsumerSemantics {
   private final RebalanceCommits rebalances;
   private final RebalanceListeners listeners;
   private final ConsumerCommits commits;
-  private final StartupPolls startupPolls;
-  private final UnawaitedTasks tasks;
 
   ConsumerSemantics(FactCollector facts) {
     this.facts = facts;
@@ -65,18 +58,11 @@ final class ConsumerSemantics {
     this.rebalances = new RebalanceCommits(facts);
     this.listeners = new RebalanceListeners(facts, rebalances);
     this.commits = new ConsumerCommits(facts, loops, rebalances);
-    this.startupPolls = new StartupPolls(facts);
-    this.tasks = new UnawaitedTasks(facts);
   }
 
   /** Notes a call of any library. */
   void called(Invocation invocation) {
     rebalances.called(invocation);
-    tasks.called(invocation);
-  }
-
-  void resultDropped(AbstractValue result, Site call, State state) {
-    startupPolls.dropped(result, call, state);
   }
 
   Optional<AbstractValue> call(Invocation invocation) {
@@ -85,7 +71,7 @@ final class ConsumerSemantics {
     }
     List<Integer> consumers =
         invocation.receiver().map(AbstractValue::references).orElseGet(List::of);
-    startupPolls.called(invocation);
+
     consumers.forEach(consumer -> apply(consumer, invocation));
     if (invocation.method().equals("poll")) {
       return Optional.of(records(consumers, invocation));
@@ -191,7 +177,6 @@ final class ConsumerSemantics {
 
   private void setBack(int consumer, State state) {
     Rounds.change(consumer, state, Round::setBack);
-    loops.setBack(consumer, state);
   }
 
   private static void subscribe(int consumer, Subscription subscription, State state) {
@@ -231,7 +216,7 @@ final class ConsumerSemantics {
 
   private void poll(int consumer, Invocation invocation) {
     rebalances.mayRevoke(consumer, invocation);
-    notePollAfterAbort(consumer, invocation);
+
     subscriptions.polls(consumer, invocation);
     CountedBatches.polls(consumer, invocation);
     invocation
@@ -258,29 +243,6 @@ final class ConsumerSemantics {
                         status instanceof GroupMetadata metadata && metadata.consumer() == consumer
                             ? metadata.afterPoll()
                             : status));
-  }
-
-  /** An abort that is followed by setting the consumer back on some path is taken for handled. */
-  private void notePollAfterAbort(int consumer, Invocation invocation) {
-    List<Round> rounds =
-        PipelineJoining.polls(consumer, invocation.state()).stream()
-            .map(ConsumerTypestate.Polled::round)
-            .toList();
-    Set<Site> rewound =
-        rounds.stream().flatMap(round -> round.rewound().stream()).collect(Collectors.toSet());
-    rounds.stream()
-        .flatMap(round -> round.aborted().stream())
-        .filter(abort -> !rewound.contains(abort))
-        .forEach(
-            abort ->
-                facts
-                    .protocol()
-                    .addPollingFault(
-                        new PollingFault(
-                            PollingFault.Kind.POLLS_ON_AFTER_ABORT,
-                            abort,
-                            invocation.site(),
-                            invocation.frame().path())));
   }
 
   private static List<Value> topics(Invocation invocation) {

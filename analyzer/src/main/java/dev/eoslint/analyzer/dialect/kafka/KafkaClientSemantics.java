@@ -130,7 +130,7 @@ public final class KafkaClientSemantics implements LibrarySemantics {
 
   @Override
   public Optional<List<Failure>> failures(Invocation invocation) {
-    loops.attempts(invocation);
+
     resends.attempts(invocation);
     if (endsProcess(invocation) || ClosingMethods.isOne(invocation)) {
       return Optional.of(List.of());
@@ -208,7 +208,6 @@ public final class KafkaClientSemantics implements LibrarySemantics {
   @Override
   public void resultDropped(AbstractValue result, Site call, State state, Frame frame) {
     results.dropped(result, call, state, frame);
-    consumers.resultDropped(result, call, state);
   }
 
   @Override
@@ -240,7 +239,7 @@ public final class KafkaClientSemantics implements LibrarySemantics {
       ClosingMethods.close(invocation);
       return Optional.of(AbstractValue.opaque());
     }
-    loops.called(invocation);
+    loops.notePassedOn(invocation);
     consumers.called(invocation);
     HeldRecords.called(invocation);
     StaticMembers.called(invocation);

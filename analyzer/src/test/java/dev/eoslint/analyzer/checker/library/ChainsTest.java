@@ -17,21 +17,31 @@ class ChainsTest {
 
   @Test
   void recoveryDoesNotSeeFailureFurtherDown() {
-    Val chain = host.on(host.on(host.of("Mono", "just", FIRST), "onErrorReturn", SECOND), "map", failing());
+    Val chain =
+        host.on(host.on(host.of("Mono", "just", FIRST), "onErrorReturn", SECOND), "map", failing());
     assertThatThrownBy(() -> host.on(chain, "block")).isInstanceOf(Thrown.class);
     assertThat(host.events).isEmpty();
   }
 
   @Test
   void retryIsBounded() {
-    Val attempt = host.on(host.of("Mono", "fromCallable", failing()), "doOnError", host.logging("failed"));
-    assertThat(host.on(host.on(host.on(attempt, "retry", Num.constant(1)), "onErrorReturn", FIRST), "block")).isEqualTo(FIRST);
+    Val attempt =
+        host.on(host.of("Mono", "fromCallable", failing()), "doOnError", host.logging("failed"));
+    assertThat(
+            host.on(
+                host.on(host.on(attempt, "retry", Num.constant(1)), "onErrorReturn", FIRST),
+                "block"))
+        .isEqualTo(FIRST);
     assertThat(host.events).containsExactly("failed", "failed", "handled");
   }
 
   @Test
   void mutinySubscriptionRunsLateWithItsConsumers() {
-    Val uni = host.on(host.on(host.on(host.of("Uni", "createFrom"), "item", FIRST), "onItem"), "transform", failing());
+    Val uni =
+        host.on(
+            host.on(host.on(host.of("Uni", "createFrom"), "item", FIRST), "onItem"),
+            "transform",
+            failing());
     host.on(host.on(uni, "subscribe"), "with", host.logging("item"), host.logging("failure"));
     assertThat(host.events).isEmpty();
     host.awaitTasks();

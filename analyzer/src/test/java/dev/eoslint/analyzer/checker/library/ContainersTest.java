@@ -37,11 +37,20 @@ class ContainersTest {
 
   @Test
   void streamGroupsByPartition() {
-    Val collector = host.of("Collectors", "groupingBy", function(arguments -> host.on(arguments.get(0), "partition")));
-    Val groups = host.on(host.on(Values.list(List.of(FIRST, SECOND, THIRD)), "stream"), "collect", collector);
-    assertThat(host.elements(host.on(groups, "get", new Partition(0)))).containsExactly(FIRST, THIRD);
+    Val collector =
+        host.of(
+            "Collectors",
+            "groupingBy",
+            function(arguments -> host.on(arguments.get(0), "partition")));
+    Val groups =
+        host.on(
+            host.on(Values.list(List.of(FIRST, SECOND, THIRD)), "stream"), "collect", collector);
+    assertThat(host.elements(host.on(groups, "get", new Partition(0))))
+        .containsExactly(FIRST, THIRD);
   }
 
   @Test
-  void indexOutOfRangeGivesData() { assertThat(host.on(Values.list(List.of()), "get", Num.constant(3))).isInstanceOf(Data.class); }
+  void indexOutOfRangeGivesData() {
+    assertThat(host.on(Values.list(List.of()), "get", Num.constant(3))).isInstanceOf(Data.class);
+  }
 }

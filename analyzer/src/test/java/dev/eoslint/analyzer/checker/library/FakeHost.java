@@ -29,65 +29,111 @@ final class FakeHost implements Host {
 
   private record Lambda(Function<List<Val>, Val> body) implements Val {}
 
-  static Val function(Function<List<Val>, Val> body) { return new Lambda(body); }
+  static Val function(Function<List<Val>, Val> body) {
+    return new Lambda(body);
+  }
 
-  static Val failing() { return function(arguments -> { throw new Thrown(Failure.of("IOException")); }); }
+  static Val failing() {
+    return function(
+        arguments -> {
+          throw new Thrown(Failure.of("IOException"));
+        });
+  }
 
-  Val logging(String event) { return function(arguments -> Val.of(events.add(event))); }
+  Val logging(String event) {
+    return function(arguments -> Val.of(events.add(event)));
+  }
 
   @CanIgnoreReturnValue
-  Val on(Val receiver, String method, Val... arguments) { return call("", receiver, method, arguments); }
+  Val on(Val receiver, String method, Val... arguments) {
+    return call("", receiver, method, arguments);
+  }
 
   @CanIgnoreReturnValue
-  Val of(String type, String method, Val... arguments) { return call(type, null, method, arguments); }
+  Val of(String type, String method, Val... arguments) {
+    return call(type, null, method, arguments);
+  }
 
   private Val call(String type, @Nullable Val receiver, String method, Val... arguments) {
-    Op.Call op = new Op.Call(Site.startOf("A.java"), type, method, null, List.of(), null, List.of(), false, List.of());
+    Op.Call op =
+        new Op.Call(
+            Site.startOf("A.java"),
+            type,
+            method,
+            null,
+            List.of(),
+            null,
+            List.of(),
+            false,
+            List.of());
     return Library.call(new LibraryCall(op, receiver, List.of(arguments), this)).orElseThrow();
   }
 
   @Override
-  public Val apply(Val function, List<Val> arguments, Op.Call call) { return ((Lambda) function).body().apply(arguments); }
+  public Val apply(Val function, List<Val> arguments, Op.Call call) {
+    return ((Lambda) function).body().apply(arguments);
+  }
 
   @Override
-  public Optional<Val> applyMethod(Val object, String name, List<Val> arguments, Op.Call call) { return Optional.empty(); }
+  public Optional<Val> applyMethod(Val object, String name, List<Val> arguments, Op.Call call) {
+    return Optional.empty();
+  }
 
   @Override
-  public boolean isFunction(Val value) { return value instanceof Lambda; }
+  public boolean isFunction(Val value) {
+    return value instanceof Lambda;
+  }
 
   @Override
-  public boolean decide(Val condition, Site site, boolean usual) { return !(condition instanceof Data data && data.is(Data.NO)); }
+  public boolean decide(Val condition, Site site, boolean usual) {
+    return !(condition instanceof Data data && data.is(Data.NO));
+  }
 
   @Override
-  public Val operate(String operator, Val left, Val right, Site site) { return Data.of(operator, left, right); }
+  public Val operate(String operator, Val left, Val right, Site site) {
+    return Data.of(operator, left, right);
+  }
 
   @Override
-  public Val forElement(Val element, Supplier<Val> code) { return code.get(); }
+  public Val forElement(Val element, Supplier<Val> code) {
+    return code.get();
+  }
 
   @Override
-  public List<Val> elements(Val collection) { return collection instanceof Aggregate all ? all.elements() : List.of(collection); }
+  public List<Val> elements(Val collection) {
+    return collection instanceof Aggregate all ? all.elements() : List.of(collection);
+  }
 
   @Override
-  public void stores(Aggregate collection, Val element, Op.Call call) { events.add("stores"); }
+  public void stores(Aggregate collection, Val element, Op.Call call) {
+    events.add("stores");
+  }
 
   @Override
-  public void finds(Val key, Op.Call call) { events.add("finds"); }
+  public void finds(Val key, Op.Call call) {
+    events.add("finds");
+  }
 
   @Override
-  public void handled(Op.Call call) { events.add("handled"); }
+  public void handled(Op.Call call) {
+    events.add("handled");
+  }
 
   @Override
   public Promise spawn(Op.Call call, boolean ordered, Supplier<Val> task) {
     Promise promise = new Promise();
-    tasks.add(() -> {
-      Promise ran = Futures.attempt(task);
-      ran.failure().ifPresentOrElse(promise::fail, () -> promise.complete(ran.result()));
-    });
+    tasks.add(
+        () -> {
+          Promise ran = Futures.attempt(task);
+          ran.failure().ifPresentOrElse(promise::fail, () -> promise.complete(ran.result()));
+        });
     return promise;
   }
 
   @Override
-  public void await(Promise promise) { awaitUntil(promise::isDone); }
+  public void await(Promise promise) {
+    awaitUntil(promise::isDone);
+  }
 
   @Override
   public void awaitUntil(BooleanSupplier done) {
@@ -97,11 +143,17 @@ final class FakeHost implements Host {
   }
 
   @Override
-  public void awaitTasks() { awaitUntil(() -> false); }
+  public void awaitTasks() {
+    awaitUntil(() -> false);
+  }
 
   @Override
-  public void sleeps(long millis) { events.add("sleeps " + millis); }
+  public void sleeps(long millis) {
+    events.add("sleeps " + millis);
+  }
 
   @Override
-  public void doubts(Op.Call call) { events.add("doubts"); }
+  public void doubts(Op.Call call) {
+    events.add("doubts");
+  }
 }

@@ -23,7 +23,11 @@ class FuturesTest {
     assertThat(host.on(recovered, "join")).isEqualTo(FIRST);
     assertThat(host.events).containsExactly("handled");
     assertThatThrownBy(() -> host.on(task, "get"))
-        .isInstanceOfSatisfying(Thrown.class, thrown -> assertThat(thrown.failure()).isEqualTo(Failure.of("ExecutionException", Failure.of("IOException"))));
+        .isInstanceOfSatisfying(
+            Thrown.class,
+            thrown ->
+                assertThat(thrown.failure())
+                    .isEqualTo(Failure.of("ExecutionException", Failure.of("IOException"))));
   }
 
   @Test

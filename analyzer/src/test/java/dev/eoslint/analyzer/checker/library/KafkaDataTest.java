@@ -20,13 +20,18 @@ class KafkaDataTest {
   @Test
   void batchKnowsItsPartitionsAndNextOffsets() {
     Val batch = Values.polled(List.of(FIRST, SECOND, THIRD));
-    assertThat(host.elements(host.on(batch, "records", new Partition(0)))).containsExactly(FIRST, THIRD);
-    assertThat(Values.entries(host.on(batch, "nextOffsets"))).contains(Map.of(new Partition(0), new Offset(12), new Partition(1), new Offset(21)));
+    assertThat(host.elements(host.on(batch, "records", new Partition(0))))
+        .containsExactly(FIRST, THIRD);
+    assertThat(Values.entries(host.on(batch, "nextOffsets")))
+        .contains(Map.of(new Partition(0), new Offset(12), new Partition(1), new Offset(21)));
   }
 
   @Test
   void offsetsStayExactUnlessMadeOfData() {
-    assertThat(host.of("Math", "max", Num.constant(-1), host.on(FIRST, "offset"))).isEqualTo(new Offset(10));
-    assertThat(((Data) host.of("OffsetAndMetadata", "<init>", Data.named("stored"))).is(Data.OPAQUE)).isTrue();
+    assertThat(host.of("Math", "max", Num.constant(-1), host.on(FIRST, "offset")))
+        .isEqualTo(new Offset(10));
+    assertThat(
+            ((Data) host.of("OffsetAndMetadata", "<init>", Data.named("stored"))).is(Data.OPAQUE))
+        .isTrue();
   }
 }

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.kafka.consumer;
 
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
-import dev.eoslint.analyzer.dialect.kafka.typestate.Batch;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -11,10 +10,8 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,38 +52,6 @@ public final class Batches {
         .filter(LibraryObject.class::isInstance)
         .filter(object -> ((LibraryObject) object).type().is(TYPE))
         .isPresent();
-  }
-
-  /** Returns all batches. */
-  static Set<Integer> all(State state) {
-    return state.protocol().idsOf(Batch.class::isInstance);
-  }
-
-  /** Returns the batches that were polled last. */
-  static Set<Integer> current(State state) {
-    Set<Integer> found = new TreeSet<>();
-    for (int id : state.objectsWithStatus()) {
-      for (Typestate status : state.statuses(id)) {
-        if (status instanceof Batch batch && batch.stage() == Batch.Stage.CURRENT) {
-          found.add(id);
-        }
-      }
-    }
-    return found;
-  }
-
-  /** Returns the batches of one consumer. */
-  static Set<Integer> all(int consumer, State state) {
-    return state
-        .protocol()
-        .idsOf(status -> status instanceof Batch batch && batch.consumer() == consumer);
-  }
-
-  /** Returns the batches whose content flows into {@code values}. */
-  static Set<Integer> among(Collection<AbstractValue> values, State state) {
-    Set<Integer> found = Sources.ofAll(values, state);
-    found.removeIf(source -> !isBatch(source, state));
-    return found;
   }
 
   /** Returns {@code sources} without batches. */

@@ -1,0 +1,260 @@
+package dev.eoslint.analyzer.checker;
+
+import dev.eoslint.analyzer.checker.Diagnosis.Blame;
+import dev.eoslint.analyzer.checker.Outcomes.Harm;
+import dev.eoslint.analyzer.checker.Violation.Cause;
+import dev.eoslint.analyzer.checker.machine.Choice;
+import dev.eoslint.analyzer.checker.machine.Durable;
+import dev.eoslint.analyzer.checker.machine.Event;
+import dev.eoslint.analyzer.checker.machine.Fault;
+import dev.eoslint.analyzer.checker.machine.Input;
+import dev.eoslint.analyzer.checker.machine.Route;
+import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.Scenario;
+import dev.eoslint.analyzer.checker.program.Program;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Searches a program, fewest faults first: each route through its conditions, with each fault, a
+ * second one in the code that handles the first, and a crash in each state.
+ */
+public final class Checker {
+  /** Past this many routes, one is only tried if it takes a condition a way that none has. */
+  private static final int COMBINED_ROUTES = 16;
+
+  private final Lives lives;
+  private final Map<List<Object>, Violation> violations = new LinkedHashMap<>();
+  private final Map<Site, Run.Doubt> doubts = new TreeMap<>();
+  private final Map<Site, Result.Retries> retries = new TreeMap<>();
+  private final Set<Step> reached = new LinkedHashSet<>();
+  private final Set<Step> tracked = new LinkedHashSet<>();
+  private boolean commits;
+  private boolean complete = true;
+
+  private Checker(Program program) {
+    this.lives = new Lives(program);
+  }
+
+  public static Result check(Program program) {
+    Checker checker = new Checker(program);
+    checker.search();
+    return new Result(
+        List.copyOf(checker.violations.values()),
+        checker.doubts,
+        checker.reached,
+        checker.tracked,
+        checker.commits,
+        checker.complete,
+        checker.retries);
+  }
+
+  private void search() {
+    List<Route> routes = new ArrayList<>(List.of(Route.USUAL));
+    Set<Choice> covered = new HashSet<>();
+    Set<List<Event>> seen = new HashSet<>();
+    for (int index = 0; index < routes.size() && withinBudget(); index++) {
+      Route route = routes.get(index);
+      Scenario scenario = lives.scenario(route);
+      Run run = lives.run(scenario);
+      complete &= run.shows(Run.Trait.POLLS);
+      commits |= run.passed() != 0;
+      run.events().stream()
+          .filter(event -> event.kind() == Event.Kind.DONE && event.records() != 0)
+          .map(Event::step)
+          .filter(Objects::nonNull)
+          .forEach(tracked::add);
+      for (Choice choice : run.choices()) {
+        Route other = route.against(choice);
+        if (!route.choices().containsKey(choice.symbol())
+            && !routes.contains(other)
+            && (covered.add(choice) || routes.size() < COMBINED_ROUTES)) {
+          routes.add(other);
+        }
+      }
+      if (seen.add(run.events())) {
+        judge(scenario, run);
+        run.possibleFaults().stream()
+            .filter(
+                fault ->
+                    route.choices().isEmpty()
+                        || fault.records() == 0
+                        || (fault.records() & 1 << scenario.input().subject().index()) != 0)
+            .sorted(Comparator.comparing(Fault::kind))
+            .forEach(fault -> inject(scenario.with(fault), run));
+      }
+    }
+  }
+
+  private boolean withinBudget() {
+    complete &= !lives.isSpent();
+    return !lives.isSpent();
+  }
+
+  /** Runs a scenario whose last fault is new, and explores the code that only it reaches. */
+  private void inject(Scenario scenario, Run without) {
+    if (!withinBudget()) {
+      return;
+    }
+    Run run = lives.run(scenario);
+    Fault fault = scenario.faults().get(scenario.faults().size() - 1);
+    if (fault.kind() == Fault.Kind.SHUTDOWN && run.end() == Run.End.IDLE) {
+      // The flag switches a feature and does not stop the process.
+      return;
+    }
+    judge(scenario, run);
+    Set<Long> known = without.choices().stream().map(Choice::symbol).collect(Collectors.toSet());
+    run.choices().stream()
+        .filter(
+            choice ->
+                !known.contains(choice.symbol())
+                    && !scenario.route().choices().containsKey(choice.symbol()))
+        .map(choice -> scenario.with(scenario.route().against(choice)))
+        .forEach(other -> judge(other, lives.run(other)));
+    if (scenario.faults().size() == 1) {
+      if (isRetriedInPlace(fault, run)) {
+        inject(
+            new Scenario(
+                scenario.input(),
+                scenario.route(),
+                List.of(fault.asOutage()),
+                scenario.start(),
+                false,
+                scenario.manualCommit()),
+            without);
+      }
+      run.possibleFaults().stream()
+          .filter(
+              second ->
+                  second.step() != null
+                      && second.step().isWork()
+                      && !without.reached().contains(second.step())
+                      && second.kind().compareTo(Fault.Kind.THROWS) <= 0)
+          .forEach(second -> inject(scenario.with(second), run));
+    }
+  }
+
+  private static boolean isRetriedInPlace(Fault fault, Run run) {
+    History history = new History(run.events());
+    int size = run.events().size();
+    int failed = history.first(0, size, History.is(Event.Kind.FAILED));
+    int next =
+        history.first(
+            failed + 1,
+            size,
+            event -> event.kind() == Event.Kind.DELIVERED || event.kind() == Event.Kind.DONE);
+    return fault.kind().compareTo(Fault.Kind.THROWS) <= 0
+        && failed >= 0
+        && next >= 0
+        && history.at(next).kind() == Event.Kind.DONE;
+  }
+
+  private void judge(Scenario scenario, Run run) {
+    reached.addAll(run.reached());
+    run.doubts().forEach(doubts::putIfAbsent);
+    complete &= run.end() != Run.End.OUT_OF_BUDGET;
+    for (Harm harm : new Outcomes(lives, scenario, run).find()) {
+      Blame blame = refined(harm, scenario, run);
+      List<Object> key = List.of(blame.cause(), blame.site(), harm.step());
+      Violation known = violations.get(key);
+      if (known == null || known.doubt().isPresent()) {
+        Optional<Site> doubt = doubt(harm, scenario, run);
+        if (known == null || doubt.isEmpty()) {
+          violations.put(
+              key,
+              new Violation(
+                  blame.cause(), harm.step(), blame.site(), blame.other(), doubt, harm.tell()));
+        }
+      }
+    }
+  }
+
+  private Blame refined(Harm harm, Scenario scenario, Run run) {
+    Blame blame = harm.blame();
+    Optional<Fault> outage =
+        scenario.faults().stream().filter(fault -> fault.kind() == Fault.Kind.OUTAGE).findFirst();
+    long attempts = run.events().stream().filter(History.is(Event.Kind.FAILED)).count();
+    if (outage.isPresent()
+        && attempts > 1
+        && blame.cause().loses()
+        && blame.cause() != Cause.NOT_RECOVERED
+        && scenario.faults().size() == 1) {
+      retries.putIfAbsent(blame.site(), new Result.Retries((int) attempts, run.sleptMillis()));
+      return new Blame(Cause.RETRIES_EXHAUSTED, blame.site(), blame.other());
+    } else if (blame.cause() == Cause.REDELIVERED && isStoppedOnceFinished(harm.step(), scenario)) {
+      return new Blame(Cause.MARKED_LATE, blame.site(), blame.other());
+    }
+    return blame;
+  }
+
+  private boolean isStoppedOnceFinished(Step step, Scenario scenario) {
+    Scenario alone =
+        new Scenario(
+            Input.SINGLE,
+            scenario.route(),
+            List.of(),
+            Durable.EMPTY,
+            false,
+            scenario.manualCommit());
+    List<Run.Snapshot> states = lives.run(alone).snapshots();
+    Durable finished =
+        new Durable(
+            Durable.EMPTY.committed(),
+            Durable.EMPTY.stored(),
+            states.get(states.size() - 1).state().rows());
+    return !History.counts(lives.run(alone.after(finished)).events(), 1).containsKey(step);
+  }
+
+  /**
+   * Returns what keeps a harm from being certain: an unknown operand, or a condition that avoids
+   * it.
+   */
+  private Optional<Site> doubt(Harm harm, Scenario scenario, Run run) {
+    Optional<Site> unknown =
+        Stream.concat(
+                run.doubts().keySet().stream(),
+                harm.history().events().stream()
+                    .filter(
+                        event ->
+                            harm.blame().cause().loses()
+                                && event.detail() == Event.Detail.GUESSED
+                                && event.concerns(harm.record()))
+                    .map(Event::site))
+            .findFirst();
+    return unknown.or(
+        () ->
+            run.choices().stream()
+                .filter(
+                    choice ->
+                        choice.kind() == Choice.Kind.OPAQUE
+                            && withinBudget()
+                            && avoids(harm, scenario.with(scenario.route().against(choice))))
+                .map(Choice::site)
+                .findFirst());
+  }
+
+  private boolean avoids(Harm harm, Scenario other) {
+    Run run = lives.run(other);
+    return lives.expect(other.route()).counts().containsKey(harm.step())
+        && run.struck().size() == other.faults().size()
+        && new Outcomes(lives, other, run)
+            .find().stream()
+                .noneMatch(
+                    same ->
+                        same.step().equals(harm.step())
+                            && same.blame().cause().loses() == harm.blame().cause().loses());
+  }
+}

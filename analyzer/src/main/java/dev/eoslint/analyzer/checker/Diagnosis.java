@@ -1,0 +1,194 @@
+package dev.eoslint.analyzer.checker;
+
+import static dev.eoslint.analyzer.checker.History.is;
+import static dev.eoslint.analyzer.checker.History.with;
+
+import dev.eoslint.analyzer.checker.Violation.Cause;
+import dev.eoslint.analyzer.checker.machine.Event;
+import dev.eoslint.analyzer.checker.machine.Event.Detail;
+import dev.eoslint.analyzer.checker.machine.Event.Kind;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Site;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Finds the decisive event of a history in which {@code step} is lost or repeated for a record. */
+record Diagnosis(History history, Step step, int record) {
+  /** A cause, and its places as {@link Violation} has them. */
+  record Blame(Cause cause, Site site, Site other) {}
+
+  private Blame blame(Cause cause, int event, int other) {
+    return new Blame(
+        cause, history.at(event).site(), other < 0 ? step.site() : history.at(other).site());
+  }
+
+  private Blame blameWithItsOther(Cause cause, Event event) {
+    return new Blame(cause, event.site(), Objects.requireNonNullElse(event.other(), step.site()));
+  }
+
+  Blame ofLoss() {
+    int size = history.events().size();
+    int passed = history.last(0, size, is(Kind.PASSED, record));
+    int end = passed < 0 ? size : passed;
+    int delivered = history.last(0, end, is(Kind.DELIVERED, record));
+    int found = history.first(delivered, end, is(Kind.FOUND, record));
+    boolean attempted =
+        history.first(delivered, end, event -> step.equals(event.step()) && event.concerns(record))
+            >= 0;
+    if (found >= 0 && !attempted && history.at(found).detail() == Detail.BY_OTHER_RECORD) {
+      return blameWithItsOther(Cause.SHARED_KEY, history.at(found));
+    } else if (found >= 0
+        && !attempted
+        && history.first(0, delivered, is(Kind.DELIVERED, record)) >= 0) {
+      return blameWithItsOther(Cause.MARKED_EARLY, history.at(found));
+    } else if (found >= 0
+        && history.first(delivered, found, is(Kind.FAILED)) >= 0
+        && history.first(found, end, is(Kind.FAILED)) < 0) {
+      return blameWithItsOther(Cause.MARKED_EARLY, history.at(found));
+    }
+    int commit = passed < 0 ? Math.max(0, delivered) : passed;
+    return unfinished(delivered, end, commit)
+        .or(() -> afterFailure(delivered, end, commit))
+        .orElseGet(() -> withoutFailure(delivered, end, commit));
+  }
+
+  /**
+   * Work that has begun on another thread or in a transaction, and has not failed by the commit.
+   */
+  private Optional<Blame> unfinished(int delivered, int end, int commit) {
+    if (history.first(delivered, end, is(Kind.FAILED).or(is(Kind.ABORTED, record))) >= 0) {
+      return Optional.empty();
+    }
+    int started = history.last(delivered, end, is(Kind.STARTED, record, step));
+    int spawned = history.last(delivered, end, is(Kind.SPAWNED, record));
+    if (started >= 0 && history.at(started).detail() == Detail.IN_DATABASE_TRANSACTION) {
+      return Optional.of(
+          new Blame(
+              Cause.COMMIT_IN_DATABASE_TRANSACTION,
+              history.at(commit).site(),
+              Objects.requireNonNull(history.at(started).other())));
+    } else if (started >= 0) {
+      return Optional.of(
+          history.at(started).detail() == Detail.NONE
+              ? blame(Cause.UNCONFIRMED_SEND, started, commit)
+              : blame(Cause.EARLY_COMMIT, commit, -1));
+    }
+    spawned =
+        spawned < 0
+            ? history.last(delivered, end, is(Kind.SPAWNED).and(event -> event.records() == 0))
+            : spawned;
+    return spawned < 0
+        ? Optional.empty()
+        : Optional.of(
+            blame(
+                history.at(commit).other() == null ? Cause.HAND_OFF : Cause.OUT_OF_ORDER,
+                spawned,
+                commit));
+  }
+
+  private Optional<Blame> afterFailure(int delivered, int end, int commit) {
+    int failed = history.last(delivered, end, is(Kind.FAILED, record));
+    failed = failed < 0 ? history.last(delivered, end, is(Kind.FAILED)) : failed;
+    int aborted =
+        history.last(delivered, end, is(Kind.ABORTED).and(with(Detail.IN_KAFKA_TRANSACTION)));
+    int caught = history.last(failed < 0 ? delivered : failed, end, is(Kind.CAUGHT));
+    boolean committedByConsumer = history.at(commit).detail() != Detail.IN_KAFKA_TRANSACTION;
+    int next = history.first(aborted, end, is(Kind.DELIVERED));
+    if (caught >= 0 && history.at(caught).detail() == Detail.BY_CONTAINER) {
+      return Optional.of(blame(Cause.DROPPED, caught, failed));
+    } else if (aborted >= 0 && (next >= 0 || !committedByConsumer)) {
+      return Optional.of(blame(Cause.NOT_REWOUND, aborted, next < 0 ? delivered : next));
+    } else if (failed < 0 && caught < 0) {
+      return aborted < 0
+          ? Optional.empty()
+          : Optional.of(blame(Cause.COMMIT_AFTER_FAILURE, commit, -1));
+    }
+    int task = history.last(failed, end, is(Kind.TASK_FAILED));
+    if (caught >= 0
+        && aborted < 0
+        && endsNormally(caught)
+        && (history.at(caught).detail() != Detail.AROUND_LOOP
+            || history.first(caught, end, is(Kind.DELIVERED)) >= 0)) {
+      Cause cause =
+          history.at(caught).detail() == Detail.BY_RECOVERER
+              ? Cause.NOT_RECOVERED
+              : committedByConsumer ? Cause.SWALLOWED : Cause.SWALLOWED_IN_TRANSACTION;
+      return Optional.of(blame(cause, caught, failed));
+    } else if (history.first(failed, end, is(Kind.NOTICED)) >= 0 || caught >= 0) {
+      return Optional.of(blame(Cause.COMMIT_AFTER_FAILURE, commit, failed));
+    } else if (task >= 0) {
+      return Optional.of(
+          blame(
+              history.at(commit).other() == null ? Cause.HAND_OFF : Cause.OUT_OF_ORDER,
+              task,
+              commit));
+    }
+    Event failure = history.at(failed);
+    if (failure.detail() == Detail.QUIETLY && failure.step() != null) {
+      return Optional.of(
+          blame(
+              failure.step().action() instanceof Step.Send
+                  ? Cause.UNCONFIRMED_SEND
+                  : Cause.IGNORED_STATUS,
+              failed,
+              commit));
+    }
+    return Optional.of(blame(Cause.COMMIT_AFTER_FAILURE, commit, failed));
+  }
+
+  private boolean endsNormally(int caught) {
+    Site handler = history.at(caught).site();
+    int next =
+        history.first(
+            caught + 1,
+            history.events().size(),
+            event ->
+                event.kind() == Kind.DELIVERED
+                    || event.kind() == Kind.ENDED
+                    || (event.kind() == Kind.HANDLED && event.site().equals(handler)));
+    return next >= 0 && history.at(next).kind() == Kind.HANDLED;
+  }
+
+  private Blame withoutFailure(int delivered, int end, int commit) {
+    int size = history.events().size();
+    int held = history.first(delivered, end, is(Kind.HELD, record));
+    int later = history.first(end, size, is(Kind.DONE, record, step));
+    boolean nextPollFirst =
+        later < 0
+            || history.first(delivered + 1, later, is(Kind.DELIVERED)) >= 0
+            || history.at(commit).detail() != Detail.NONE;
+    if (held >= 0 && nextPollFirst) {
+      return blame(Cause.BUFFERED, held, commit);
+    }
+    return later >= 0
+        ? blame(Cause.EARLY_COMMIT, commit, -1)
+        : blame(Cause.UNPROCESSED, commit, delivered < 0 ? -1 : jumpOr(delivered, end));
+  }
+
+  private int jumpOr(int delivered, int end) {
+    int jump = history.first(delivered, end, is(Kind.LEFT));
+    return jump < 0 ? delivered : jump;
+  }
+
+  /** Returns why the step has happened more often than it does without faults. */
+  Blame ofRepetition() {
+    int size = history.events().size();
+    int first = history.first(0, size, is(Kind.DONE, record, step));
+    int last = history.last(0, size, is(Kind.DONE, record, step));
+    if (history.at(first).detail() != Detail.IN_KAFKA_TRANSACTION) {
+      return blame(Cause.REDELIVERED, first, -1);
+    }
+    int restart =
+        history.first(first, last, is(Kind.CRASHED).or(is(Kind.REBALANCED)).or(is(Kind.ENDED)));
+    int sought = history.last(0, last, is(Kind.SOUGHT, record));
+    if (history.first(first, last, is(Kind.DELIVERED, record)) < 0) {
+      return blame(Cause.RETRIED_IN_TRANSACTION, first, history.last(0, last, is(Kind.FAILED)));
+    } else if (restart < 0 && sought >= 0) {
+      return blame(Cause.REPLAYED, sought, -1);
+    }
+    return new Blame(
+        Cause.OFFSET_LEFT_OUT,
+        Objects.requireNonNullElse(history.at(first).other(), step.site()),
+        step.site());
+  }
+}

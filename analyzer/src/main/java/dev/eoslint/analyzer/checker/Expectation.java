@@ -1,0 +1,61 @@
+package dev.eoslint.analyzer.checker;
+
+import dev.eoslint.analyzer.checker.machine.Choice;
+import dev.eoslint.analyzer.checker.machine.Event;
+import dev.eoslint.analyzer.checker.machine.Route;
+import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.program.Step;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * What must happen for a record, as runs without faults show for that record alone.
+ *
+ * @param counts how often each step happens
+ * @param required the steps that happen whatever the load
+ * @param steady the way of conditions on load that gets the most done
+ * @param rejects whether the code throws for such a record, which then never succeeds
+ */
+record Expectation(Map<Step, Integer> counts, Set<Step> required, Route steady, boolean rejects) {
+  private static final int MOST_LOADS = 8;
+
+  static Expectation of(Route route, Function<Route, Run> runner) {
+    List<Route> routes = new ArrayList<>(List.of(route));
+    List<Run> runs = new ArrayList<>();
+    for (int index = 0; index < routes.size() && index < MOST_LOADS; index++) {
+      Route load = routes.get(index);
+      Run run = runner.apply(load.settlingAs(load));
+      runs.add(run);
+      run.choices().stream()
+          .filter(
+              choice ->
+                  choice.kind() == Choice.Kind.LOAD && !load.choices().containsKey(choice.symbol()))
+          .map(load::against)
+          .filter(other -> !routes.contains(other))
+          .forEach(routes::add);
+    }
+    Run best =
+        runs.stream().reduce((one, other) -> merit(other) > merit(one) ? other : one).orElseThrow();
+    Map<Step, Integer> counts = History.counts(best.events(), 1);
+    Set<Step> required = new LinkedHashSet<>(counts.keySet());
+    if (best.events().stream().noneMatch(event -> event.kind() == Event.Kind.HELD)) {
+      runs.stream()
+          .map(run -> History.counts(run.events(), 1).keySet())
+          .filter(done -> !done.isEmpty())
+          .forEach(required::retainAll);
+    }
+    boolean rejects =
+        best.shows(Run.Trait.LISTENER_THREW) || (best.end() == Run.End.THREW && best.passed() == 0);
+    return new Expectation(counts, required, routes.get(runs.indexOf(best)), rejects);
+  }
+
+  private static int merit(Run run) {
+    return 4 * History.counts(run.events(), 1).size()
+        + 2 * (run.passed() & 1)
+        + (run.end() == Run.End.IDLE ? 1 : 0);
+  }
+}

@@ -1,0 +1,59 @@
+package dev.eoslint.analyzer.checker;
+
+import dev.eoslint.analyzer.checker.machine.Event;
+import dev.eoslint.analyzer.checker.machine.Event.Detail;
+import dev.eoslint.analyzer.checker.machine.Event.Kind;
+import dev.eoslint.analyzer.checker.program.Step;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** The events of a life and of the restart after it. */
+record History(List<Event> events) {
+  static Map<Step, Integer> counts(List<Event> events, int record) {
+    Map<Step, Integer> counts = new LinkedHashMap<>();
+    for (Event event : events) {
+      if (event.kind() == Kind.DONE && event.concerns(record) && event.step() != null) {
+        counts.merge(event.step(), 1, Integer::sum);
+      }
+    }
+    return counts;
+  }
+
+  Event at(int index) {
+    return events.get(index);
+  }
+
+  /** Returns the index of the first match from {@code from} and before {@code to}, or -1. */
+  int first(int from, int to, Predicate<Event> test) {
+    return IntStream.range(Math.max(0, from), to)
+        .filter(index -> test.test(at(index)))
+        .findFirst()
+        .orElse(-1);
+  }
+
+  int last(int from, int to, Predicate<Event> test) {
+    return IntStream.range(Math.max(0, from), to)
+        .filter(index -> test.test(at(index)))
+        .max()
+        .orElse(-1);
+  }
+
+  static Predicate<Event> is(Kind kind) {
+    return event -> event.kind() == kind;
+  }
+
+  static Predicate<Event> is(Kind kind, int record) {
+    return event -> event.kind() == kind && event.concerns(record);
+  }
+
+  static Predicate<Event> is(Kind kind, int record, Step step) {
+    return is(kind, record).and(event -> step.equals(event.step()));
+  }
+
+  static Predicate<Event> with(Detail detail) {
+    return event -> event.detail() == detail;
+  }
+}

@@ -1,0 +1,242 @@
+package dev.eoslint.analyzer.checker;
+
+import dev.eoslint.analyzer.checker.Diagnosis.Blame;
+import dev.eoslint.analyzer.checker.Violation.Cause;
+import dev.eoslint.analyzer.checker.machine.Choice;
+import dev.eoslint.analyzer.checker.machine.Event;
+import dev.eoslint.analyzer.checker.machine.Event.Detail;
+import dev.eoslint.analyzer.checker.machine.Event.Kind;
+import dev.eoslint.analyzer.checker.machine.Fault;
+import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.Scenario;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.model.Counterexample;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Crashes a run in each of its states, restarts it, and compares the outcome with what must happen.
+ */
+record Outcomes(Lives lives, Scenario scenario, Run run) {
+  /** A lost or repeated step, with the history that shows it. */
+  record Harm(Blame blame, Step step, int record, History history) {
+    Counterexample tell() {
+      Set<Site> found =
+          history.events().stream()
+              .filter(event -> event.kind() == Kind.FOUND)
+              .map(Event::other)
+              .filter(Objects::nonNull)
+              .collect(Collectors.toSet());
+      Set<Step> marks =
+          history.events().stream()
+              .map(Event::step)
+              .filter(each -> each != null && found.contains(each.site()))
+              .collect(Collectors.toSet());
+      return new Narrative(history, step, record, marks).tell(blame.cause().loses());
+    }
+  }
+
+  /** Returns the harms, those that need no crash first. */
+  List<Harm> find() {
+    Map<List<Object>, Harm> found = new LinkedHashMap<>();
+    List<Run.Snapshot> states = new ArrayList<>(run.snapshots());
+    Collections.rotate(states, 1);
+    int firstFault =
+        new History(run.events())
+            .first(
+                0,
+                run.events().size(),
+                History.is(Kind.FAILED)
+                    .or(History.is(Kind.STOPPED))
+                    .or(History.is(Kind.REBALANCED)));
+    for (Run.Snapshot state : states) {
+      // A crash before the first fault is one of the run without it.
+      if (state.events() > firstFault) {
+        afterCrash(state)
+            .forEach(
+                harm ->
+                    found.putIfAbsent(
+                        List.of(harm.blame().cause(), harm.blame().site(), harm.step()), harm));
+      }
+    }
+    return List.copyOf(found.values());
+  }
+
+  private List<Harm> afterCrash(Run.Snapshot state) {
+    Run restart = lives.run(scenario.after(state.state()));
+    List<Event> before = run.events().subList(0, state.events());
+    List<Event> events = new ArrayList<>(before);
+    if (!before.isEmpty()) {
+      events.add(
+          new Event(
+              Kind.CRASHED, before.get(before.size() - 1).site(), 0, null, Detail.NONE, null));
+    }
+    events.addAll(restart.events());
+    List<Harm> harms = new ArrayList<>();
+    for (Val.Rec each : scenario.input().records()) {
+      Expectation expected =
+          lives.expect(
+              each.equals(scenario.input().subject())
+                  ? scenario.route()
+                  : scenario.route().without(Choice.Kind.CONTENT));
+      int record = 1 << each.index();
+      if (isMalformed(record)) {
+        partialOutput(record, new History(events)).ifPresent(harms::add);
+      } else if (!expected.rejects()) {
+        compare(expected, record, (restart.passed() & record) != 0, new History(events), harms);
+      }
+    }
+    return harms;
+  }
+
+  private boolean isMalformed(int record) {
+    return run.struck().stream()
+        .anyMatch(fault -> fault.kind() == Fault.Kind.MALFORMED && fault.records() == record);
+  }
+
+  private Optional<Harm> partialOutput(int record, History history) {
+    int size = history.events().size();
+    int handled =
+        history.first(
+            0,
+            size,
+            History.is(Kind.CAUGHT, record).and(History.with(Detail.IN_KAFKA_TRANSACTION)));
+    int output =
+        history.first(
+            0, size, History.is(Kind.DONE, record).and(History.with(Detail.IN_KAFKA_TRANSACTION)));
+    return handled < 0 || output < 0
+        ? Optional.empty()
+        : Optional.of(
+            new Harm(
+                new Blame(
+                    Cause.HANDLED_IN_TRANSACTION,
+                    history.at(handled).site(),
+                    history.at(output).site()),
+                Objects.requireNonNull(history.at(output).step()),
+                record,
+                history));
+  }
+
+  private void compare(
+      Expectation expected, int record, boolean passed, History history, List<Harm> harms) {
+    Map<Step, Integer> counts = History.counts(history.events(), record);
+    counts.forEach(
+        (step, count) -> {
+          if (expected.counts().containsKey(step)
+              && count > expected.counts().getOrDefault(step, 0)) {
+            harms.add(
+                new Harm(
+                    new Diagnosis(history, step, record).ofRepetition(), step, record, history));
+          }
+        });
+    for (Step step : expected.required()) {
+      if (passed && !counts.containsKey(step) && !isKept(step, record, expected, history)) {
+        harms.add(new Harm(blameForLoss(step, record, history), step, record, history));
+      }
+    }
+    for (Event event : history.events()) {
+      if (event.step() != null && event.kind() == Kind.KEY_SHARED && event.concerns(record)) {
+        harms.add(
+            new Harm(
+                new Blame(Cause.SHARED_KEY, event.site(), event.site()),
+                event.step(),
+                record,
+                new History(history.events().subList(0, history.events().indexOf(event) + 1))));
+      }
+    }
+    inverted(expected, record, counts, history).ifPresent(harms::add);
+  }
+
+  /** The life without the crash shows what the commit was too early for. */
+  private Blame blameForLoss(Step step, int record, History history) {
+    Blame blame = new Diagnosis(history, step, record).ofLoss();
+    boolean cutShort =
+        blame.cause() == Cause.UNPROCESSED
+            || blame.cause() == Cause.BUFFERED
+            || blame.cause() == Cause.COMMIT_AFTER_FAILURE;
+    return cutShort
+            && history.first(0, history.events().size(), History.is(Kind.PASSED, record))
+                == new History(run.events())
+                    .last(0, run.events().size(), History.is(Kind.PASSED, record))
+        ? new Diagnosis(new History(run.events()), step, record).ofLoss()
+        : blame;
+  }
+
+  /**
+   * A record is kept by a dead-letter topic, by a handler's own work, or by work of the same kind.
+   */
+  private static boolean isKept(Step missing, int record, Expectation expected, History history) {
+    for (Event event : history.events()) {
+      Step other = event.step();
+      if (event.concerns(record)
+          && (event.kind() == Kind.SET_ASIDE
+              || (event.kind() == Kind.DONE
+                  && other != null
+                  && !expected.counts().containsKey(other)
+                  && replaces(other, missing, event)))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean replaces(Step other, Step missing, Event done) {
+    boolean releases =
+        other.action() instanceof Step.Access access
+            && access.write() != null
+            && access.write().change() == Step.Change.DELETE;
+    return !releases
+        && (done.detail() == Detail.IN_HANDLER
+            || other.action().getClass().equals(missing.action().getClass()));
+  }
+
+  /** The first delivery only claims the record, and all other work waits for a second one. */
+  private static Optional<Harm> inverted(
+      Expectation expected, int record, Map<Step, Integer> counts, History history) {
+    Optional<Step> claim =
+        expected.counts().keySet().stream()
+            .findFirst()
+            .filter(
+                only ->
+                    expected.counts().size() == 1
+                        && only.action() instanceof Step.Access access
+                        && access.check() != null
+                        && access.check().claims());
+    return claim.flatMap(
+        check ->
+            counts.keySet().stream()
+                .filter(
+                    step ->
+                        step.action() instanceof Step.Access access
+                            && access.repetition() == Step.Repetition.ADDS
+                            && !step.equals(check))
+                .filter(
+                    step -> history.first(0, history.events().size(), History.is(Kind.FAILED)) < 0)
+                .findFirst()
+                .map(
+                    step ->
+                        new Harm(
+                            new Blame(Cause.INVERTED_CHECK, check.site(), check.site()),
+                            step,
+                            record,
+                            new History(
+                                history
+                                    .events()
+                                    .subList(
+                                        0,
+                                        history.first(
+                                                0,
+                                                history.events().size(),
+                                                History.is(Kind.DONE, record, check))
+                                            + 1)))));
+  }
+}

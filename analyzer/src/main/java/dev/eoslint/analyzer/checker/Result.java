@@ -1,0 +1,30 @@
+package dev.eoslint.analyzer.checker;
+
+import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What the search has found.
+ *
+ * @param violations the shortest one for each cause, place and step
+ * @param reached the steps that some run has executed
+ * @param tracked the steps that were seen to be done for a record, and so were checked
+ * @param commits whether a run without faults moves on past its records
+ * @param complete whether the search ended within its bounds
+ * @param retries what each {@link Violation.Cause#RETRIES_EXHAUSTED} has tried, by its site
+ */
+public record Result(
+    List<Violation> violations,
+    Map<Site, Run.Doubt> doubts,
+    Set<Step> reached,
+    Set<Step> tracked,
+    boolean commits,
+    boolean complete,
+    Map<Site, Retries> retries) {
+  /** The attempts of a call, and the waits between them as far as they are known. */
+  public record Retries(int attempts, long backOffMillis) {}
+}

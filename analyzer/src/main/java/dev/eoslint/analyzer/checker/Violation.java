@@ -1,0 +1,78 @@
+package dev.eoslint.analyzer.checker;
+
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Counterexample;
+import dev.eoslint.analyzer.model.Site;
+import java.util.Optional;
+
+/**
+ * A run in which the work of a record is lost or happens twice.
+ *
+ * @param site where the cause is
+ * @param other a second place, as the cause says
+ * @param doubt the condition on which the run rests and which may never go that way
+ */
+public record Violation(
+    Cause cause,
+    Step step,
+    Site site,
+    Site other,
+    Optional<Site> doubt,
+    Counterexample counterexample) {
+  /** Why it happens. */
+  public enum Cause {
+    /** The commit at the site precedes the step. */
+    EARLY_COMMIT,
+    /** The commit precedes that of the database transaction that begins at {@code other}. */
+    COMMIT_IN_DATABASE_TRANSACTION,
+    /** The commit runs while a failure propagates. */
+    COMMIT_AFTER_FAILURE,
+    /**
+     * The commit passes a record that the code never processes, as after the jump at {@code other}.
+     */
+    UNPROCESSED,
+    /** Nothing learns whether the send succeeds before the commit at {@code other}. */
+    UNCONFIRMED_SEND,
+    /** The commit at {@code other} does not wait for the task that starts at the site. */
+    HAND_OFF,
+    /** The same, where a later task commits. */
+    OUT_OF_ORDER,
+    /** The record is still in the collection that takes it at the site. */
+    BUFFERED,
+    /** The handler ends the failure of the call at {@code other}. */
+    SWALLOWED,
+    /** The same, and a Kafka transaction commits. */
+    SWALLOWED_IN_TRANSACTION,
+    /** The container's error handler drops the record. */
+    DROPPED,
+    /** The same, or it keeps the record, and the transaction commits part of the output. */
+    HANDLED_IN_TRANSACTION,
+    /** Code that runs when the retries are used up does not keep the record. */
+    NOT_RECOVERED,
+    /** The code retries and then goes on, which is an assumption of the verdict. */
+    RETRIES_EXHAUSTED,
+    IGNORED_STATUS,
+    /** The poll at {@code other} goes on past the records of the aborted transaction. */
+    NOT_REWOUND,
+    /** The check at the site finds the mark of {@code other}, which precedes the work. */
+    MARKED_EARLY,
+    /** Different records, or parts of one, have the same key. */
+    SHARED_KEY,
+    /** The check lets only a repetition pass. */
+    INVERTED_CHECK,
+    /** A redelivery repeats the step. */
+    REDELIVERED,
+    /** The same, although a check stops the redelivery of a finished record. */
+    MARKED_LATE,
+    /** A retry repeats a send inside its transaction. */
+    RETRIED_IN_TRANSACTION,
+    /** A transaction commits output without the offset of its record. */
+    OFFSET_LEFT_OUT,
+    /** The seek at the site returns to records that are committed afterwards. */
+    REPLAYED;
+
+    public boolean loses() {
+      return compareTo(REDELIVERED) < 0;
+    }
+  }
+}

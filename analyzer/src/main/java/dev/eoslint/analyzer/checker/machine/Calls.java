@@ -1,0 +1,260 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.library.Library;
+import dev.eoslint.analyzer.checker.library.LibraryCall;
+import dev.eoslint.analyzer.checker.library.Values;
+import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.Exceptions;
+import dev.eoslint.analyzer.checker.program.Op;
+import dev.eoslint.analyzer.checker.program.Routine;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Publisher;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Performs the calls that leave the program: steps, library models, and unknown code. */
+final class Calls {
+  private static final Set<String> FUNCTION_METHODS =
+      Set.of("run", "call", "accept", "apply", "get", "test");
+
+  private final Machine machine;
+
+  Calls(Machine machine) {
+    this.machine = machine;
+  }
+
+  Val call(Op.Call op, Activation at) {
+    Val receiver = op.receiver() == null ? null : machine.evaluator.evaluate(op.receiver(), at);
+    LibraryCall call =
+        new LibraryCall(
+            op, receiver, machine.evaluator.evaluateAll(op.arguments(), at), machine.host);
+    if (receiver instanceof Closure closure && !op.method().equals("andThen")) {
+      return machine.routines.call(closure, call.arguments());
+    }
+    Step step = op.step();
+    if (step != null) {
+      return step.lazy()
+          ? (Publisher) onNext -> onNext.accept(subscribed(step, call))
+          : perform(step, call);
+    }
+    Val result =
+        builtIn(call)
+            .or(() -> machine.jdbc.call(call))
+            .or(() -> Library.call(call))
+            .orElseGet(() -> unknown(call));
+    if (result instanceof Data data
+        && receiver instanceof Data builder
+        && op.receiver() instanceof Op.Local local
+        && !call.arguments().isEmpty()
+        && !builder.is(Data.ANSWER)
+        && isSetter(op.method())) {
+      at.variables.put(
+          local.name(),
+          new Data(
+              data.records(),
+              data.fields(),
+              builder.traits() | (data.records() == builder.records() ? 0 : Data.BULK),
+              builder.symbol()));
+    }
+    return result;
+  }
+
+  private static boolean isSetter(String method) {
+    return method.startsWith("add") || method.startsWith("put") || method.startsWith("append");
+  }
+
+  private Val subscribed(Step step, LibraryCall call) {
+    List<Val> arguments =
+        call.arguments().stream()
+            .map(each -> each instanceof Publisher ? Values.await(each, machine.host) : each)
+            .toList();
+    return Values.await(
+        perform(step, new LibraryCall(call.op(), call.receiver(), arguments, machine.host)),
+        machine.host);
+  }
+
+  private Val perform(Step step, LibraryCall call) {
+    machine.run.reached.add(step);
+    Step.Action action = step.action();
+    int records = machine.recordsOf(call.derived());
+    if (action instanceof Step.Client client) {
+      return machine.consumer.call(client, step, call);
+    } else if (action instanceof Step.Send send) {
+      return machine.sends.send(send, step, records, call);
+    } else if (action instanceof Step.Access access) {
+      return call.method().endsWith("Async")
+          ? machine.scheduler.spawn(
+              step.site(), false, () -> machine.stores.access(access, step, call))
+          : machine.stores.access(access, step, call);
+    } else if (action instanceof Step.Unseen unseen) {
+      machine.mayThrow(Fault.Kind.THROWS, step, records, unseen.failures());
+      Val result = unknown(call);
+      machine.done(step, records, machine.strand.handlers > 0);
+      return Data.of("unseen", result).with(Data.OPAQUE);
+    } else if (action instanceof Step.Parse parse) {
+      if (Integer.bitCount(records) == 1) {
+        machine.mayThrow(Fault.Kind.MALFORMED, step, records, List.of(parse.exception()));
+      }
+    } else if (action == Step.Marker.KEY) {
+      machine.stores.keyNextRequest(call.argument(1));
+    } else if (call.derived().records() != 0 && machine.strand.handlers == 0) {
+      machine.done(step, records, false);
+    }
+    return call.derived();
+  }
+
+  private Optional<Val> builtIn(LibraryCall call) {
+    String method = call.method();
+    Val receiver = call.receiver();
+    if (!call.op().advice().isEmpty()) {
+      return Optional.of(advised(call));
+    } else if (receiver instanceof Failure failure) {
+      return Optional.of(ofFailure(failure, method));
+    } else if (receiver instanceof Response response) {
+      return Optional.of(response.answer(method));
+    } else if (method.equals("<init>")
+        && (call.type().endsWith("Exception") || call.type().endsWith("Error"))) {
+      return Optional.of(
+          Failure.of(Exceptions.nameOf(call.op().type()), causeAmong(call.arguments())));
+    } else if (receiver != null && method.equals("get")) {
+      machine.heap.beforeRead(receiver);
+    }
+    switch (method) {
+      case "isInterrupted", "interrupted" -> {
+        return Optional.of(machine.heap.isInterrupted());
+      }
+      case "interrupt" -> {
+        if (call.op().receiver() instanceof Op.Call thread
+            && thread.method().equals("currentThread")) {
+          machine.heap.interrupt();
+        }
+      }
+      case "exit", "halt" -> {
+        if (Set.of("System", "Runtime", "Exit").contains(call.type())) {
+          throw new Halt(Run.End.THREW);
+        }
+      }
+      case "wakeup" -> machine.consumer.wakeUp();
+      case "setRollbackOnly" ->
+          machine.strand.transactions.stream()
+              .reduce((outer, inner) -> inner)
+              .ifPresent(open -> open.cancelled = true);
+      default -> {}
+    }
+    return Optional.empty();
+  }
+
+  static Val causeAmong(List<Val> arguments) {
+    return arguments.stream().filter(Failure.class::isInstance).findFirst().orElse(Val.NULL);
+  }
+
+  private static Val ofFailure(Failure failure, String method) {
+    boolean duplicate = failure.is("SQLIntegrityConstraintViolationException");
+    return switch (method) {
+      case "getCause" -> failure.cause();
+      case "getSQLState" -> new Val.Literal(duplicate ? "23505" : "08006");
+      default -> Data.of(method, failure);
+    };
+  }
+
+  /**
+   * A template runs its first function, and gives a failure that outlasts the retries to its
+   * second.
+   */
+  private Val advised(LibraryCall call) {
+    List<Val> functions = call.arguments().stream().filter(machine.host::isFunction).toList();
+    List<Val> context = List.of(Data.named("context"));
+    Supplier<Val> code =
+        () ->
+            machine.host.apply(
+                functions.isEmpty() ? call.argument(0) : functions.get(0), context, call.op());
+    Proxies proxies = machine.routines.proxies();
+    if (functions.size() > 1 && call.op().advice().get(0) instanceof Advice.Retry retry) {
+      Site site =
+          functions.get(1) instanceof Closure closure ? closure.routine().site() : call.op().site();
+      return proxies.retrying(
+          retry,
+          code,
+          failure ->
+              proxies.recovering(
+                  site, () -> machine.host.apply(functions.get(1), context, call.op())));
+    }
+    return proxies.around(call.op().advice(), Val.NULL, List.of(), code);
+  }
+
+  /** Runs what the call was seen to run, once and in place. */
+  Val unknown(LibraryCall call) {
+    Op.Call op = call.op();
+    Val receiver = call.receiver();
+    if (receiver != null
+        && op.callbacks().size() == 1
+        && FUNCTION_METHODS.contains(op.method())
+        && !op.detaches()) {
+      return machine.host.apply(receiver, call.arguments(), op);
+    }
+    Data result =
+        receiver != null && call.arguments().isEmpty() && !isConversion(op.method())
+            ? Data.select(receiver, op.method())
+            : call.derived();
+    List<Val> data =
+        call.arguments().stream().filter(each -> !machine.host.isFunction(each)).toList();
+    for (Val argument : call.arguments()) {
+      if (argument instanceof Closure closure) {
+        result =
+            Data.of(
+                op.method(),
+                result,
+                callBack(
+                    closure.routine(),
+                    op,
+                    () -> machine.routines.call(closure, List.of(call.derived(), call.derived()))));
+      }
+    }
+    for (Routine callback : op.callbacks()) {
+      Val self =
+          call.arguments().stream()
+              .filter(
+                  each ->
+                      each instanceof Instance object && object.types.contains(callback.owner()))
+              .findFirst()
+              .orElse(Data.named(callback.owner()));
+      result =
+          Data.of(
+              op.method(),
+              result,
+              callBack(callback, op, () -> machine.routines.enter(callback, self, data)));
+    }
+    return result;
+  }
+
+  private static boolean isConversion(String method) {
+    return method.startsWith("to")
+        || method.equals("build")
+        || method.equals("trim")
+        || method.equals("getBytes");
+  }
+
+  private Val callBack(Routine routine, Op.Call op, Supplier<Val> code) {
+    if (op.method().equals("schedule") && op.type().endsWith("Context")) {
+      machine.container.punctuate(code);
+      return Val.NULL;
+    } else if (!machine.run.shows(Run.Trait.POLLS) && op.detaches()) {
+      return Val.NULL;
+    }
+    int before = machine.run.events.size();
+    Val result = routine.isActive() ? code.get() : Val.NULL;
+    if (op.detaches()
+        && machine.run.events.stream()
+            .skip(before)
+            .anyMatch(event -> event.step() != null || event.kind() == Event.Kind.PASSED)) {
+      machine.doubt(op.site(), Run.Doubt.UNKNOWN_TIMING);
+    }
+    return result;
+  }
+}

@@ -1,0 +1,16 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.model.Site;
+
+/** A condition that could not be computed, and the way it went. */
+public record Choice(long symbol, Kind kind, Site site, boolean taken) {
+  /** What it depends on. */
+  public enum Kind {
+    /** The content of a record: both ways occur, and a redelivery takes the same one. */
+    CONTENT,
+    /** The clock or the size of a poll or buffer: both ways occur, for any record. */
+    LOAD,
+    /** Settings or unseen code: perhaps only one way occurs. */
+    OPAQUE
+  }
+}

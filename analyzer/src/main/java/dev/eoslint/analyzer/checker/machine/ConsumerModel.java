@@ -1,0 +1,350 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.library.LibraryCall;
+import dev.eoslint.analyzer.checker.library.Values;
+import dev.eoslint.analyzer.checker.program.Op;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.checker.value.Aggregate;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Thrown;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.checker.value.Val.Offset;
+import dev.eoslint.analyzer.checker.value.Val.Partition;
+import dev.eoslint.analyzer.checker.value.Val.Rec;
+import dev.eoslint.analyzer.model.Site;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The consumer: its positions, its commits and its rebalance listener.
+ *
+ * <p>Source: {@code KafkaConsumer} and {@code ConsumerCoordinator}.
+ */
+final class ConsumerModel {
+  private static final int MOST_POLLS = 12;
+
+  private final Machine machine;
+  private final Input input;
+  private final int[] position = new int[Input.PARTITIONS];
+  private final Set<Val> paused = new HashSet<>();
+  private @Nullable LibraryCall subscription;
+  private @Nullable Site lastPoll;
+  private boolean assigned;
+  private boolean wokenUp;
+  private int polls;
+  private int emptyPolls;
+  private int deliveries;
+
+  ConsumerModel(Machine machine, Scenario scenario) {
+    this.machine = machine;
+    this.input = scenario.input();
+    Arrays.setAll(position, partition -> scenario.start().committed().get(partition));
+  }
+
+  int firstPoll() {
+    return (1 << input.firstPoll()) - 1;
+  }
+
+  boolean isPastFirstPoll() {
+    return polls > 1;
+  }
+
+  /** Returns a number that changes with each delivery of records. */
+  int deliveries() {
+    return deliveries;
+  }
+
+  Site lastPoll() {
+    return lastPoll == null ? machine.program.code().roots().get(0).site() : lastPoll;
+  }
+
+  void wakeUp() {
+    wokenUp = true;
+  }
+
+  /** Returns the set of records that the next life of the process will not read. */
+  int passed() {
+    int set = 0;
+    for (int partition = 0; partition < Input.PARTITIONS; partition++) {
+      boolean ownOffsets = machine.run.shows(Run.Trait.SEEKS_STORED_OFFSETS);
+      set |=
+          input.before(
+              partition,
+              (ownOffsets ? machine.durable.stored() : machine.durable.committed()).get(partition));
+    }
+    return set;
+  }
+
+  Val call(Step.Client client, Step step, LibraryCall call) {
+    Val first = call.argument(0);
+    switch (client) {
+      case POLL -> {
+        return Values.polled(poll(step));
+      }
+      case ASSIGNMENT -> {
+        return Values.list(assigned || subscription == null ? partitions() : List.of());
+      }
+      case POSITION -> {
+        return first instanceof Partition known
+            ? new Offset(position[known.number()])
+            : unknown(call);
+      }
+      case COMMITTED -> {
+        return offsets(call, machine.durable.committed()::get);
+      }
+      case BEGINNING_OFFSETS -> {
+        return offsets(call, partition -> 0);
+      }
+      case END_OFFSETS -> {
+        return offsets(call, input::end);
+      }
+      case OPEN -> {
+        subscription = null;
+        reset();
+      }
+      case SUBSCRIBE -> subscription = call;
+      case ASSIGN -> {
+        if (first instanceof Aggregate given
+            && given.elements().size() == 1
+            && !partitionsIn(first).equals(partitions())) {
+          machine.run.traits.add(Run.Trait.ASSIGNS_ONE_PARTITION);
+        }
+      }
+      case UNSUBSCRIBE, CLOSE -> revoke(step.site(), Event.Detail.ON_CLOSE);
+      case COMMIT, COMMIT_ASYNC -> commit(client, step, call);
+      case SEEK -> seek(first, call.argument(1), step);
+      case SEEK_TO_BEGINNING ->
+          partitionsIn(first).forEach(each -> seek(each, new Offset(0), step));
+      case SEEK_TO_END ->
+          partitionsIn(first)
+              .forEach(
+                  each -> seek(each, new Offset(input.end(((Partition) each).number())), step));
+      case PAUSE -> paused.addAll(partitionsIn(first));
+      case RESUME -> partitionsIn(first).forEach(paused::remove);
+      case SEND_OFFSETS -> {
+        Transaction transaction = machine.sends.forOffsets(step);
+        offsetsIn(first, step)
+            .forEach((partition, offset) -> transaction.addOffset(partition, offset, step.site()));
+      }
+      case ACKNOWLEDGE, REJECT -> machine.container.answer(client, step, call);
+      default -> machine.sends.call(client, step);
+    }
+    return Data.named(step.name());
+  }
+
+  private static Data unknown(LibraryCall call) {
+    return call.derived().with(Data.OPAQUE);
+  }
+
+  private List<Val> partitions() {
+    return IntStream.range(0, Input.PARTITIONS)
+        .filter(each -> input.end(each) > 0)
+        .<Val>mapToObj(Partition::new)
+        .toList();
+  }
+
+  /** An empty collection means all partitions, and an unknown one is taken to hold them all. */
+  private List<Val> partitionsIn(Val given) {
+    List<Val> elements = given instanceof Aggregate all ? all.elements() : List.of();
+    return !elements.isEmpty() && elements.stream().allMatch(Partition.class::isInstance)
+        ? elements
+        : partitions();
+  }
+
+  private Val offsets(LibraryCall call, IntUnaryOperator offset) {
+    if (call.argument(0) instanceof Partition one) {
+      return new Offset(offset.applyAsInt(one.number()));
+    }
+    Map<Val, Val> found = new LinkedHashMap<>();
+    partitionsIn(call.argument(0))
+        .forEach(
+            each -> found.put(each, new Offset(offset.applyAsInt(((Partition) each).number()))));
+    return Values.map(found);
+  }
+
+  private List<Rec> poll(Step step) {
+    lastPoll = step.site();
+    if (polls > 0 && machine.program.autoCommit()) {
+      commitPositions(step.site(), Event.Detail.AUTOMATICALLY);
+    }
+    if (polls == 1 && machine.strikes(new Fault(Fault.Kind.WAKEUP, step, 0, ""))) {
+      machine.log(Event.Kind.STOPPED, step.site(), 0);
+      wokenUp = true;
+    }
+    if (wokenUp) {
+      wokenUp = false;
+      throw new Thrown(Failure.of("WakeupException"));
+    } else if (polls == 1 && machine.strikes(new Fault(Fault.Kind.REBALANCE, step, 0, ""))) {
+      machine.log(Event.Kind.REBALANCED, step.site(), 0);
+      revoke(step.site(), Event.Detail.AUTOMATICALLY);
+    }
+    if (!assigned) {
+      assigned = true;
+      notifyListener("onPartitionsAssigned");
+    }
+    List<Rec> records = fetch(step.site());
+    delivers(records, step.site());
+    return records;
+  }
+
+  /** Returns the next records, or ends the life once a few polls have had none. */
+  List<Rec> fetch(Site poll) {
+    lastPoll = poll;
+    machine.run.traits.add(Run.Trait.POLLS);
+    machine.scheduler.runUntil(() -> false);
+    boolean first = polls++ == 0 && !machine.scenario.restart();
+    List<Rec> records =
+        input.records().stream()
+            .limit(first ? input.firstPoll() : Long.MAX_VALUE)
+            .filter(
+                each ->
+                    each.offset() >= position[each.partition()]
+                        && !paused.contains(new Partition(each.partition())))
+            .sorted(Comparator.comparingInt(Rec::partition))
+            .toList();
+    emptyPolls = records.isEmpty() ? emptyPolls + 1 : 0;
+    if (emptyPolls > (paused.isEmpty() ? 1 : 3) || polls > MOST_POLLS) {
+      throw new Halt(polls > MOST_POLLS ? Run.End.STUCK : Run.End.IDLE);
+    }
+    records.forEach(each -> position[each.partition()] = each.offset() + 1);
+    return records;
+  }
+
+  void delivers(List<Rec> records, Site site) {
+    deliveries++;
+    if (!records.isEmpty()) {
+      machine.log(Event.Kind.DELIVERED, site, setOf(records));
+    }
+  }
+
+  static int setOf(List<Rec> records) {
+    return records.stream().mapToInt(each -> 1 << each.index()).sum();
+  }
+
+  private void revoke(Site site, Event.Detail why) {
+    if (machine.program.autoCommit()) {
+      commitPositions(site, why);
+    }
+    if (assigned) {
+      assigned = false;
+      notifyListener("onPartitionsRevoked");
+    }
+    reset();
+  }
+
+  private void reset() {
+    assigned = false;
+    paused.clear();
+    Arrays.setAll(position, machine.durable.committed()::get);
+  }
+
+  private void notifyListener(String method) {
+    if (subscription != null && subscription.arguments().size() > 1) {
+      machine.host.applyMethod(
+          subscription.argument(1), method, List.of(Values.list(partitions())), subscription.op());
+    }
+  }
+
+  private void commit(Step.Client client, Step step, LibraryCall call) {
+    if (client == Step.Client.COMMIT) {
+      machine.mayThrow(
+          Fault.Kind.THROWS, step, machine.strand.records, List.of("CommitFailedException"));
+    }
+    Val first = call.argument(0);
+    boolean named =
+        first instanceof Aggregate
+            || (first instanceof Data
+                && (client == Step.Client.COMMIT
+                    ? !isTimeLimit(call)
+                    : call.arguments().size() > 1));
+    if (named) {
+      offsetsIn(first, step)
+          .forEach(
+              (partition, offset) ->
+                  moveCommitted(partition, offset, step.site(), Event.Detail.NONE));
+      machine.snapshot();
+    } else {
+      commitPositions(step.site(), Event.Detail.NONE);
+    }
+  }
+
+  private static boolean isTimeLimit(LibraryCall call) {
+    Op written = call.op().arguments().get(0);
+    String name =
+        written instanceof Op.Field field
+            ? field.slot().name()
+            : written instanceof Op.Local local
+                ? local.name()
+                : written instanceof Op.Call made ? made.type() : "";
+    return call.arguments().size() == 1 && name.matches("(?i).*(timeout|duration).*");
+  }
+
+  private Map<Integer, Integer> offsetsIn(Val given, Step step) {
+    Map<Integer, Integer> found = new TreeMap<>();
+    Values.entries(given)
+        .orElseGet(() -> Map.of(given, given))
+        .forEach(
+            (key, value) -> {
+              if (key instanceof Partition partition && value instanceof Offset offset) {
+                found.put(partition.number(), offset.value());
+              } else {
+                machine.doubt(step.site(), Run.Doubt.UNKNOWN_OFFSETS);
+              }
+            });
+    return found;
+  }
+
+  private void commitPositions(Site site, Event.Detail how) {
+    for (int partition = 0; partition < Input.PARTITIONS; partition++) {
+      moveCommitted(partition, position[partition], site, how);
+    }
+    machine.snapshot();
+  }
+
+  void moveCommitted(int partition, int offset, Site site, Event.Detail how) {
+    int passed =
+        input.before(partition, offset)
+            & ~input.before(partition, machine.durable.committed().get(partition));
+    machine.durable = machine.durable.committing(partition, offset);
+    if (passed != 0) {
+      machine.log(new Event(Event.Kind.PASSED, site, passed, null, how, machine.strand.start));
+    }
+  }
+
+  private void seek(Val partition, Val target, Step step) {
+    boolean nothingStored = target instanceof Data answer && answer.is(Data.NO);
+    if (!(partition instanceof Partition known)
+        || !(target instanceof Offset || target instanceof Val.Num || nothingStored)) {
+      // Whatever the code has in mind, going back to the committed offsets raises no false alarm.
+      machine.doubt(step.site(), Run.Doubt.UNKNOWN_SEEK);
+      Arrays.setAll(position, machine.durable.committed()::get);
+      return;
+    }
+    if (machine.stores.hasReadOffsets()) {
+      machine.run.traits.add(Run.Trait.SEEKS_STORED_OFFSETS);
+    }
+    seek(
+        known.number(),
+        target instanceof Offset offset
+            ? offset.value()
+            : target instanceof Val.Num number
+                ? (int) Math.min(number.value(), input.end(known.number()))
+                : 0,
+        step.site());
+  }
+
+  void seek(int partition, int offset, Site site) {
+    position[partition] = Math.max(0, offset);
+    machine.log(Event.Kind.SOUGHT, site, input.before(partition, Integer.MAX_VALUE));
+  }
+}

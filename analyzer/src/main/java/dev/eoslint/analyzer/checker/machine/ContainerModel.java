@@ -1,0 +1,217 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.library.LibraryCall;
+import dev.eoslint.analyzer.checker.library.Values;
+import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.Container;
+import dev.eoslint.analyzer.checker.program.Container.Commit;
+import dev.eoslint.analyzer.checker.program.Exceptions;
+import dev.eoslint.analyzer.checker.program.Routine;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Thrown;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.checker.value.Val.Rec;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Plays the framework that a {@link Container} describes. */
+final class ContainerModel {
+  /** A fault is over after one retry, so two tell it from a record that always fails. */
+  private static final int ATTEMPTS = 3;
+
+  private final Machine machine;
+  private final List<Supplier<Val>> punctuators = new ArrayList<>();
+  private final Map<Integer, Integer> attempts = new HashMap<>();
+  private final Map<Site, Integer> queued = new LinkedHashMap<>();
+  private int acknowledged;
+  private boolean rejected;
+
+  ContainerModel(Machine machine) {
+    this.machine = machine;
+  }
+
+  void punctuate(Supplier<Val> punctuator) {
+    punctuators.add(punctuator);
+  }
+
+  void drive(Container container) {
+    List<Routine> roots = machine.program.code().roots();
+    roots
+        .subList(0, roots.size() - 1)
+        .forEach(init -> machine.routines.enter(init, Data.named("this"), List.of()));
+    while (true) {
+      List<Rec> poll = machine.consumer.fetch(container.site());
+      commitQueued(container);
+      List<List<Rec>> calls =
+          container.batch() && !poll.isEmpty()
+              ? List.of(poll)
+              : poll.stream().map(List::of).toList();
+      for (int index = 0; index < calls.size(); index++) {
+        if (!deliver(calls.get(index), container, roots.get(roots.size() - 1))) {
+          rewind(
+              calls.subList(index, calls.size()).stream().flatMap(List::stream).toList(),
+              container);
+          break;
+        }
+      }
+      commitQueued(container);
+      punctuators.forEach(
+          punctuator -> machine.scheduler.spawn(container.site(), true, punctuator));
+    }
+  }
+
+  private void rewind(List<Rec> records, Container container) {
+    records.stream()
+        .sorted(Comparator.comparingInt(Rec::offset).reversed())
+        .forEach(
+            record -> machine.consumer.seek(record.partition(), record.offset(), container.site()));
+  }
+
+  /** Returns whether the container moves on to the next record. */
+  private boolean deliver(List<Rec> records, Container container, Routine listener) {
+    int set = ConsumerModel.setOf(records);
+    machine.consumer.delivers(records, listener.site());
+    Strand strand = new Strand(null, container.batch() ? 0 : set);
+    machine.strand = strand;
+    Transaction transaction = new Transaction(Advice.Resource.KAFKA, "", container.site());
+    if (container.transactional()) {
+      strand.transactions.add(transaction);
+    }
+    if (container.commit() == Commit.BEFORE_CALL) {
+      commit(set, container.site(), Event.Detail.BY_CONTAINER);
+    }
+    rejected = false;
+    try {
+      Val argument = container.batch() ? Values.list(List.copyOf(records)) : records.get(0);
+      Val result =
+          machine.routines.enter(
+              listener,
+              Data.named("this"),
+              Collections.nCopies(listener.parameters().size(), argument));
+      if (container.awaitsResult()) {
+        Values.await(result, machine.host);
+      }
+      if (rejected) {
+        throw new Thrown(Failure.of(Exceptions.UNCHECKED));
+      }
+      finish(set, container, transaction);
+      return true;
+    } catch (Thrown thrown) {
+      return fail(set, container, transaction);
+    }
+  }
+
+  private void finish(int set, Container container, Transaction transaction) {
+    if (container.commit() == Commit.ON_RETURN || container.commit() == Commit.CALLER) {
+      commit(set, container.site(), Event.Detail.BY_CONTAINER);
+    } else if (container.commit() == Commit.SCHEDULE
+        && attempts.merge(-set, 1, Integer::sum) == 1) {
+      // The next run of a job repeats whatever it still finds, so nothing is given up before it.
+      machine.scheduler.runUntil(() -> false);
+      rewind(machine.scenario.input().among(set), container);
+    } else if (container.commit() == Commit.SCHEDULE) {
+      machine.scheduler.runUntil(() -> false);
+      commit(set, container.site(), Event.Detail.BY_CONTAINER);
+    }
+    if (container.transactional()) {
+      machine.routines.proxies().end(transaction, container.site());
+    }
+  }
+
+  private boolean fail(int set, Container container, Transaction transaction) {
+    Container.Failure failure = container.failure();
+    machine.run.traits.add(Run.Trait.LISTENER_THREW);
+    boolean exhausted =
+        attempts.merge(set, 1, Integer::sum)
+            >= (failure.retries() || failure.outcome() == Container.Outcome.REDELIVERED
+                ? ATTEMPTS
+                : 1);
+    boolean givesUp = exhausted && failure.outcome() != Container.Outcome.REDELIVERED;
+    if (container.transactional()
+        && givesUp
+        && failure.insideTransaction()
+        && !transaction.doomed) {
+      machine.log(Event.Kind.CAUGHT, failure.site(), set, Event.Detail.IN_KAFKA_TRANSACTION);
+      transaction.commit(failure.site(), machine);
+    } else if (container.transactional()) {
+      transaction.rollBack(container.site(), machine);
+    }
+    machine.strand = new Strand(null, 0);
+    if (exhausted && !givesUp) {
+      throw new Halt(Run.End.STUCK);
+    } else if (!givesUp || transaction.doomed) {
+      return false;
+    }
+    machine.log(Event.Kind.CAUGHT, failure.site(), set, Event.Detail.BY_CONTAINER);
+    machine.log(
+        failure.outcome() == Container.Outcome.SET_ASIDE
+            ? Event.Kind.SET_ASIDE
+            : Event.Kind.HANDLED,
+        failure.site(),
+        set,
+        Event.Detail.BY_CONTAINER);
+    acknowledged |= set;
+    commit(set, failure.site(), Event.Detail.BY_CONTAINER);
+    return true;
+  }
+
+  void answer(Step.Client answer, Step step, LibraryCall call) {
+    Optional<Container> container = machine.program.container();
+    int set = call.derived().records() == 0 ? machine.strand.records : call.derived().records();
+    if (answer == Step.Client.REJECT) {
+      rejected = true;
+      acknowledged &= ~set;
+    } else if (container.isPresent()
+        && (container.get().commit() == Commit.IMMEDIATELY
+            || container.get().commit() == Commit.ON_ACKNOWLEDGMENT)) {
+      acknowledged |= set;
+      queued.merge(step.site(), set, (a, b) -> a | b);
+      if (container.get().commit() == Commit.IMMEDIATELY || machine.strand.start != null) {
+        commitQueued(container.get());
+      }
+    }
+  }
+
+  private void commitQueued(Container container) {
+    queued.forEach(
+        (site, set) ->
+            commit(container.ordersAcknowledgments() ? gapless() : set, site, Event.Detail.NONE));
+    queued.clear();
+  }
+
+  /** Returns the acknowledged records before which all of their partition are acknowledged. */
+  private int gapless() {
+    Input input = machine.scenario.input();
+    int settled = acknowledged | machine.consumer.passed();
+    return ConsumerModel.setOf(
+        input.among(acknowledged).stream()
+            .filter(each -> (input.before(each.partition(), each.offset()) & ~settled) == 0)
+            .toList());
+  }
+
+  private void commit(int set, Site site, Event.Detail how) {
+    Optional<Transaction> open =
+        machine.strand.transactions.stream()
+            .filter(each -> each.resource == Advice.Resource.KAFKA)
+            .findFirst()
+            .filter(any -> machine.program.container().orElseThrow().transactional());
+    for (Rec record : machine.scenario.input().among(set)) {
+      if (open.isPresent()) {
+        open.get().addOffset(record.partition(), record.offset() + 1, site);
+      } else if (record.offset() >= machine.durable.committed().get(record.partition())) {
+        machine.consumer.moveCommitted(record.partition(), record.offset() + 1, site, how);
+      }
+    }
+    machine.snapshot();
+  }
+}

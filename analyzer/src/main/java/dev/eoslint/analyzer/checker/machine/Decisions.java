@@ -1,0 +1,73 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.model.Site;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Decides the conditions that cannot be computed, as the route of the scenario says. */
+final class Decisions {
+  private final Machine machine;
+  private final Map<Long, Boolean> usual = new HashMap<>();
+
+  Decisions(Machine machine) {
+    this.machine = machine;
+  }
+
+  /** Returns the truth of {@code value}; {@code null} if it is not known. */
+  static @Nullable Boolean known(Val value) {
+    if (value instanceof Data data) {
+      return data.is(Data.YES | Data.NO) ? data.is(Data.YES) : null;
+    }
+    return !value.equals(Val.FALSE) && !value.equals(Val.NULL);
+  }
+
+  boolean decide(Val condition, Site site, boolean usualOutcome) {
+    Boolean known = known(condition);
+    if (known != null) {
+      return known;
+    }
+    Data data = (Data) condition;
+    if (!machine.run.shows(Run.Trait.POLLS) && !data.is(Data.SIGNAL)) {
+      // Start-up code is not searched: the usual way is the one that leads to the poll.
+      return usualOutcome;
+    }
+    boolean negated = data.is(Data.NEGATED);
+    boolean taken = usual.computeIfAbsent(data.symbol(), symbol -> usualOutcome != negated);
+    if (!data.is(Data.SIGNAL)) {
+      taken = chosen(data, site, taken);
+    }
+    if (data.is(Data.CHANGED)) {
+      machine.log(Event.Kind.FOUND, site, machine.recordsOf(data), Event.Detail.GUESSED);
+      taken = !taken;
+    }
+    return taken != negated;
+  }
+
+  private boolean chosen(Data data, Site site, boolean usualOutcome) {
+    Choice.Kind kind = kindOf(data);
+    Scenario scenario = machine.scenario;
+    if (kind == Choice.Kind.LOAD && (scenario.restart() || machine.consumer.isPastFirstPoll())) {
+      Choice steady = scenario.route().steady().get(data.symbol());
+      return steady == null ? usualOutcome : steady.taken();
+    } else if (kind == Choice.Kind.CONTENT
+        && (machine.recordsOf(data) & 1 << scenario.input().subject().index()) == 0) {
+      return usualOutcome;
+    }
+    Choice given = scenario.route().choices().get(data.symbol());
+    boolean taken = given == null ? usualOutcome : given.taken();
+    machine.run.choices.putIfAbsent(data.symbol(), new Choice(data.symbol(), kind, site, taken));
+    return taken;
+  }
+
+  private static Choice.Kind kindOf(Data data) {
+    if (data.is(Data.OPAQUE)) {
+      return Choice.Kind.OPAQUE;
+    } else if (data.records() != 0) {
+      return Choice.Kind.CONTENT;
+    }
+    return data.is(Data.LOAD) ? Choice.Kind.LOAD : Choice.Kind.OPAQUE;
+  }
+}

@@ -1,0 +1,50 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What outlasts the process and bears on its next life.
+ *
+ * @param committed the group's offset in each partition
+ * @param stored the offset that a database holds for each partition; negative if it has none
+ */
+public record Durable(List<Integer> committed, List<Integer> stored, Map<Key, Row> rows) {
+  public static final Durable EMPTY = new Durable(List.of(0, 0), List.of(-1, -1), Map.of());
+
+  /** The row of one record in one store. */
+  public record Key(String store, int record) {}
+
+  /**
+   * What the processing of a record has done to its row.
+   *
+   * @param fields the parts of the record that it holds
+   * @param write the call that did it
+   */
+  public record Row(Step.Change change, long fields, Map<String, Val> columns, Site write) {}
+
+  Durable committing(int partition, int offset) {
+    return new Durable(with(committed, partition, offset), stored, rows);
+  }
+
+  Durable storing(int partition, int offset) {
+    return new Durable(committed, with(stored, partition, offset), rows);
+  }
+
+  Durable writing(Key key, Row row) {
+    Map<Key, Row> changed = new HashMap<>(rows);
+    changed.put(key, row);
+    return new Durable(committed, stored, changed);
+  }
+
+  private static List<Integer> with(List<Integer> offsets, int partition, int offset) {
+    List<Integer> changed = new ArrayList<>(offsets);
+    changed.set(partition, offset);
+    return changed;
+  }
+}

@@ -1,0 +1,307 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.eoslint.analyzer.checker.program.Branch;
+import dev.eoslint.analyzer.checker.program.Exceptions;
+import dev.eoslint.analyzer.checker.program.Op;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Thrown;
+import dev.eoslint.analyzer.checker.value.Val;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Evaluates the nodes of a program. */
+final class Evaluator {
+  /** A loop that does not poll and runs more rounds than these makes no progress. */
+  static final int MOST_ROUNDS = 40;
+
+  private static final int MOST_TIMED_ROUNDS = 3;
+
+  private final Machine machine;
+
+  /** The condition under which the current code may or may not run, if both arms are running. */
+  private @Nullable Data perhaps;
+
+  Evaluator(Machine machine) {
+    this.machine = machine;
+  }
+
+  @CanIgnoreReturnValue
+  Val evaluate(Op op, Activation at) {
+    machine.spend();
+    if (op instanceof Op.Local local) {
+      Val value = at.variables.get(local.name());
+      return value == null ? Data.named(local.name()) : value;
+    } else if (op instanceof Op.Constant constant) {
+      return valueOf(constant);
+    } else if (op instanceof Op.Call call) {
+      return machine.calls.call(call, at);
+    } else if (op instanceof Op.Block block) {
+      return block(block, at);
+    } else if (op instanceof Op.Field field) {
+      return machine.heap.read(evaluate(field.owner(), at), field);
+    } else if (op instanceof Op.Self) {
+      return at.self;
+    } else if (op instanceof Op.Assign assign) {
+      return assign(assign, at);
+    } else if (op instanceof Op.Invoke invoke) {
+      return machine.routines.invoke(
+          invoke, evaluate(invoke.receiver(), at), evaluateAll(invoke.arguments(), at));
+    } else if (op instanceof Op.Operator operator) {
+      return operator(operator, at);
+    } else if (op instanceof Op.If choice) {
+      return choose(choice, at);
+    } else if (op instanceof Op.Unknown unknown) {
+      return Data.of(unknown.name(), evaluateAll(unknown.operands(), at));
+    } else if (op instanceof Op.Function function) {
+      return new Closure(function.routine(), new HashMap<>(at.variables), at.self);
+    } else if (op instanceof Op.New creation) {
+      return machine.routines.create(creation, evaluateAll(creation.arguments(), at), at);
+    } else if (op instanceof Op.TypeTest test) {
+      return isInstance(evaluate(test.operand(), at), test.type());
+    }
+    return control(op, at);
+  }
+
+  static Val valueOf(Op.Constant constant) {
+    return constant.value() instanceof Long number
+        ? Val.Num.constant(number)
+        : new Val.Literal(constant.value());
+  }
+
+  List<Val> evaluateAll(List<Op> ops, Activation at) {
+    List<Val> values = new ArrayList<>(ops.size());
+    for (Op op : ops) {
+      // The parameters that the caller of a method reference does not pass are left out.
+      if (!(op instanceof Op.Local local
+          && Routines.ABSENT.equals(at.variables.get(local.name())))) {
+        values.add(evaluate(op, at));
+      }
+    }
+    return values;
+  }
+
+  private Val control(Op op, Activation at) {
+    if (op instanceof Op.Labeled labeled) {
+      Val value = evaluate(labeled.body(), at);
+      if (!labeled.label().equals(at.exit)) {
+        return value;
+      }
+      at.exit = null;
+      return at.exitValue;
+    } else if (op instanceof Op.Exit exit) {
+      at.exitValue = evaluate(exit.value(), at);
+      at.exit = exit.label();
+      if (at.searched && perhaps == null && exit.value().equals(Op.NOTHING)) {
+        machine.log(Event.Kind.LEFT, exit.site(), machine.strand.records);
+      }
+    } else if (op instanceof Op.Throw thrown) {
+      raise(evaluate(thrown.exception(), at), at);
+    } else if (op instanceof Op.Try attempt) {
+      return new Handlers(machine, at).run(attempt);
+    } else if (op instanceof Op.Each each) {
+      each(each, at);
+    } else {
+      loop((Op.Loop) op, at);
+    }
+    return Val.NULL;
+  }
+
+  /** A record whose content makes inactive code throw is malformed, which is a fault of its own. */
+  private void raise(Val exception, Activation at) {
+    if (perhaps == null) {
+      throw new Thrown(
+          exception instanceof Failure failure ? failure : Failure.of(Exceptions.UNCHECKED));
+    }
+    at.exit = "throw";
+  }
+
+  private Val block(Op.Block block, Activation at) {
+    Val last = Val.NULL;
+    for (Op part : block.parts()) {
+      last = evaluate(part, at);
+      if (at.exit != null) {
+        break;
+      }
+    }
+    return last;
+  }
+
+  private Val assign(Op.Assign assign, Activation at) {
+    Val value = evaluate(assign.value(), at);
+    if (value instanceof Val.Num number
+        && number.origin() != Val.Origin.SIZE
+        && assign.value() instanceof Op.Operator) {
+      boolean ofRecords =
+          assign.counts() && machine.strand.records != 0 && machine.strand.handlers == 0;
+      value = new Val.Num(number.value(), ofRecords ? Val.Origin.SIZE : Val.Origin.COUNTER);
+    }
+    if (assign.target() instanceof Op.Local local) {
+      Val before = at.variables.get(local.name());
+      at.variables.put(local.name(), before == null ? value : joined(before, value));
+    } else if (assign.target() instanceof Op.Field field) {
+      Val owner = evaluate(field.owner(), at);
+      machine.heap.write(
+          owner,
+          field.slot(),
+          perhaps == null ? value : joined(machine.heap.read(owner, field), value));
+    }
+    return value;
+  }
+
+  private Val joined(Val before, Val value) {
+    return perhaps == null ? value : either(perhaps, before, value);
+  }
+
+  /** What has a structure is kept, since the code that follows is written for it. */
+  static Val either(Data condition, Val one, Val other) {
+    if (one.equals(other)) {
+      return one;
+    } else if (isStructured(other) != isStructured(one)) {
+      return isStructured(other) ? other : one;
+    } else if (one instanceof Val.Num
+        && other instanceof Val.Num number
+        && number.origin() != Val.Origin.CONSTANT) {
+      return other;
+    }
+    return Data.of("either", condition, one, other);
+  }
+
+  private static boolean isStructured(Val value) {
+    return !(value instanceof Data || value instanceof Val.Literal || value instanceof Val.Num);
+  }
+
+  private Val operator(Op.Operator op, Activation at) {
+    Val left = evaluate(op.left(), at);
+    if (op.operator().equals("!")) {
+      return Operators.not(left);
+    } else if (!op.operator().equals("&&") && !op.operator().equals("||")) {
+      return Operators.apply(op.operator(), left, evaluate(op.right(), at), op.site());
+    }
+    boolean decisive = op.operator().equals("||");
+    Boolean known = Decisions.known(left);
+    if (known != null) {
+      return known == decisive ? left : evaluate(op.right(), at);
+    }
+    Val right = evaluate(op.right(), at);
+    Boolean second = Decisions.known(right);
+    if (second != null || left.equals(right)) {
+      return second != null && second == decisive ? right : left;
+    }
+    return Data.of(op.operator(), left, right);
+  }
+
+  private static Val isInstance(Val value, String type) {
+    if (value instanceof Failure failure) {
+      return Val.of(failure.is(type));
+    }
+    return value.equals(Val.NULL) ? Val.FALSE : Data.of("instanceof " + type, value);
+  }
+
+  private Val choose(Op.If choice, Activation at) {
+    Branch branch = choice.branch();
+    if (at.searched && !branch.quiet()) {
+      return evaluate(
+          holds(choice.condition(), branch, branch.usual(), at)
+              ? choice.then()
+              : choice.otherwise(),
+          at);
+    }
+    Val condition = evaluate(choice.condition(), at);
+    Boolean known = Decisions.known(condition);
+    known = known == null ? branch.decided() : known;
+    return known == null
+        ? both(choice, (Data) condition, at)
+        : evaluate(known ? choice.then() : choice.otherwise(), at);
+  }
+
+  /** Each operand of {@code &&} and {@code ||} is a choice, so that tests of it elsewhere agree. */
+  private boolean holds(Op condition, Branch branch, boolean usual, Activation at) {
+    if (condition instanceof Op.Operator op && op.operator().equals("!")) {
+      return !holds(op.left(), branch, !usual, at);
+    } else if (condition instanceof Op.Operator op && op.operator().equals("&&")) {
+      return holds(op.left(), branch, usual, at) && holds(op.right(), branch, usual, at);
+    } else if (condition instanceof Op.Operator op && op.operator().equals("||")) {
+      return holds(op.left(), branch, usual, at) || holds(op.right(), branch, usual, at);
+    }
+    Val value = evaluate(condition, at);
+    if (branch.decided() != null
+        && Decisions.known(value) == null
+        && !((Data) value).is(Data.SIGNAL)) {
+      return branch.decided() == (usual == branch.usual());
+    }
+    return machine.decisions.decide(value, branch.site(), usual);
+  }
+
+  private Val both(Op.If choice, Data condition, Activation at) {
+    Data outer = perhaps;
+    perhaps = condition;
+    try {
+      Val first = evaluate(choice.then(), at);
+      String firstExit = takeExit(condition, at);
+      Val second = evaluate(choice.otherwise(), at);
+      String secondExit = takeExit(condition, at);
+      if (firstExit != null && secondExit != null) {
+        at.exit = firstExit.equals("throw") ? secondExit : firstExit;
+      }
+      return either(condition, first, second);
+    } finally {
+      perhaps = outer;
+    }
+  }
+
+  private static @Nullable String takeExit(Data condition, Activation at) {
+    String exit = at.exit;
+    if (Op.RETURN.equals(exit)) {
+      at.perhapsReturned =
+          at.perhapsReturned == null
+              ? at.exitValue
+              : either(condition, at.perhapsReturned, at.exitValue);
+      at.returnCondition = condition;
+    }
+    at.exit = null;
+    return exit;
+  }
+
+  private void each(Op.Each each, Activation at) {
+    for (Val element : machine.host.elements(evaluate(each.elements(), at))) {
+      at.variables.put(each.variable(), element);
+      machine.host.forElement(element, () -> evaluate(each.body(), at));
+      if (at.exit != null) {
+        return;
+      }
+    }
+  }
+
+  private void loop(Op.Loop loop, Activation at) {
+    boolean polls = loop.branch().polls();
+    for (int round = 0; (round == 0 && !loop.testsFirst()) || goesOn(loop, round, at); round++) {
+      if (round > MOST_ROUNDS) {
+        if (!polls && (!at.searched || loop.branch().quiet() || machine.strand.start != null)) {
+          return;
+        }
+        throw new Halt(Run.End.STUCK);
+      }
+      evaluate(loop.body(), at);
+      if (at.exit != null) {
+        return;
+      }
+      evaluate(loop.update(), at);
+    }
+  }
+
+  /** A loop over something unknown makes one round, and one against a deadline a few. */
+  private boolean goesOn(Op.Loop loop, int round, Activation at) {
+    Val condition = evaluate(loop.condition(), at);
+    if (!(condition instanceof Data data) || data.is(Data.YES | Data.NO | Data.SIGNAL)) {
+      boolean again = machine.decisions.decide(condition, loop.branch().site(), true);
+      return again && (round == 0 || !(condition instanceof Data answer && answer.is(Data.ANSWER)));
+    } else if (loop.branch().polls()) {
+      return true;
+    }
+    return round < (data.is(Data.LOAD) ? MOST_TIMED_ROUNDS : 1);
+  }
+}

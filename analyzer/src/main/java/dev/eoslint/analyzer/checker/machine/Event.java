@@ -1,0 +1,78 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Site;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Something that happens in a run.
+ *
+ * @param records the set of records that it concerns
+ * @param other a second place, as the kind says
+ */
+public record Event(
+    Kind kind, Site site, int records, @Nullable Step step, Detail detail, @Nullable Site other) {
+  /** What happens. */
+  public enum Kind {
+    DELIVERED,
+    /** A step is called, and is not durable yet. */
+    STARTED,
+    /** A step becomes durable, at {@code other}. */
+    DONE,
+    FAILED,
+    /** A handler begins. */
+    CAUGHT,
+    /** A handler ends without an exception. */
+    HANDLED,
+    /** An exception ends a task, and stays in its future. */
+    TASK_FAILED,
+    /** The code is told of a failed send or task. */
+    NOTICED,
+    /** The committed offset moves past the records. */
+    PASSED,
+    /** A transaction with work for the records is rolled back. */
+    ABORTED,
+    SOUGHT,
+    /** A check finds what the write at {@code other} has left. */
+    FOUND,
+    /** A collection in memory takes the records. */
+    HELD,
+    SPAWNED,
+    /** A jump leaves a loop over records, or skips one. */
+    LEFT,
+    /** A request for one of many elements of a record has the idempotency key of all of them. */
+    KEY_SHARED,
+    SET_ASIDE,
+    STOPPED,
+    REBALANCED,
+    CRASHED,
+    ENDED
+  }
+
+  /** In what way. */
+  public enum Detail {
+    NONE,
+    IN_KAFKA_TRANSACTION,
+    IN_DATABASE_TRANSACTION,
+    IN_BATCH,
+    IN_HANDLER,
+    IN_TASK,
+    /** The failure is reported by a future, a callback or a status, not by an exception. */
+    QUIETLY,
+    AFTER_EFFECT,
+    AUTOMATICALLY,
+    ON_CLOSE,
+    BY_CONTAINER,
+    BY_RECOVERER,
+    AROUND_LOOP,
+    BY_OTHER_RECORD,
+    /** The outcome of the condition is assumed. */
+    GUESSED,
+    /** Code outside the program takes the records out of the collection. */
+    DRAINED
+  }
+
+  public boolean concerns(int set) {
+    return (records & set) != 0;
+  }
+}

@@ -1,0 +1,33 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.program.Step;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Something that goes wrong.
+ *
+ * @param step the call that fails; {@code null} for a fault that is not a call's
+ * @param records the set of records that the call is for
+ * @param detail the exception of a call, or the place where a shutdown is noticed
+ */
+public record Fault(Kind kind, @Nullable Step step, int records, String detail) {
+  /** What goes wrong. Crashes are no faults of a run: each state that it passes is tried as one. */
+  public enum Kind {
+    /** The send is accepted, and its future and callback learn later that it has failed. */
+    FAILS_LATER,
+    THROWS,
+    ERROR_STATUS,
+    THROWS_AFTER_EFFECT,
+    /** The call throws until the code gives up. */
+    OUTAGE,
+    /** The record cannot be parsed, however often it is delivered. */
+    MALFORMED,
+    SHUTDOWN,
+    WAKEUP,
+    REBALANCE
+  }
+
+  public Fault asOutage() {
+    return new Fault(Kind.OUTAGE, step, records, detail);
+  }
+}

@@ -1,0 +1,73 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.eoslint.analyzer.checker.program.Op;
+import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Thrown;
+import dev.eoslint.analyzer.checker.value.Val;
+import java.util.function.Supplier;
+
+/** Runs {@code try} statements. */
+record Handlers(Machine machine, Activation at) {
+  Val run(Op.Try attempt) {
+    Val value;
+    try {
+      value = guarded(attempt);
+    } catch (Thrown thrown) {
+      if (inHandler(() -> cleansUp(attempt))) {
+        throw thrown;
+      }
+      return Val.NULL;
+    }
+    cleansUp(attempt);
+    return value;
+  }
+
+  private Val guarded(Op.Try attempt) {
+    try {
+      return machine.evaluator.evaluate(attempt.body(), at);
+    } catch (Thrown thrown) {
+      for (Op.Catch handler : attempt.handlers()) {
+        if (thrown.failure().isAnyOf(handler.types())) {
+          handle(handler, thrown.failure());
+          return Val.NULL;
+        }
+      }
+      throw thrown;
+    }
+  }
+
+  private void handle(Op.Catch handler, Failure failure) {
+    Event.Detail detail = handler.aroundLoop() ? Event.Detail.AROUND_LOOP : Event.Detail.NONE;
+    machine.log(Event.Kind.CAUGHT, handler.site(), machine.strand.records, detail);
+    at.variables.put(handler.variable(), failure);
+    inHandler(() -> machine.evaluator.evaluate(handler.body(), at));
+    machine.log(Event.Kind.HANDLED, handler.site(), machine.strand.records, detail);
+  }
+
+  /** Returns whether the block ends normally; otherwise its jump replaces what was under way. */
+  @CanIgnoreReturnValue
+  private boolean cleansUp(Op.Try attempt) {
+    String exit = at.exit;
+    Val exitValue = at.exitValue;
+    at.exit = null;
+    machine.evaluator.evaluate(attempt.cleanup(), at);
+    if (at.exit != null) {
+      return false;
+    }
+    at.exit = exit;
+    at.exitValue = exitValue;
+    return true;
+  }
+
+  @CanIgnoreReturnValue
+  private <T> T inHandler(Supplier<T> code) {
+    Strand strand = machine.strand;
+    strand.handlers++;
+    try {
+      return code.get();
+    } finally {
+      strand.handlers--;
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.library.Values;
+import dev.eoslint.analyzer.checker.program.Memory;
+import dev.eoslint.analyzer.checker.program.Op;
+import dev.eoslint.analyzer.checker.program.Slot;
+import dev.eoslint.analyzer.checker.value.Aggregate;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Val;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The fields of objects. Those of objects that the program does not create exist once. */
+final class Heap {
+  private static final Slot INTERRUPTED = new Slot("java.lang.Thread", "interrupted");
+
+  private final Machine machine;
+  private final Map<Slot, Val> ambient = new HashMap<>();
+  private final Set<Val> drained = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Map<Val, Slot> signals = new IdentityHashMap<>();
+
+  Heap(Machine machine) {
+    this.machine = machine;
+  }
+
+  Val read(Val owner, Op.Field field) {
+    Slot slot = field.slot();
+    Optional<Val> ofData = ofData(owner, slot);
+    if (ofData.isPresent()) {
+      return ofData.get();
+    }
+    Map<Slot, Val> fields = fieldsOf(owner, slot);
+    Memory memory = machine.program.code().memory().get(slot);
+    Val value = fields.get(slot);
+    if (value == null) {
+      value = initial(field, memory);
+      if (memory != null) {
+        fields.put(slot, value);
+      }
+    }
+    if (memory != null && memory.sharing() == Memory.Sharing.DRAINED) {
+      drained.add(value);
+    } else if (memory != null && memory.sharing() == Memory.Sharing.SIGNAL) {
+      if (Values.flag(value).isPresent()) {
+        signals.put(value, slot);
+      } else if (stops(slot)) {
+        value = Operators.not(value);
+        fields.put(slot, value);
+      }
+    }
+    return value;
+  }
+
+  private Optional<Val> ofData(Val owner, Slot slot) {
+    if (owner instanceof Aggregate array && slot.name().equals("length")) {
+      return Optional.of(Val.Num.size(array.elements().size()));
+    } else if (owner instanceof Val.Offset) {
+      return Optional.of(owner);
+    } else if (owner instanceof Data data && machine.stores.isLoaded(data)) {
+      return Optional.of(machine.stores.column(data, slot.name()));
+    }
+    boolean ambientOwner =
+        owner instanceof Instance
+            || owner.equals(Val.NULL)
+            || (owner instanceof Data data && data.records() == 0 && !data.is(Data.OPAQUE));
+    return ambientOwner ? Optional.empty() : Optional.of(Data.select(owner, slot.name()));
+  }
+
+  private Val initial(Op.Field field, @Nullable Memory memory) {
+    Data unknown = Data.named(field.slot().owner() + "." + field.slot().name());
+    if (memory == null) {
+      return field.known() == null ? unknown : Evaluator.valueOf(field.known());
+    } else if (memory.initial() == null) {
+      return memory.sharing() == Memory.Sharing.SIGNAL ? unknown.with(Data.SIGNAL) : unknown;
+    }
+    return machine.evaluator.evaluate(
+        memory.initial(), new Activation(new HashMap<>(), Val.NULL, false));
+  }
+
+  private Map<Slot, Val> fieldsOf(Val owner, Slot slot) {
+    for (Val each = owner; each instanceof Instance object; each = object.outer) {
+      if (object.types.contains(slot.owner()) || object.fields.containsKey(slot)) {
+        return object.fields;
+      }
+    }
+    return ambient;
+  }
+
+  void write(Val owner, Slot slot, Val value) {
+    if (owner instanceof Data data && machine.stores.isLoaded(data)) {
+      machine.stores.setColumn(data, slot.name(), value);
+    } else if (ofData(owner, slot).isEmpty()) {
+      fieldsOf(owner, slot).put(slot, value);
+    }
+  }
+
+  /** Returns whether code outside the program takes the elements out of {@code collection}. */
+  boolean isDrained(Val collection) {
+    return drained.contains(collection);
+  }
+
+  /** Lets another thread set an atomic stop flag just before the code asks for it. */
+  void beforeRead(Val atomic) {
+    Slot slot = signals.get(atomic);
+    if (slot != null && stops(slot)) {
+      Values.flag(atomic).ifPresent(cell -> cell.set(Operators.not(cell.get())));
+    }
+  }
+
+  Val isInterrupted() {
+    if (stops(INTERRUPTED)) {
+      interrupt();
+    }
+    return ambient.getOrDefault(INTERRUPTED, Val.FALSE);
+  }
+
+  void interrupt() {
+    ambient.put(INTERRUPTED, Val.TRUE);
+  }
+
+  /** A container stops its listeners between records, so only a poll loop sees a shutdown. */
+  private boolean stops(Slot signal) {
+    int records = machine.strand.records;
+    boolean stops =
+        machine.program.container().isEmpty()
+            && machine.strikes(new Fault(Fault.Kind.SHUTDOWN, null, records, signal.name()));
+    if (stops) {
+      machine.log(Event.Kind.STOPPED, machine.consumer.lastPoll(), 0);
+    }
+    return stops;
+  }
+}

@@ -1,0 +1,50 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.value.Val.Rec;
+import java.util.List;
+
+/**
+ * The records in the input topic.
+ *
+ * @param firstPoll how many of them the first poll returns
+ * @param subject the one whose content a {@link Route} describes; the others take the usual route
+ */
+public record Input(List<Rec> records, int firstPoll, Rec subject) {
+  static final int PARTITIONS = 2;
+
+  /** Two polls on two partitions, so that a later commit can pass each record of the first. */
+  public static final Input FULL =
+      new Input(
+          List.of(
+              new Rec(0, 0, 0),
+              new Rec(1, 0, 1),
+              new Rec(2, 1, 0),
+              new Rec(3, 0, 2),
+              new Rec(4, 1, 1)),
+          3,
+          new Rec(1, 0, 1));
+
+  /** For a consumer that assigns itself a partition. */
+  public static final Input ONE_PARTITION =
+      new Input(List.of(new Rec(0, 0, 0), new Rec(1, 0, 1), new Rec(2, 0, 2)), 2, new Rec(1, 0, 1));
+
+  /** Shows what the code does with a record when nothing interferes. */
+  public static final Input SINGLE = new Input(List.of(new Rec(0, 0, 0)), 1, new Rec(0, 0, 0));
+
+  List<Rec> among(int set) {
+    return records.stream().filter(record -> (set & 1 << record.index()) != 0).toList();
+  }
+
+  /** Returns the set of the records of {@code partition} before {@code offset}. */
+  int before(int partition, int offset) {
+    int set = 0;
+    for (Rec record : records) {
+      set |= record.partition() == partition && record.offset() < offset ? 1 << record.index() : 0;
+    }
+    return set;
+  }
+
+  int end(int partition) {
+    return Integer.bitCount(before(partition, Integer.MAX_VALUE));
+  }
+}

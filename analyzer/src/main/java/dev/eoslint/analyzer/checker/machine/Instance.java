@@ -1,0 +1,26 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.program.Slot;
+import dev.eoslint.analyzer.checker.value.Val;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** An object that the program has created. */
+final class Instance implements Val {
+  final List<String> types;
+  final Val outer;
+  final Map<String, Val> captured;
+  final Map<Slot, Val> fields = new LinkedHashMap<>();
+
+  Instance(List<String> types, Val outer, Map<String, Val> captured) {
+    this.types = types;
+    this.outer = outer;
+    this.captured = captured;
+  }
+
+  @Override
+  public Iterable<Val> parts() {
+    return fields.values();
+  }
+}

@@ -1,0 +1,163 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.library.LibraryCall;
+import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** JDBC connections, statements and batches, and transactions that code begins by a call. */
+final class Jdbc {
+  private final Machine machine;
+  private final Map<Long, Statement> ambientStatements = new HashMap<>();
+  private @Nullable Connection ambient;
+
+  /** A connection; its transaction is {@code null} with auto-commit. */
+  static final class Connection implements Val {
+    @Nullable Transaction transaction;
+  }
+
+  /** A statement with the parameters that it has been given. */
+  static final class Statement implements Val {
+    final Connection connection;
+    final Map<Val, Val> parameters = new LinkedHashMap<>();
+    final List<List<Val>> batch = new ArrayList<>();
+
+    Statement(Connection connection) {
+      this.connection = connection;
+    }
+
+    @Override
+    public Iterable<Val> parts() {
+      return parameters.values();
+    }
+  }
+
+  Jdbc(Machine machine) {
+    this.machine = machine;
+  }
+
+  Optional<Val> call(LibraryCall call) {
+    Val receiver = call.receiver();
+    if (call.method().equals("getConnection")) {
+      return Optional.of(connect(call));
+    } else if (receiver instanceof Connection || call.op().type().equals("java.sql.Connection")) {
+      return Optional.of(
+          onConnection(receiver instanceof Connection known ? known : ambient(call), call));
+    }
+    Optional<Statement> statement = statementOf(call);
+    statement.ifPresent(known -> onStatement(known, call));
+    if (statement.isEmpty() && call.type().matches(".*(Transaction|TransactionManager|Session)|")) {
+      onManager(call);
+    }
+    return statement.map(known -> Data.named(call.method()));
+  }
+
+  private Connection connect(LibraryCall call) {
+    Connection connection = new Connection();
+    connection.transaction = machine.scenario.manualCommit() ? begin(call) : null;
+    return connection;
+  }
+
+  private Connection ambient(LibraryCall call) {
+    if (ambient == null) {
+      ambient = connect(call);
+    }
+    return ambient;
+  }
+
+  private static Transaction begin(LibraryCall call) {
+    return new Transaction(Advice.Resource.DATABASE, "", call.op().site());
+  }
+
+  Optional<Statement> statementOf(LibraryCall call) {
+    if (call.receiver() instanceof Data unseen
+        && call.op().type().startsWith("java.sql.")
+        && call.type().endsWith("Statement")
+        && unseen.records() == 0) {
+      return Optional.of(
+          ambientStatements.computeIfAbsent(
+              unseen.symbol(), symbol -> new Statement(ambient(call))));
+    }
+    return call.receiver() instanceof Statement known ? Optional.of(known) : Optional.empty();
+  }
+
+  private Val onConnection(Connection connection, LibraryCall call) {
+    Transaction open = connection.transaction;
+    Site site = call.op().site();
+    switch (call.method()) {
+      case "prepareStatement", "prepareCall", "createStatement" -> {
+        return new Statement(connection);
+      }
+      case "setAutoCommit" -> {
+        if (call.argument(0).equals(Val.FALSE)) {
+          connection.transaction = open == null ? begin(call) : open;
+        } else if (open != null) {
+          connection.transaction = null;
+          open.commit(site, machine);
+        }
+      }
+      case "commit" -> {
+        if (open == null) {
+          machine.run.traits.add(Run.Trait.COMMITS_WITHOUT_BEGIN);
+        } else {
+          connection.transaction = begin(call);
+          open.commit(site, machine);
+        }
+      }
+      case "rollback", "close" -> {
+        if (open != null) {
+          connection.transaction = begin(call);
+          open.rollBack(site, machine);
+        }
+      }
+      default -> {}
+    }
+    return Data.named(call.method());
+  }
+
+  private void onStatement(Statement statement, LibraryCall call) {
+    if (call.method().startsWith("set") && call.arguments().size() > 1) {
+      statement.parameters.put(call.argument(0), call.argument(1));
+    } else if (call.method().equals("addBatch")) {
+      List<Val> row = new ArrayList<>(statement.parameters.values());
+      row.addAll(call.arguments());
+      statement.batch.add(row);
+      machine.log(
+          Event.Kind.HELD,
+          call.op().site(),
+          machine.recordsOf(Data.of("", row)),
+          Event.Detail.IN_BATCH);
+    } else if (call.method().equals("clearBatch")) {
+      statement.batch.clear();
+    }
+  }
+
+  /** JPA's {@code EntityTransaction}, Hibernate's and JTA's transactions, and Spring's managers. */
+  private void onManager(LibraryCall call) {
+    List<Transaction> open = machine.strand.transactions;
+    String method = call.method();
+    if (method.equals("begin")
+        || method.equals("beginTransaction")
+        || (method.equals("getTransaction") && call.arguments().size() == 1)) {
+      open.add(new Transaction(Advice.Resource.DATABASE, "", call.op().site()));
+    } else if (method.equals("commit") || method.equals("rollback")) {
+      machine
+          .strand
+          .innermost(Advice.Resource.DATABASE, "")
+          .ifPresent(
+              transaction -> {
+                open.remove(transaction);
+                transaction.cancelled |= method.equals("rollback");
+                machine.routines.proxies().end(transaction, call.op().site());
+              });
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.library.Host;
+import dev.eoslint.analyzer.checker.program.Op;
+import dev.eoslint.analyzer.checker.program.Routine;
+import dev.eoslint.analyzer.checker.value.Aggregate;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** What the library models see of the machine. */
+record LibraryHost(Machine machine) implements Host {
+  @Override
+  public Val apply(Val function, List<Val> arguments, Op.Call call) {
+    if (function instanceof Closure closure) {
+      return machine.routines.call(closure, arguments);
+    }
+    List<Routine> known = callbacksOf(function, call);
+    return known.isEmpty()
+        ? Data.of("apply", arguments)
+        : machine.routines.enter(known.get(0), function, arguments);
+  }
+
+  private static List<Routine> callbacksOf(Val object, Op.Call call) {
+    return call.callbacks().stream()
+        .filter(each -> !(object instanceof Instance known) || known.types.contains(each.owner()))
+        .toList();
+  }
+
+  @Override
+  public Optional<Val> applyMethod(Val object, String name, List<Val> arguments, Op.Call call) {
+    return callbacksOf(object, call).stream()
+        .filter(each -> each.name().equals(name))
+        .findFirst()
+        .map(method -> machine.routines.enter(method, object, arguments));
+  }
+
+  @Override
+  public boolean isFunction(Val value) {
+    return value instanceof Closure
+        || (value instanceof Instance object
+            && object.types.stream()
+                .anyMatch(
+                    type ->
+                        type.endsWith("Runnable")
+                            || type.endsWith("Callable")
+                            || type.contains("Callback")
+                            || type.startsWith("java.util.function.")));
+  }
+
+  @Override
+  public boolean decide(Val condition, Site site, boolean usual) {
+    return machine.decisions.decide(condition, site, usual);
+  }
+
+  @Override
+  public Val operate(String operator, Val left, Val right, Site site) {
+    return Operators.apply(operator, left, right, site);
+  }
+
+  @Override
+  public Val forElement(Val element, Supplier<Val> code) {
+    Strand strand = machine.strand;
+    int outer = strand.records;
+    int own = Data.of("", element).records();
+    strand.records = own == 0 ? outer : own;
+    try {
+      return code.get();
+    } finally {
+      strand.records = outer;
+    }
+  }
+
+  @Override
+  public List<Val> elements(Val collection) {
+    if (collection instanceof Aggregate aggregate) {
+      return aggregate.elements();
+    }
+    Data all = collection instanceof Data data ? data : Data.of("", collection);
+    if (all.is(Data.ANSWER)) {
+      return machine.decisions.decide(all, machine.consumer.lastPoll(), true)
+          ? List.of(all)
+          : List.of();
+    } else if (Integer.bitCount(all.records()) > 1) {
+      // What unseen code has made of several records is taken to hold an element for each.
+      return machine.scenario.input().among(all.records()).stream()
+          .<Val>map(record -> Data.of("element", all).withRecords(1 << record.index()))
+          .toList();
+    }
+    return List.of(
+        Data.of("element", all)
+            .withFields(all.records() == 0 ? all.fields() : all.fields() | Data.ELEMENT));
+  }
+
+  @Override
+  public void stores(Aggregate collection, Val element, Op.Call call) {
+    int records = Data.of("", element).records();
+    if (records != 0) {
+      machine.log(
+          Event.Kind.HELD,
+          call.site(),
+          records,
+          machine.heap.isDrained(collection) ? Event.Detail.DRAINED : Event.Detail.NONE);
+    }
+  }
+
+  @Override
+  public void finds(Val key, Op.Call call) {
+    machine.log(
+        new Event(
+            Event.Kind.FOUND,
+            call.site(),
+            Data.of("", key).records(),
+            null,
+            Event.Detail.NONE,
+            call.site()));
+  }
+
+  @Override
+  public void handled(Op.Call call) {
+    machine.log(Event.Kind.CAUGHT, call.site(), machine.strand.records);
+    machine.log(Event.Kind.HANDLED, call.site(), machine.strand.records);
+  }
+
+  @Override
+  public Promise spawn(Op.Call call, boolean ordered, Supplier<Val> task) {
+    return machine.scheduler.spawn(call.site(), ordered, task);
+  }
+
+  @Override
+  public void await(Promise promise) {
+    machine.scheduler.await(promise);
+  }
+
+  @Override
+  public void awaitUntil(BooleanSupplier done) {
+    machine.scheduler.runUntil(done);
+  }
+
+  @Override
+  public void awaitTasks() {
+    machine.scheduler.completeTasks();
+  }
+
+  @Override
+  public void sleeps(long millis) {
+    machine.run.sleptMillis += millis;
+  }
+
+  @Override
+  public void doubts(Op.Call call) {
+    machine.doubt(call.site(), Run.Doubt.UNKNOWN_CALL);
+  }
+}

@@ -1,0 +1,159 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.library.Host;
+import dev.eoslint.analyzer.checker.program.Program;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Thrown;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+
+/** One life of a pipeline's process: its parts, and the state that they share. */
+public final class Machine {
+  /** The nodes that one life may evaluate. */
+  private static final int BUDGET = 400_000;
+
+  /** An outage ends after this many attempts, so that endless retries succeed. */
+  private static final int LONGEST_OUTAGE = 12;
+
+  final Program program;
+  final Scenario scenario;
+  final Run run = new Run();
+  final Evaluator evaluator = new Evaluator(this);
+  final Routines routines = new Routines(this);
+  final Calls calls = new Calls(this);
+  final Heap heap = new Heap(this);
+  final Decisions decisions = new Decisions(this);
+  final Scheduler scheduler = new Scheduler(this);
+  final Sends sends = new Sends(this);
+  final Stores stores = new Stores(this);
+  final Jdbc jdbc = new Jdbc(this);
+  final Host host = new LibraryHost(this);
+  final ConsumerModel consumer;
+  final ContainerModel container;
+  Strand strand = new Strand(null, 0);
+  Durable durable;
+
+  private int outageAttempts;
+  private int outageDelivery;
+
+  private Machine(Program program, Scenario scenario) {
+    this.program = program;
+    this.scenario = scenario;
+    this.durable = scenario.start();
+    this.consumer = new ConsumerModel(this, scenario);
+    this.container = new ContainerModel(this);
+  }
+
+  /** Runs {@code program} until it ends or has nothing left to do. */
+  public static Run run(Program program, Scenario scenario) {
+    return new Machine(program, scenario).live();
+  }
+
+  private Run live() {
+    Site root = program.code().roots().get(program.code().roots().size() - 1).site();
+    try {
+      try {
+        if (program.container().isPresent()) {
+          container.drive(program.container().get());
+        } else {
+          program
+              .code()
+              .roots()
+              .forEach(each -> routines.enter(each, Data.named("this"), List.of()));
+        }
+      } catch (Thrown escaped) {
+        run.end = Run.End.THREW;
+      }
+      scheduler.runUntil(() -> false);
+      log(Event.Kind.ENDED, root, 0);
+    } catch (Halt halt) {
+      run.end = halt.end;
+    }
+    run.snapshots.add(new Run.Snapshot(run.events.size(), durable));
+    run.passed = consumer.passed();
+    return run;
+  }
+
+  void spend() {
+    if (++run.work > BUDGET) {
+      throw new Halt(Run.End.OUT_OF_BUDGET);
+    }
+  }
+
+  void log(Event event) {
+    run.events.add(event);
+  }
+
+  void log(Event.Kind kind, Site site, int records) {
+    log(kind, site, records, Event.Detail.NONE);
+  }
+
+  void log(Event.Kind kind, Site site, int records, Event.Detail detail) {
+    log(new Event(kind, site, records, null, detail, null));
+  }
+
+  /** Says that {@code step} is durable on its own. */
+  void done(Step step, int records, boolean inHandler) {
+    log(
+        new Event(
+            Event.Kind.DONE,
+            step.site(),
+            records,
+            step,
+            inHandler ? Event.Detail.IN_HANDLER : Event.Detail.NONE,
+            null));
+    snapshot();
+  }
+
+  void snapshot() {
+    run.snapshots.add(new Run.Snapshot(run.events.size(), durable));
+  }
+
+  void doubt(Site site, Run.Doubt doubt) {
+    run.doubts.putIfAbsent(site, doubt);
+  }
+
+  /** Returns the set of records that a call with these operands is for. */
+  int recordsOf(Data operands) {
+    return operands.records() != 0 && (strand.records == 0 || operands.is(Data.BULK))
+        ? operands.records()
+        : strand.records;
+  }
+
+  /** Offers a fault to the search, and returns whether it strikes now. */
+  boolean strikes(Fault fault) {
+    if (!run.traits.contains(Run.Trait.POLLS)) {
+      return false;
+    }
+    if (fault.records() == 0 || (fault.records() & consumer.firstPoll()) != 0) {
+      run.possible.add(fault);
+    }
+    if (scenario.faults().isEmpty()) {
+      return false;
+    } else if (scenario.faults().contains(fault)) {
+      return run.struck.add(fault) || fault.kind() == Fault.Kind.MALFORMED;
+    } else if (fault.kind() != Fault.Kind.THROWS && fault.kind() != Fault.Kind.FAILS_LATER) {
+      return false;
+    } else if (!scenario.faults().contains(fault.asOutage())) {
+      return false;
+    }
+    if (run.struck.add(fault.asOutage())) {
+      outageDelivery = consumer.deliveries();
+    }
+    return outageDelivery == consumer.deliveries() && outageAttempts++ < LONGEST_OUTAGE;
+  }
+
+  /** Throws one of {@code exceptions} if the scenario has {@code step} fail in this way. */
+  void mayThrow(Fault.Kind kind, Step step, int records, List<String> exceptions) {
+    for (String exception : exceptions) {
+      if (strikes(new Fault(kind, step, records, exception))) {
+        Event.Detail detail =
+            kind == Fault.Kind.THROWS_AFTER_EFFECT ? Event.Detail.AFTER_EFFECT : Event.Detail.NONE;
+        log(new Event(Event.Kind.FAILED, step.site(), records, step, detail, null));
+        throw new Thrown(Failure.of(exception));
+      }
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.checker.value.Val.Num;
+import dev.eoslint.analyzer.checker.value.Val.Offset;
+import dev.eoslint.analyzer.checker.value.Val.Origin;
+import dev.eoslint.analyzer.model.Site;
+import java.util.Set;
+
+/** Java's operators on the values of a program. */
+final class Operators {
+  /** What a limit from the settings is taken to be, where an attempt is compared with it. */
+  private static final Num CONFIGURED_LIMIT = Num.constant(3);
+
+  private static final Set<String> COMPARISONS = Set.of("==", "<", "<=", ">", ">=");
+
+  private Operators() {}
+
+  static Val not(Val value) {
+    return value instanceof Data data ? data.not() : Val.of(value.equals(Val.FALSE));
+  }
+
+  static Val apply(String operator, Val left, Val right, Site site) {
+    if (operator.equals("!=")) {
+      return not(apply("==", left, right, site));
+    } else if (COMPARISONS.contains(operator)) {
+      return compare(operator, left, right, site);
+    } else if (isNumber(left) && isNumber(right)) {
+      return arithmetic(operator, left, right);
+    } else if (left instanceof Val.Literal
+        && right instanceof Val.Literal
+        && (operator.equals("|") || operator.equals("&"))) {
+      return Val.of(
+          operator.equals("|")
+              ? left.equals(Val.TRUE) || right.equals(Val.TRUE)
+              : left.equals(Val.TRUE) && right.equals(Val.TRUE));
+    } else if (left instanceof Data stored
+        && stored.is(Data.ANSWER)
+        && stored.is(Data.NO)
+        && right instanceof Num) {
+      // One past an offset that is not stored is still the start of the partition.
+      return left;
+    }
+    return Data.of(operator, left, right);
+  }
+
+  private static boolean isNumber(Val value) {
+    return value instanceof Num || value instanceof Offset;
+  }
+
+  private static long number(Val value) {
+    return value instanceof Offset offset ? offset.value() : ((Num) value).value();
+  }
+
+  private static boolean is(Val value, Origin origin) {
+    return value instanceof Num number && number.origin() == origin;
+  }
+
+  private static Val arithmetic(String operator, Val left, Val right) {
+    long a = number(left);
+    long b = number(right);
+    boolean divides = operator.equals("%") || operator.equals("/");
+    if (divides && (b == 0 || is(left, Origin.SIZE) || left instanceof Offset)) {
+      return Data.of(operator, right).with(Data.LOAD);
+    }
+    long result;
+    switch (operator) {
+      case "+" -> result = a + b;
+      case "-" -> result = a - b;
+      case "*" -> result = a * b;
+      case "/" -> result = a / b;
+      case "%" -> result = a % b;
+      default -> {
+        return Data.of(operator, left, right);
+      }
+    }
+    if (left instanceof Offset != right instanceof Offset) {
+      return new Offset((int) result);
+    } else if (left instanceof Offset || is(left, Origin.SIZE) || is(right, Origin.SIZE)) {
+      return Num.size(result);
+    }
+    return new Num(
+        result,
+        is(left, Origin.COUNTER) || is(right, Origin.COUNTER) ? Origin.COUNTER : Origin.CONSTANT);
+  }
+
+  private static Val compare(String operator, Val left, Val right, Site site) {
+    if (isLimit(left, right) || isLimit(right, left)) {
+      return Data.named(site.toString()).with(Data.LOAD);
+    } else if (isNumber(left) && isNumber(right)) {
+      return ordered(operator, Long.compare(number(left), number(right)));
+    } else if (left instanceof Num && isSetting(right) && !operator.equals("==")) {
+      return compare(operator, left, CONFIGURED_LIMIT, site);
+    } else if (is(right, Origin.COUNTER) && isSetting(left)) {
+      return compare(operator, CONFIGURED_LIMIT, right, site);
+    } else if (is(left, Origin.COUNTER) && isSetting(right)) {
+      return compare(operator, left, CONFIGURED_LIMIT, site);
+    } else if (left instanceof Data answer && answer.is(Data.ANSWER) && !(right instanceof Data)) {
+      return ofAnswer(operator, answer, right);
+    } else if (right instanceof Data && !(left instanceof Data) && operator.equals("==")) {
+      return compare(operator, right, left, site);
+    } else if (left instanceof Data a
+        && right instanceof Data b
+        && a.symbol() == b.symbol()
+        && a.records() != 0) {
+      // Records have distinct ids, and the versions of later ones are higher.
+      return ordered(operator, Integer.compare(a.records(), b.records()));
+    } else if (left instanceof Data flag && (right.equals(Val.TRUE) || right.equals(Val.FALSE))) {
+      return right.equals(Val.TRUE) ? flag : flag.not();
+    } else if (left instanceof Data || right instanceof Data) {
+      Data result = Data.of(operator, left, right);
+      return left instanceof Offset || right instanceof Offset ? result.with(Data.OPAQUE) : result;
+    } else if (operator.equals("==")
+        && !(left instanceof Val.Rec && right instanceof Val.Literal && !right.equals(Val.NULL))) {
+      return Val.of(
+          left instanceof Val.Partition partition && right instanceof Num number
+              ? partition.number() == number.value()
+              : left.equals(right));
+    }
+    return Data.of(operator, left, right);
+  }
+
+  /** A few records stand for any number, so that they may or may not reach a limit above one. */
+  private static boolean isLimit(Val size, Val limit) {
+    return is(size, Origin.SIZE)
+        && (limit instanceof Data || (is(limit, Origin.CONSTANT) && number(limit) > 1));
+  }
+
+  private static boolean isSetting(Val value) {
+    return value instanceof Data data && data.records() == 0 && data.traits() == 0;
+  }
+
+  private static Val ofAnswer(String operator, Data answer, Val other) {
+    if (other.equals(Val.NULL)) {
+      return answer.is(Data.SCALAR) ? Val.FALSE : answer.not();
+    } else if (other.equals(Val.TRUE) || other.equals(Val.FALSE)) {
+      return other.equals(Val.TRUE) ? answer : answer.not();
+    } else if (other instanceof Num number) {
+      Val ifNo = ordered(operator, Long.compare(0, number.value()));
+      if (!ifNo.equals(ordered(operator, Long.compare(1, number.value())))) {
+        return ifNo.equals(Val.TRUE) ? answer.not() : answer;
+      }
+    }
+    return Data.of(operator, answer, other);
+  }
+
+  private static Val ordered(String operator, int order) {
+    return Val.of(
+        switch (operator) {
+          case "<" -> order < 0;
+          case "<=" -> order <= 0;
+          case ">" -> order > 0;
+          case ">=" -> order >= 0;
+          default -> order == 0;
+        });
+  }
+}

@@ -1,0 +1,23 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Val;
+import java.util.List;
+
+/** The answer to an HTTP request whose status the caller has to look at. */
+record Response(boolean successful, Data body) implements Val {
+  Val answer(String method) {
+    return switch (method) {
+      case "statusCode", "code", "getCode", "getStatusCode", "getStatus" ->
+          Num.constant(successful ? 200 : 503);
+      case "isSuccessful" -> Val.of(successful);
+      case "getStatusLine" -> this;
+      default -> successful ? body : body.with(Data.OPAQUE);
+    };
+  }
+
+  @Override
+  public Iterable<Val> parts() {
+    return List.of(body);
+  }
+}

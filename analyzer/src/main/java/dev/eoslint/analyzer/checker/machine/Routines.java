@@ -1,0 +1,121 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.eoslint.analyzer.checker.program.Exceptions;
+import dev.eoslint.analyzer.checker.program.Op;
+import dev.eoslint.analyzer.checker.program.Routine;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Val;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Calls methods, constructors and lambdas of the program. */
+final class Routines {
+  /** The value of a parameter of a method reference that the caller does not pass. */
+  static final Val ABSENT = Data.named("absent argument");
+
+  private static final int DEEPEST = 60;
+
+  private final Machine machine;
+  private final Proxies proxies;
+  private int depth;
+
+  Routines(Machine machine) {
+    this.machine = machine;
+    this.proxies = new Proxies(machine);
+  }
+
+  Proxies proxies() {
+    return proxies;
+  }
+
+  Val invoke(Op.Invoke invoke, Val receiver, List<Val> arguments) {
+    if (receiver instanceof Closure closure) {
+      return call(closure, arguments);
+    }
+    return enter(target(invoke, receiver), receiver, arguments);
+  }
+
+  private Routine target(Op.Invoke invoke, Val receiver) {
+    List<Routine> targets = invoke.targets();
+    if (receiver instanceof Instance object) {
+      for (String type : object.types) {
+        for (Routine target : targets) {
+          if (target.owner().equals(type)) {
+            return target;
+          }
+        }
+      }
+    }
+    for (Routine target : targets.subList(0, targets.size() - 1)) {
+      if (machine.decisions.decide(Data.named(target.owner()), invoke.site(), target.isActive())) {
+        return target;
+      }
+    }
+    return targets.get(targets.size() - 1);
+  }
+
+  Val create(Op.New creation, List<Val> arguments, Activation at) {
+    List<String> names = creation.types().stream().map(Exceptions::nameOf).toList();
+    if (names.stream()
+        .anyMatch(name -> name.endsWith("Exception") || name.equals(Exceptions.ANY))) {
+      List<String> types = new ArrayList<>(names);
+      names.stream()
+          .filter(name -> name.endsWith("Exception"))
+          .reduce((own, inherited) -> inherited)
+          .ifPresent(root -> types.addAll(Exceptions.lineage(root)));
+      return new Failure(types, Calls.causeAmong(arguments));
+    }
+    Instance object =
+        new Instance(
+            creation.types(),
+            at.self,
+            creation.captures() ? new HashMap<>(at.variables) : Map.of());
+    enter(creation.constructor(), object, arguments);
+    return object;
+  }
+
+  Val call(Closure closure, List<Val> arguments) {
+    return run(closure.routine(), closure.self(), closure.variables(), arguments);
+  }
+
+  /** Calls a method through its proxies. */
+  @CanIgnoreReturnValue
+  Val enter(Routine routine, Val self, List<Val> arguments) {
+    Map<String, Val> captured = self instanceof Instance object ? object.captured : Map.of();
+    return routine.advice().isEmpty()
+        ? run(routine, self, captured, arguments)
+        : proxies.around(
+            routine.advice(), self, arguments, () -> run(routine, self, captured, arguments));
+  }
+
+  private Val run(Routine routine, Val self, Map<String, Val> captured, List<Val> arguments) {
+    if (depth >= DEEPEST) {
+      throw new Halt(Run.End.STUCK);
+    }
+    Activation at =
+        new Activation(
+            new HashMap<>(captured), self, routine.isActive() || routine.name().isEmpty());
+    for (int index = 0; index < routine.parameters().size(); index++) {
+      String name = routine.parameters().get(index);
+      at.variables.put(
+          name,
+          index < arguments.size()
+              ? arguments.get(index)
+              : routine.spreads() ? ABSENT : Data.named(name));
+    }
+    depth++;
+    try {
+      Val value = machine.evaluator.evaluate(routine.body(), at);
+      Val result = Op.RETURN.equals(at.exit) ? at.exitValue : value;
+      return at.perhapsReturned == null
+          ? result
+          : Evaluator.either(at.returnCondition, at.perhapsReturned, result);
+    } finally {
+      depth--;
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The history of one life of the process. */
+public final class Run {
+  final List<Event> events = new ArrayList<>();
+  final List<Snapshot> snapshots = new ArrayList<>();
+  final Map<Long, Choice> choices = new LinkedHashMap<>();
+  final Set<Fault> possible = new LinkedHashSet<>();
+  final Set<Fault> struck = new LinkedHashSet<>();
+  final Set<Step> reached = new LinkedHashSet<>();
+  final Map<Site, Doubt> doubts = new TreeMap<>();
+  final Set<Trait> traits = EnumSet.noneOf(Trait.class);
+  End end = End.RETURNED;
+  int passed;
+  long sleptMillis;
+  int work;
+
+  /** The durable state after the first {@code events} events, where a crash can strike. */
+  public record Snapshot(int events, Durable state) {}
+
+  /** How a life ends. */
+  public enum End {
+    /** No record is left. */
+    IDLE,
+    RETURNED,
+    THREW,
+    /** A loop makes no progress. */
+    STUCK,
+    OUT_OF_BUDGET
+  }
+
+  /** Why a run may not show what the code does. */
+  public enum Doubt {
+    UNKNOWN_OFFSETS,
+    UNKNOWN_SEEK,
+    UNKNOWN_CALL,
+    UNKNOWN_TIMING,
+    /** The producer rejects a call in its current state. */
+    OUT_OF_ORDER
+  }
+
+  /** What a run has shown of the program. */
+  public enum Trait {
+    POLLS,
+    ASSIGNS_ONE_PARTITION,
+    COMMITS_WITHOUT_BEGIN,
+    SEEKS_STORED_OFFSETS,
+    LISTENER_THREW
+  }
+
+  public List<Event> events() {
+    return events;
+  }
+
+  /** Returns the states in order; the last one is that at the end. */
+  public List<Snapshot> snapshots() {
+    return snapshots;
+  }
+
+  public Collection<Choice> choices() {
+    return choices.values();
+  }
+
+  /** Returns the faults that could have struck. */
+  public Set<Fault> possibleFaults() {
+    return possible;
+  }
+
+  public Set<Fault> struck() {
+    return struck;
+  }
+
+  public Set<Step> reached() {
+    return reached;
+  }
+
+  public Map<Site, Doubt> doubts() {
+    return doubts;
+  }
+
+  public boolean shows(Trait trait) {
+    return traits.contains(trait);
+  }
+
+  public End end() {
+    return end;
+  }
+
+  /** Returns the set of records that neither this life nor a later one will read again. */
+  public int passed() {
+    return passed;
+  }
+
+  public long sleptMillis() {
+    return sleptMillis;
+  }
+
+  /** Returns the number of nodes that it evaluated. */
+  public int work() {
+    return work;
+  }
+}

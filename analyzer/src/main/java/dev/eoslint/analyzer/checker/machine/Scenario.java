@@ -1,0 +1,39 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What one run is given.
+ *
+ * @param restart whether an earlier process has left {@code start}
+ * @param manualCommit whether database connections come without auto-commit, as from a pool
+ */
+public record Scenario(
+    Input input,
+    Route route,
+    List<Fault> faults,
+    Durable start,
+    boolean restart,
+    boolean manualCommit) {
+  public Scenario with(Fault fault) {
+    return new Scenario(
+        input,
+        route,
+        Stream.concat(faults.stream(), Stream.of(fault)).toList(),
+        start,
+        restart,
+        manualCommit);
+  }
+
+  public Scenario with(Route other) {
+    return new Scenario(input, other, faults, start, restart, manualCommit);
+  }
+
+  /** Returns the next life of the process. Only a malformed record is still there. */
+  public Scenario after(Durable left) {
+    List<Fault> lasting =
+        faults.stream().filter(fault -> fault.kind() == Fault.Kind.MALFORMED).toList();
+    return new Scenario(input, route, lasting, left, true, manualCommit);
+  }
+}

@@ -1,0 +1,137 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.Thrown;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Runs tasks and completes sends as late as the program allows, since that is when the most work is
+ * unfinished at a commit. Tasks of a pool end in the reverse order of their start.
+ */
+final class Scheduler {
+  private final Machine machine;
+  private final List<Pending> pending = new ArrayList<>();
+
+  private record Pending(Promise promise, Kind kind, Runnable completion) {}
+
+  private enum Kind {
+    SEND,
+    ORDERED_TASK,
+    TASK
+  }
+
+  Scheduler(Machine machine) {
+    this.machine = machine;
+  }
+
+  Promise spawn(Site site, boolean ordered, Supplier<Val> task) {
+    Promise promise = new Promise();
+    int records = machine.strand.records;
+    int handlers = machine.strand.handlers;
+    machine.log(Event.Kind.SPAWNED, site, records);
+    pending.add(
+        new Pending(
+            promise,
+            ordered ? Kind.ORDERED_TASK : Kind.TASK,
+            () -> onOtherThread(records, handlers, site, () -> complete(promise, site, task))));
+    return promise;
+  }
+
+  private void complete(Promise promise, Site site, Supplier<Val> task) {
+    Val result;
+    try {
+      result = task.get();
+    } catch (Thrown thrown) {
+      machine.log(Event.Kind.TASK_FAILED, site, machine.strand.records);
+      machine.strand.handlers++;
+      promise.fail(thrown.failure());
+      return;
+    }
+    promise.complete(result);
+  }
+
+  void addSend(Promise promise, Site site, int records, Runnable completion) {
+    pending.add(new Pending(promise, Kind.SEND, () -> onOtherThread(records, 0, site, completion)));
+  }
+
+  private void onOtherThread(int records, int handlers, Site start, Runnable code) {
+    Strand caller = machine.strand;
+    machine.strand = new Strand(start, records);
+    machine.strand.handlers = handlers;
+    try {
+      code.run();
+    } finally {
+      machine.strand = caller;
+    }
+  }
+
+  void await(Promise promise) {
+    for (int attempt = 0; attempt < Evaluator.MOST_ROUNDS && !promise.isDone(); attempt++) {
+      int before = pending.size();
+      runFor(promise);
+      if (pending.size() == before) {
+        break;
+      }
+    }
+    runUntil(promise::isDone);
+    if (promise.failure().isPresent()) {
+      machine.log(Event.Kind.NOTICED, machine.consumer.lastPoll(), machine.strand.records);
+    }
+  }
+
+  private void runFor(Promise promise) {
+    promise.needs().stream().filter(need -> !need.isDone()).toList().forEach(this::runFor);
+    for (Pending each : List.copyOf(pending)) {
+      if (each.promise().equals(promise)) {
+        if (each.kind() == Kind.ORDERED_TASK) {
+          runUntil(promise::isDone, Kind.ORDERED_TASK);
+        } else {
+          run(each);
+        }
+      }
+    }
+  }
+
+  void runUntil(BooleanSupplier done) {
+    while (!pending.isEmpty() && !done.getAsBoolean()) {
+      runUntil(done, Kind.ORDERED_TASK);
+      runUntil(done, Kind.TASK);
+      runUntil(done, Kind.SEND);
+    }
+  }
+
+  private void runUntil(BooleanSupplier done, Kind kind) {
+    while (!done.getAsBoolean()) {
+      Optional<Pending> next =
+          pending.stream()
+              .filter(each -> each.kind() == kind)
+              .reduce((earlier, later) -> kind == Kind.TASK ? later : earlier);
+      if (next.isEmpty()) {
+        return;
+      }
+      run(next.get());
+    }
+  }
+
+  private void run(Pending next) {
+    machine.spend();
+    if (pending.remove(next)) {
+      next.completion().run();
+    }
+  }
+
+  void completeSends() {
+    runUntil(() -> false, Kind.SEND);
+  }
+
+  void completeTasks() {
+    runUntil(() -> false, Kind.ORDERED_TASK);
+    runUntil(() -> false, Kind.TASK);
+  }
+}

@@ -1,0 +1,213 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.library.LibraryCall;
+import dev.eoslint.analyzer.checker.library.Values;
+import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.Exceptions;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.Thrown;
+import dev.eoslint.analyzer.checker.value.Val;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Producers and their transactions.
+ *
+ * <p>Source: {@code KafkaProducer} and its {@code TransactionManager}.
+ */
+final class Sends {
+  private static final String FENCED = "ProducerFencedException";
+  private static final String TIMEOUT = "TimeoutException";
+
+  private final Machine machine;
+  private @Nullable Transaction open;
+  private boolean fenced;
+
+  /** Whether a commit has timed out, after which the producer only accepts another commit. */
+  private boolean committing;
+
+  Sends(Machine machine) {
+    this.machine = machine;
+  }
+
+  Val send(Step.Send send, Step step, int records, LibraryCall call) {
+    boolean inHandler = machine.strand.handlers > 0;
+    if (send.completion() == Step.Completion.MANAGED) {
+      machine.done(step, records, inHandler);
+      return call.derived();
+    }
+    Transaction transaction = transactionOf(send, step);
+    // A serializer throws what it likes, and its failure does not mark the transaction.
+    machine.mayThrow(
+        Fault.Kind.THROWS,
+        step,
+        records,
+        transaction == null
+            ? List.of(Exceptions.KAFKA)
+            : List.of(Exceptions.KAFKA, Exceptions.UNCHECKED));
+    boolean fails = machine.strikes(new Fault(Fault.Kind.FAILS_LATER, step, records, TIMEOUT));
+    boolean written =
+        !fails
+            && transaction == null
+            && machine.strikes(new Fault(Fault.Kind.THROWS_AFTER_EFFECT, step, records, TIMEOUT));
+    if (transaction == null) {
+      machine.log(
+          new Event(Event.Kind.STARTED, step.site(), records, step, Event.Detail.NONE, null));
+    } else if (!fails) {
+      transaction.add(step, records, machine);
+    }
+    Promise promise = new Promise();
+    machine.scheduler.addSend(
+        promise,
+        step.site(),
+        records,
+        () -> {
+          if (!fails && transaction == null) {
+            machine.done(step, records, inHandler);
+          }
+          if (fails || written) {
+            machine.log(
+                new Event(
+                    Event.Kind.FAILED,
+                    step.site(),
+                    records,
+                    step,
+                    fails ? Event.Detail.QUIETLY : Event.Detail.AFTER_EFFECT,
+                    null));
+            machine.strand.handlers++;
+            if (transaction != null) {
+              transaction.doomed = true;
+            }
+          }
+          complete(promise, fails || written ? Failure.of(TIMEOUT) : Val.NULL, call);
+        });
+    return switch (send.completion()) {
+      case BLOCKING -> Values.await(promise, machine.host);
+      case FUTURE -> promise;
+      default -> Val.TRUE;
+    };
+  }
+
+  /** The producer runs the callback first, and only logs what that throws. */
+  private void complete(Promise promise, Val outcome, LibraryCall call) {
+    Val result = Data.named("metadata");
+    Val callback = call.argument(1);
+    if (call.arguments().size() == 2
+        && !callback.equals(Val.NULL)
+        && (machine.host.isFunction(callback) || call.type().endsWith("Producer"))) {
+      if (callback instanceof Data && call.op().callbacks().isEmpty()) {
+        machine.doubt(call.op().site(), Run.Doubt.UNKNOWN_CALL);
+      }
+      try {
+        machine.host.apply(callback, List.of(result, outcome), call.op());
+      } catch (Thrown logged) {
+        machine.spend();
+      }
+    }
+    if (outcome instanceof Failure failure) {
+      promise.fail(failure);
+    } else {
+      promise.complete(result);
+    }
+  }
+
+  private @Nullable Transaction transactionOf(Step.Send send, Step step) {
+    if (send.binding() == Step.Binding.PRODUCER) {
+      requireOpen(step);
+      return open;
+    } else if (send.binding() == Step.Binding.NONE) {
+      return null;
+    }
+    Strand strand = machine.strand;
+    return strand
+        .innermost(Advice.Resource.KAFKA, "")
+        .or(() -> strand.innermost(Advice.Resource.DATABASE, "").map(this::synchronizedWith))
+        .orElse(null);
+  }
+
+  /** A template's own transaction commits after that of the database. */
+  private Transaction synchronizedWith(Transaction database) {
+    Transaction own = new Transaction(Advice.Resource.KAFKA, "", database.begin);
+    database.afterCommit.add(() -> machine.routines.proxies().end(own, database.begin));
+    machine.strand.transactions.add(own);
+    return own;
+  }
+
+  private Transaction requireOpen(Step step) {
+    if (fenced) {
+      throw new Thrown(Failure.of(FENCED));
+    } else if (open == null || committing) {
+      throw outOfOrder(step);
+    } else if (open.doomed && step.action() != Step.Client.ABORT) {
+      machine.log(Event.Kind.NOTICED, step.site(), machine.strand.records);
+      throw new Thrown(Failure.of(Exceptions.KAFKA));
+    }
+    return open;
+  }
+
+  private Thrown outOfOrder(Step step) {
+    if (machine.run.struck.isEmpty()) {
+      machine.doubt(step.site(), Run.Doubt.OUT_OF_ORDER);
+    }
+    return new Thrown(Failure.of("IllegalStateException"));
+  }
+
+  void call(Step.Client call, Step step) {
+    switch (call) {
+      case INIT_TRANSACTIONS -> {
+        if (open != null) {
+          open.rollBack(step.site(), machine);
+        }
+        open = null;
+        fenced = false;
+        committing = false;
+      }
+      case BEGIN -> {
+        if (fenced || committing || open != null) {
+          throw fenced ? new Thrown(Failure.of(FENCED)) : outOfOrder(step);
+        }
+        open = new Transaction(Advice.Resource.KAFKA, "", step.site());
+      }
+      case COMMIT_TRANSACTION -> commit(step);
+      case ABORT -> {
+        requireOpen(step).rollBack(step.site(), machine);
+        open = null;
+      }
+      default -> machine.scheduler.completeSends();
+    }
+  }
+
+  /** Returns the transaction that takes the offsets of {@code step}. */
+  Transaction forOffsets(Step step) {
+    Transaction transaction =
+        machine.strand.innermost(Advice.Resource.KAFKA, "").orElseGet(() -> requireOpen(step));
+    machine.mayThrow(
+        Fault.Kind.THROWS, step, machine.strand.records, List.of("CommitFailedException"));
+    return transaction;
+  }
+
+  private void commit(Step step) {
+    if (committing) {
+      committing = false;
+      return;
+    }
+    machine.scheduler.completeSends();
+    Transaction transaction = requireOpen(step);
+    int records = machine.strand.records;
+    try {
+      machine.mayThrow(Fault.Kind.THROWS, step, records, List.of(Exceptions.KAFKA, FENCED));
+    } catch (Thrown thrown) {
+      transaction.doomed = true;
+      fenced = thrown.failure().is(FENCED);
+      throw thrown;
+    }
+    transaction.commit(step.site(), machine);
+    open = null;
+    committing = true;
+    machine.mayThrow(Fault.Kind.THROWS_AFTER_EFFECT, step, records, List.of(TIMEOUT));
+    committing = false;
+  }
+}

@@ -1,0 +1,324 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.library.LibraryCall;
+import dev.eoslint.analyzer.checker.machine.Durable.Key;
+import dev.eoslint.analyzer.checker.machine.Durable.Row;
+import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.Exceptions;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.checker.program.Step.Change;
+import dev.eoslint.analyzer.checker.value.Aggregate;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Thrown;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.checker.value.Val.Rec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Systems outside Kafka: the calls to them, and what checks find of earlier writes. */
+final class Stores {
+  private final Machine machine;
+
+  /** The store from which each result was loaded, by its symbol. */
+  private final Map<Long, String> loaded = new HashMap<>();
+
+  /** The columns of the loaded entities, as the code has set them. */
+  private final Map<Key, Map<String, Val>> entities = new HashMap<>();
+
+  private Val requestKey = Val.NULL;
+  private boolean readOffsets;
+
+  Stores(Machine machine) {
+    this.machine = machine;
+  }
+
+  void keyNextRequest(Val key) {
+    requestKey = key;
+  }
+
+  boolean hasReadOffsets() {
+    return readOffsets;
+  }
+
+  Val access(Step.Access access, Step step, LibraryCall call) {
+    Optional<Jdbc.Statement> statement = machine.jdbc.statementOf(call);
+    Optional<Transaction> transaction =
+        statement
+            .map(known -> known.connection.transaction)
+            .or(
+                () ->
+                    access.relational()
+                        ? machine.strand.innermost(Advice.Resource.DATABASE, access.database())
+                        : Optional.empty());
+    List<List<Val>> rows = operands(statement, call);
+    Data all = Data.of(step.site().toString(), rows.stream().flatMap(List::stream).toList());
+    int records =
+        rows.size() > 1 || call.method().endsWith("Batch") ? all.records() : machine.recordsOf(all);
+    machine.mayThrow(Fault.Kind.THROWS, step, records, access.failures());
+    if (access.returnsStatus()
+        && machine.strikes(new Fault(Fault.Kind.ERROR_STATUS, step, records, ""))) {
+      machine.log(
+          new Event(Event.Kind.FAILED, step.site(), records, step, Event.Detail.QUIETLY, null));
+      return new Response(false, all);
+    }
+    Data operands = all.withRecords(records);
+    Val result =
+        access.check() == null
+            ? operands
+            : check(access.check(), step, operands, rows, seenBy(transaction));
+    if (step.isWork()) {
+      write(access, step, operands, rows, transaction);
+      if (transaction.isEmpty() && !access.failures().isEmpty()) {
+        machine.mayThrow(
+            Fault.Kind.THROWS_AFTER_EFFECT, step, records, access.failures().subList(0, 1));
+      }
+    }
+    return access.returnsStatus() ? new Response(true, operands) : result;
+  }
+
+  /** Returns the operands of each row that the call is for. */
+  private List<List<Val>> operands(Optional<Jdbc.Statement> statement, LibraryCall call) {
+    if (statement.isPresent() && call.method().endsWith("Batch")) {
+      List<List<Val>> batch = List.copyOf(statement.get().batch);
+      statement.get().batch.clear();
+      return batch;
+    }
+    List<Val> operands = new ArrayList<>();
+    for (Val argument : call.arguments()) {
+      if (argument instanceof Closure setter) {
+        // A function that fills a statement shows the data of the call only by what it captures.
+        setter.variables().entrySet().stream()
+            .sorted(Map.Entry.comparingByKey())
+            .map(Map.Entry::getValue)
+            .forEach(operands::add);
+      } else {
+        operands.add(argument);
+      }
+    }
+    if (statement.isPresent()) {
+      operands.addAll(statement.get().parameters.values());
+    } else if (call.receiver() != null) {
+      operands.add(call.receiver());
+    }
+    return List.of(operands);
+  }
+
+  private Durable seenBy(Optional<Transaction> transaction) {
+    return transaction.map(open -> open.over(machine.durable)).orElse(machine.durable);
+  }
+
+  private static <T> Optional<T> among(List<Val> operands, Class<T> form) {
+    return operands.stream()
+        .flatMap(
+            each -> each instanceof Aggregate array ? array.elements().stream() : Stream.of(each))
+        .filter(form::isInstance)
+        .map(form::cast)
+        .findFirst();
+  }
+
+  private Val check(Step.Check check, Step step, Data key, List<List<Val>> rows, Durable state) {
+    Data answer =
+        new Data(
+            key.records(),
+            key.fields() & ~Data.WHOLE,
+            Data.ANSWER | (check.scalar() || check.claims() ? Data.SCALAR : 0),
+            step.site().toString().hashCode());
+    Optional<Val.Partition> partition =
+        rows.stream().findFirst().flatMap(row -> among(row, Val.Partition.class));
+    if (key.records() == 0 && partition.isPresent()) {
+      readOffsets = true;
+      int stored = state.stored().get(partition.get().number());
+      return stored < 0 ? answer.with(Data.NO) : new Val.Offset(stored);
+    }
+    loaded.put(answer.symbol(), check.store());
+    Optional<Row> row = find(check.store(), key, step, state);
+    if (Integer.bitCount(key.records()) == 1) {
+      entities.put(
+          keyOf(check.store(), key), new HashMap<>(row.map(Row::columns).orElseGet(Map::of)));
+    }
+    boolean gone = row.filter(found -> found.change() == Change.DELETE).isPresent();
+    if (check.claims()) {
+      return answer.with(
+          row.isEmpty()
+                  || (gone
+                      && step.action() instanceof Step.Access own
+                      && own.write() != null
+                      && own.write().change() != Change.DELETE)
+              ? Data.YES
+              : Data.NO);
+    } else if (row.isEmpty()) {
+      return answer;
+    } else if (gone) {
+      return answer.with(Data.NO);
+    } else if (check.byState()
+        || row.get().change() == Change.UPDATE
+        || Integer.bitCount(key.records()) > 1) {
+      return check.guards() || check.byState() ? answer.with(Data.CHANGED) : answer;
+    }
+    return answer.with(Data.YES | (check.guards() && !check.column().isEmpty() ? Data.CHANGED : 0));
+  }
+
+  /** A key that is only an offset is the same for records of different partitions. */
+  private Optional<Row> find(String store, Data key, Step step, Durable state) {
+    List<Rec> own = machine.scenario.input().among(key.records());
+    for (Rec other : machine.scenario.input().records()) {
+      boolean same = own.contains(other);
+      Row row = state.rows().get(new Key(store, other.index()));
+      if (row != null
+          && (same
+              || (key.fields() == Data.OFFSET
+                  && own.size() == 1
+                  && own.get(0).offset() == other.offset()))
+          && matches(key, row)) {
+        machine.log(
+            new Event(
+                Event.Kind.FOUND,
+                step.site(),
+                key.records(),
+                step,
+                same ? Event.Detail.NONE : Event.Detail.BY_OTHER_RECORD,
+                row.write()));
+        return Optional.of(row);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Only two single parts of the record are certain to be different keys. */
+  private static boolean matches(Data key, Row row) {
+    return Long.bitCount(key.fields()) != 1
+        || Long.bitCount(row.fields()) != 1
+        || ((key.fields() | row.fields()) & Data.WHOLE) != 0
+        || key.fields() == row.fields();
+  }
+
+  private static Key keyOf(String store, Data data) {
+    return new Key(store, Integer.numberOfTrailingZeros(data.records()));
+  }
+
+  private void write(
+      Step.Access access,
+      Step step,
+      Data operands,
+      List<List<Val>> rows,
+      Optional<Transaction> transaction) {
+    List<UnaryOperator<Durable>> changes = new ArrayList<>();
+    Step.Write write = access.write();
+    for (Rec record : machine.scenario.input().among(operands.records())) {
+      if (write != null) {
+        changes.add(rowOf(write, step, record, operands, rows, seenBy(transaction)));
+      }
+    }
+    for (List<Val> row : rows) {
+      among(row, Val.Partition.class)
+          .ifPresent(
+              partition ->
+                  among(row, Val.Offset.class)
+                      .ifPresent(
+                          offset ->
+                              changes.add(
+                                  state -> state.storing(partition.number(), offset.value()))));
+    }
+    if (access.repetition() == Step.Repetition.KEYED
+        && (operands.fields() & Data.ELEMENT) != 0
+        && !requestKey.equals(Val.NULL)
+        && (Data.of("", requestKey).fields() & Data.ELEMENT) == 0
+        && Data.of("", requestKey).records() != 0) {
+      machine.log(
+          new Event(
+              Event.Kind.KEY_SHARED,
+              step.site(),
+              operands.records(),
+              step,
+              Event.Detail.NONE,
+              null));
+    }
+    requestKey = Val.NULL;
+    if (transaction.isPresent()) {
+      changes.forEach(transaction.get()::add);
+      transaction.get().add(step, operands.records(), machine);
+    } else {
+      changes.forEach(change -> machine.durable = change.apply(machine.durable));
+      machine.done(step, operands.records(), machine.strand.handlers > 0);
+    }
+  }
+
+  private UnaryOperator<Durable> rowOf(
+      Step.Write write, Step step, Rec record, Data operands, List<List<Val>> rows, Durable state) {
+    Key key = new Key(write.store(), record.index());
+    Row before = state.rows().get(key);
+    if (write.change() == Change.INSERT_UNIQUE
+        && find(write.store(), operands.withRecords(1 << record.index()), step, state)
+            .filter(row -> row.change() != Change.DELETE)
+            .isPresent()) {
+      throw new Thrown(duplicateKey(step));
+    }
+    Map<String, Val> columns = new HashMap<>(entities.getOrDefault(key, Map.of()));
+    rows.stream()
+        .findFirst()
+        .flatMap(row -> among(row, Instance.class))
+        .ifPresent(
+            entity -> entity.fields.forEach((slot, value) -> columns.put(slot.name(), value)));
+    columns
+        .values()
+        .removeIf(
+            value ->
+                !(value instanceof Data
+                    || value instanceof Val.Literal
+                    || value instanceof Val.Num
+                    || value instanceof Val.Offset));
+    boolean kept =
+        before != null && before.change() != Change.DELETE && write.change() == Change.UPDATE;
+    Row row =
+        new Row(
+            kept ? before.change() : write.change(),
+            operands.fields() | (before == null ? 0 : before.fields()),
+            columns,
+            step.site());
+    return durable -> durable.writing(key, row);
+  }
+
+  /** Each library has its own class for it, and a handler names that of the library it calls. */
+  private static Failure duplicateKey(Step step) {
+    List<String> types =
+        new ArrayList<>(
+            List.of(
+                "MongoWriteException",
+                "ConditionalCheckFailedException",
+                "DocumentExistsException",
+                "IntegrityConstraintViolationException",
+                "R2dbcDataIntegrityViolationException"));
+    boolean jdbc =
+        step.action() instanceof Step.Access access && access.failures().contains("SQLException");
+    (jdbc
+            ? Stream.of("SQLIntegrityConstraintViolationException")
+            : Stream.of(
+                "DuplicateKeyException", "EntityExistsException", "ConstraintViolationException"))
+        .forEach(type -> types.addAll(Exceptions.lineage(type)));
+    return new Failure(types, Val.NULL);
+  }
+
+  boolean isLoaded(Data entity) {
+    return Integer.bitCount(entity.records()) == 1 && loaded.containsKey(entity.symbol());
+  }
+
+  Val column(Data entity, String name) {
+    Val set = columnsOf(entity).get(name);
+    return set == null ? Data.of(name, entity) : set;
+  }
+
+  void setColumn(Data entity, String name, Val value) {
+    columnsOf(entity).put(name, value);
+  }
+
+  private Map<String, Val> columnsOf(Data entity) {
+    return entities.computeIfAbsent(
+        keyOf(loaded.getOrDefault(entity.symbol(), ""), entity), key -> new HashMap<>());
+  }
+}

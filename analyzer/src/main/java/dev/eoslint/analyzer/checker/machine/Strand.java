@@ -1,0 +1,39 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What belongs to the thread that runs: a task starts with one of its own. */
+final class Strand {
+  /** The call that started it; {@code null} for the thread that polls. */
+  final @Nullable Site start;
+
+  /** The set of records that the code is processing. */
+  int records;
+
+  /** How many handlers, and finally blocks of a failure, it is in. */
+  int handlers;
+
+  /** The open transactions of frameworks, innermost last. */
+  List<Transaction> transactions = new ArrayList<>();
+
+  Strand(@Nullable Site start, int records) {
+    this.start = start;
+    this.records = records;
+  }
+
+  Optional<Transaction> innermost(Advice.Resource resource, String manager) {
+    for (int index = transactions.size() - 1; index >= 0; index--) {
+      Transaction open = transactions.get(index);
+      if (open.resource == resource
+          && (open.manager.equals(manager) || open.manager.isEmpty() || manager.isEmpty())) {
+        return Optional.of(open);
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,94 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** The changes that become durable together, or not at all. */
+final class Transaction {
+  final Advice.Resource resource;
+  final String manager;
+  final Site begin;
+  final List<Runnable> afterCommit = new ArrayList<>();
+
+  /** Whether it can no longer commit. */
+  boolean doomed;
+
+  /** Whether its own code has asked for the rollback, so that no exception tells of it. */
+  boolean cancelled;
+
+  private final List<Event> work = new ArrayList<>();
+  private final List<UnaryOperator<Durable>> changes = new ArrayList<>();
+  private final Map<Integer, Integer> offsets = new TreeMap<>();
+  private Site offsetsSent;
+
+  Transaction(Advice.Resource resource, String manager, Site begin) {
+    this.resource = resource;
+    this.manager = manager;
+    this.begin = begin;
+    this.offsetsSent = begin;
+  }
+
+  void add(Step step, int records, Machine machine) {
+    Event.Detail where =
+        resource == Advice.Resource.KAFKA
+            ? Event.Detail.IN_KAFKA_TRANSACTION
+            : Event.Detail.IN_DATABASE_TRANSACTION;
+    machine.log(new Event(Event.Kind.STARTED, step.site(), records, step, where, begin));
+    work.add(
+        new Event(
+            Event.Kind.DONE,
+            step.site(),
+            records,
+            step,
+            machine.strand.handlers > 0 ? Event.Detail.IN_HANDLER : where,
+            null));
+  }
+
+  void add(UnaryOperator<Durable> change) {
+    changes.add(change);
+  }
+
+  void addOffset(int partition, int offset, Site call) {
+    offsets.put(partition, offset);
+    offsetsSent = call;
+  }
+
+  /** Returns {@code state} as this transaction sees it. */
+  Durable over(Durable state) {
+    Durable seen = state;
+    for (UnaryOperator<Durable> change : changes) {
+      seen = change.apply(seen);
+    }
+    return seen;
+  }
+
+  void commit(Site site, Machine machine) {
+    work.forEach(
+        done ->
+            machine.log(
+                new Event(
+                    done.kind(), done.site(), done.records(), done.step(), done.detail(), site)));
+    machine.durable = over(machine.durable);
+    offsets.forEach(
+        (partition, offset) ->
+            machine.consumer.moveCommitted(
+                partition, offset, offsetsSent, Event.Detail.IN_KAFKA_TRANSACTION));
+    machine.snapshot();
+    List.copyOf(afterCommit).forEach(Runnable::run);
+  }
+
+  void rollBack(Site site, Machine machine) {
+    int records = work.stream().mapToInt(Event::records).reduce(0, (a, b) -> a | b);
+    Event.Detail where =
+        resource == Advice.Resource.KAFKA
+            ? Event.Detail.IN_KAFKA_TRANSACTION
+            : Event.Detail.IN_DATABASE_TRANSACTION;
+    machine.log(new Event(Event.Kind.ABORTED, site, records, null, where, begin));
+  }
+}

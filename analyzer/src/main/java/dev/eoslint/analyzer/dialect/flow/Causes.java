@@ -1,0 +1,56 @@
+package dev.eoslint.analyzer.dialect.flow;
+
+import dev.eoslint.analyzer.checker.Violation;
+import dev.eoslint.analyzer.checker.program.Step;
+
+/** The sentence with which a verdict names the cause of a violation. */
+final class Causes {
+  private Causes() {}
+
+  static String describe(Violation violation) {
+    return switch (violation.cause()) {
+      case EARLY_COMMIT -> "The offset is committed before the work of its record is permanent.";
+      case COMMIT_IN_DATABASE_TRANSACTION ->
+          "The offset is committed while the database transaction is still open.";
+      case COMMIT_AFTER_FAILURE ->
+          "The offset of a record is committed even if its processing fails.";
+      case UNPROCESSED -> "The commit goes past records that were not processed.";
+      case UNCONFIRMED_SEND -> "Nothing waits for the send and acts on its failure.";
+      case HAND_OFF -> "The work runs on another thread, and its offset can be committed first.";
+      case OUT_OF_ORDER ->
+          "A later record is acknowledged past one whose work has failed or is not done.";
+      case BUFFERED -> "Records wait in a buffer in memory while their offsets are committed.";
+      case SWALLOWED, NOT_RECOVERED, RETRIES_EXHAUSTED ->
+          "A failure is caught and the record is not kept, so it is skipped.";
+      case SWALLOWED_IN_TRANSACTION ->
+          "A failure is swallowed and the transaction still commits, so the record is skipped.";
+      case DROPPED -> "The error handler only logs a failed record.";
+      case HANDLED_IN_TRANSACTION ->
+          "The error handler ends the failure, so the transaction commits what a failed attempt has sent.";
+      case IGNORED_STATUS -> "An HTTP error status throws nothing, so the record counts as done.";
+      case NOT_REWOUND ->
+          "After an abort, the loop polls on without seeking back to all aborted records.";
+      case MARKED_EARLY ->
+          "The mark and the work are not one atomic step, so the check skips a %s that never took effect."
+              .formatted(violation.step().action() instanceof Step.Send ? "send" : "call");
+      case SHARED_KEY ->
+          "Different work has the same key, so the later one is taken for a duplicate.";
+      case INVERTED_CHECK ->
+          "The check skips the first delivery of a record and lets only a repetition pass.";
+      case REDELIVERED ->
+          violation.step().action() instanceof Step.Send
+              ? "No transaction holds both this send and the offset, so a crash between them sends it again."
+              : "'%s' has no idempotency key, so a redelivery repeats it."
+                  .formatted(violation.step().name());
+      case MARKED_LATE ->
+          "The mark and '%s' are not one atomic step, so a failure between them repeats it."
+              .formatted(violation.step().name());
+      case RETRIED_IN_TRANSACTION ->
+          "A retry sends the record again inside the same transaction, and both copies commit.";
+      case OFFSET_LEFT_OUT ->
+          "The transaction commits output without the offset of its record, which is read again.";
+      case REPLAYED ->
+          "The consumer seeks back to records whose output is committed, so they are read again.";
+    };
+  }
+}

@@ -1,0 +1,283 @@
+package dev.eoslint.analyzer.dialect.flow;
+
+import dev.eoslint.analyzer.checker.Violation;
+import dev.eoslint.analyzer.checker.Violation.Cause;
+import dev.eoslint.analyzer.checker.program.Container;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.dialect.inject.Handlers;
+import dev.eoslint.analyzer.facts.Delivery;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.LoopFact;
+import dev.eoslint.analyzer.facts.Operation;
+import dev.eoslint.analyzer.facts.Wording;
+import dev.eoslint.analyzer.facts.Wording.Mistake;
+import dev.eoslint.analyzer.model.ConsumerLoop;
+import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
+import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.PollingFault;
+import dev.eoslint.analyzer.model.Site;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Turns the certain violations of a flow into the facts that rules report, one for each cause. */
+record Findings(FlowCode code, Search search, FactCollector facts) {
+  void report() {
+    Set<List<Object>> reported = new HashSet<>();
+    for (Search.Part part : search.parts()) {
+      part.violations()
+          .filter(this::isWorthReporting)
+          .filter(
+              each ->
+                  reported.add(
+                      List.of(
+                          each.cause(),
+                          each.cause() == Cause.MARKED_EARLY && isSend(each)
+                              ? each.step().site()
+                              : each.site())))
+          .forEach(each -> report(each, part));
+    }
+  }
+
+  private static boolean isSend(Violation violation) {
+    return violation.step().action() instanceof Step.Send;
+  }
+
+  private boolean isWorthReporting(Violation violation) {
+    Step.Action action = violation.step().action();
+    // The finding on an unconfirmed send already asks for its exception to reach the container.
+    boolean covered =
+        violation.cause() == Cause.SWALLOWED
+            && search
+                .violations()
+                .anyMatch(
+                    other ->
+                        other.step().equals(violation.step())
+                            && other.cause() == Cause.UNCONFIRMED_SEND);
+    return violation.doubt().isEmpty()
+        && !covered
+        && action != Step.Marker.OBSERVE
+        && !(action instanceof Step.Unseen unseen && !unseen.command())
+        && (violation.cause().loses() || isSend(violation));
+  }
+
+  private void report(Violation violation, Search.Part part) {
+    Optional<Delivery> delivery = code.journal().trace().delivery();
+    if (part.described().role() == Programs.Role.RECOVERER) {
+      proven(violation, ProvenHarm.Kind.NOT_RECOVERED);
+    } else if (code.onlyProduces()) {
+      ofProducer(violation);
+    } else if (!(part.isPipeline()
+        && (code.loop().isPresent()
+            ? ofLoop(violation, code.loop().get())
+            : delivery.filter(known -> ofListener(violation, known)).isPresent()))) {
+      ofAnyFlow(violation);
+    }
+  }
+
+  /** What a caller learns of a swallowed failure is not seen, so only silent sends are reported. */
+  private void ofProducer(Violation violation) {
+    if (violation.cause() == Cause.UNCONFIRMED_SEND) {
+      boolean reliedOn =
+          code.has(event -> event.is(Operation.Basic.DATABASE_WRITE))
+              || code.events(event -> Search.isAt(violation.step(), event))
+                  .flatMap(event -> event.frame().entered().stream().limit(1))
+                  .anyMatch(entry -> Handlers.threads(entry).isPresent());
+      proven(
+          violation, reliedOn ? ProvenHarm.Kind.UNCONFIRMED_SEND : ProvenHarm.Kind.UNOBSERVED_SEND);
+    } else if (violation.cause() == Cause.RETRIED_IN_TRANSACTION) {
+      proven(violation, ProvenHarm.Kind.RETRIED_IN_TRANSACTION);
+    }
+  }
+
+  private boolean ofLoop(Violation violation, PollLoop loop) {
+    Site site = violation.site();
+    Step step = violation.step();
+    LoopFact fact = facts.loops().loop(loop.consumer(), loop.poll().site());
+    boolean plain = !code.has(event -> event.calls("beginTransaction")) && !fact.keepsPositions();
+    boolean automatic = search.pipeline().orElseThrow().described().program().autoCommit();
+    Optional<Site> commit =
+        code.events(event -> event.calls("commitSync", "commitAsync")).map(Event::site).findFirst();
+    if (violation.cause() == Cause.NOT_REWOUND
+        && !code.has(event -> event.calls("seek", "seekToEnd"))) {
+      facts
+          .protocol()
+          .addPollingFault(
+              new PollingFault(
+                  PollingFault.Kind.POLLS_ON_AFTER_ABORT,
+                  site,
+                  violation.other(),
+                  loop.poll().frame().path()));
+    } else if (violation.cause() == Cause.EARLY_COMMIT && plain && commit.isPresent()) {
+      boolean between = search.violations().anyMatch(each -> !each.cause().loses());
+      fact.add(new ConsumerLoop.EarlyCommit(site, step.site(), between, step.path()));
+    } else if (violation.cause() == Cause.SWALLOWED && plain && (automatic || commit.isPresent())) {
+      fact.add(new ConsumerLoop.SkippedFailure(site, violation.other(), commit, step.path()));
+    } else if (violation.cause() == Cause.HAND_OFF && plain) {
+      fact.add(new ConsumerLoop.HandOver(site, step.site(), step.path()));
+      if (!automatic) {
+        facts
+            .protocol()
+            .addPollingFault(
+                new PollingFault(
+                    PollingFault.Kind.COMMITS_BEFORE_TASKS_END,
+                    violation.other(),
+                    site,
+                    step.path()));
+      }
+    } else if (violation.cause() == Cause.UNPROCESSED
+        && !code.isTransactional()
+        && code.journal().isDropped(violation.other())) {
+      facts
+          .protocol()
+          .addPollingFault(
+              new PollingFault(
+                  PollingFault.Kind.COMMITS_DISCARDED_RECORDS,
+                  site,
+                  violation.other(),
+                  step.path()));
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private boolean ofListener(Violation violation, Delivery delivery) {
+    Site site = violation.site();
+    Step step = violation.step();
+    Wording wording = delivery.wording();
+    boolean byContainer =
+        search.pipeline().flatMap(Search.Part::container).orElseThrow().commit()
+            == Container.Commit.BEFORE_CALL;
+    boolean acknowledges =
+        code.has(event -> event.is(Operation.Basic.ACKNOWLEDGE) && event.site().equals(site));
+    switch (violation.cause()) {
+      case SWALLOWED ->
+          swallowed(violation, Means.CATCH, false, wording.of(Mistake.SWALLOWED_FAILURE));
+      case SWALLOWED_IN_TRANSACTION ->
+          swallowed(
+              violation,
+              Means.CATCH,
+              sendsInTransaction(),
+              wording.of(
+                  sendsInTransaction()
+                      ? Mistake.SWALLOWED_FAILURE_IN_TRANSACTION
+                      : Mistake.SWALLOWED_FAILURE));
+      case COMMIT_AFTER_FAILURE -> {
+        if (!acknowledges) {
+          return false;
+        }
+        swallowed(violation, Means.ACKNOWLEDGMENT, false, wording.of(Mistake.ACKNOWLEDGED_FAILURE));
+      }
+      case EARLY_COMMIT -> {
+        if (acknowledges) {
+          facts.addHazard(
+              new DeliveryHazard.EarlyAcknowledgment(
+                  site,
+                  step.site(),
+                  Optional.empty(),
+                  wording.of(Mistake.ACKNOWLEDGED_BEFORE_WORK)));
+        }
+        return acknowledges || byContainer;
+      }
+      case COMMIT_IN_DATABASE_TRANSACTION ->
+          facts.addHazard(
+              new DeliveryHazard.EarlyAcknowledgment(
+                  site,
+                  step.site(),
+                  Optional.of(violation.other()),
+                  wording.of(Mistake.ACKNOWLEDGED_BEFORE_DATABASE_COMMIT)));
+      case HAND_OFF ->
+          facts.addHazard(
+              new DeliveryHazard.HandOff(site, step.site(), false, wording.of(Mistake.HANDED_OFF)));
+      case OUT_OF_ORDER ->
+          facts.addHazard(
+              new DeliveryHazard.HandOff(
+                  site, step.site(), true, wording.of(Mistake.ACKNOWLEDGED_OUT_OF_ORDER)));
+      case UNCONFIRMED_SEND ->
+          code.events(event -> event.isSend() && event.site().equals(site))
+              .flatMap(event -> event.step().stream())
+              .findFirst()
+              .ifPresent(
+                  send ->
+                      facts.addHazard(
+                          new DeliveryHazard.UnconfirmedSend(
+                              site,
+                              send.topic(),
+                              delivery.listener(),
+                              false,
+                              step.path(),
+                              ((Operation.Send) send.operation())
+                                  .template()
+                                  .map(template -> template.wording().of(Mistake.UNCONFIRMED_SEND))
+                                  .orElse(Explanation.NONE))));
+      case DROPPED, HANDLED_IN_TRANSACTION ->
+          delivery
+              .errorHandler()
+              .ifPresent(
+                  handler -> {
+                    boolean commitsOutput = violation.cause() == Cause.HANDLED_IN_TRANSACTION;
+                    Mistake mistake =
+                        !commitsOutput
+                            ? Mistake.DROPPED_RECORD
+                            : handler.means() == Means.RETRY_TOPIC
+                                ? Mistake.RETRY_TOPIC_IN_TRANSACTION
+                                : Mistake.HANDLED_FAILURE_IN_TRANSACTION;
+                    facts.addHazard(
+                        new DeliveryHazard.SwallowedFailure(
+                            handler.site(),
+                            handler.means(),
+                            step.site(),
+                            commitsOutput,
+                            wording.of(mistake)));
+                  });
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean sendsInTransaction() {
+    return code.isTransactional() && code.has(Event::isSend);
+  }
+
+  private void swallowed(
+      Violation violation, Means means, boolean commitsOutput, Explanation explanation) {
+    facts.addHazard(
+        new DeliveryHazard.SwallowedFailure(
+            violation.site(), means, violation.other(), commitsOutput, explanation));
+  }
+
+  private void ofAnyFlow(Violation violation) {
+    Optional<ProvenHarm.Kind> kind =
+        Arrays.stream(ProvenHarm.Kind.values())
+            .filter(each -> each.name().equals(violation.cause().name()))
+            .findFirst();
+    kind.ifPresent(
+        known ->
+            proven(
+                violation,
+                known == ProvenHarm.Kind.MARKED_EARLY && isSend(violation)
+                    ? ProvenHarm.Kind.SEND_SKIPPED
+                    : known));
+  }
+
+  private void proven(Violation violation, ProvenHarm.Kind kind) {
+    Step step = violation.step();
+    boolean atStep = kind == ProvenHarm.Kind.SEND_SKIPPED;
+    facts.addHazard(
+        new ProvenHarm(
+            atStep ? step.site() : violation.site(),
+            kind,
+            atStep ? violation.site() : violation.other(),
+            step.site(),
+            step.action() instanceof Step.Send send ? send.topic() : "",
+            step.path(),
+            violation.counterexample()));
+  }
+}

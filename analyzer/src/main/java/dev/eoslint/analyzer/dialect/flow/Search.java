@@ -1,0 +1,220 @@
+package dev.eoslint.analyzer.dialect.flow;
+
+import dev.eoslint.analyzer.checker.Checker;
+import dev.eoslint.analyzer.checker.Result;
+import dev.eoslint.analyzer.checker.Violation;
+import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.program.Container;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.engine.lowering.Lowering;
+import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.Grounds.Doubt;
+import dev.eoslint.analyzer.model.Grounds.Harm;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the checker has found in the programs of one flow, as grounds for its verdicts. */
+final class Search {
+  private final FlowCode code;
+  private final Hazards hazards;
+  private final List<Part> parts;
+  private final boolean fits;
+
+  /** A program and what its search has found. */
+  record Part(Programs.Described described, Result result) {
+    Optional<Container> container() {
+      return described.program().container();
+    }
+
+    boolean isPipeline() {
+      return described.role() == Programs.Role.PIPELINE;
+    }
+
+    /** Only the pipeline's own program knows when offsets are committed and records redelivered. */
+    Stream<Violation> violations() {
+      return result.violations().stream().filter(each -> isPipeline() || each.cause().loses());
+    }
+  }
+
+  private Search(FlowCode code, Hazards hazards, List<Programs.Described> programs, boolean fits) {
+    this.code = code;
+    this.hazards = hazards;
+    this.fits = fits;
+    this.parts =
+        programs.stream().map(each -> new Part(each, Checker.check(each.program()))).toList();
+  }
+
+  static Search of(FlowCode code, Hazards hazards) {
+    try {
+      return new Search(code, hazards, new Programs().of(code), true);
+    } catch (Lowering.TooLarge refused) {
+      return new Search(code, hazards, List.of(), false);
+    }
+  }
+
+  List<Part> parts() {
+    return parts;
+  }
+
+  Optional<Part> pipeline() {
+    return parts.stream().filter(Part::isPipeline).findFirst();
+  }
+
+  Stream<Violation> violations() {
+    return parts.stream().flatMap(Part::violations);
+  }
+
+  Stream<Violation> violationsOf(Event event) {
+    return violations().filter(each -> isAt(each.step(), event));
+  }
+
+  static boolean isAt(Step step, Event event) {
+    return event.isAt(step.site(), step.path());
+  }
+
+  boolean reaches(Event event) {
+    return parts.stream()
+        .flatMap(part -> part.result().reached().stream())
+        .anyMatch(step -> step.site().equals(event.site()));
+  }
+
+  /** Returns what bears on one send, effect or unseen call. */
+  Grounds of(Event event) {
+    Grounds found = Grounds.all(violationsOf(event).map(this::grounds)).and(hazards.ofStep(event));
+    return !event.frame().handlesException() && !reaches(event) && pipeline().isPresent()
+        ? found.and(
+            Grounds.open(
+                Doubt.LOSS,
+                event.site(),
+                "No run of the search reaches this call, so its place among the commits is not known.",
+                "Call it directly from the code that gets the record."))
+        : found;
+  }
+
+  /** Returns what bears on everything that the flow does. */
+  Grounds ofWhole() {
+    Stream<Grounds> ofSteps =
+        parts.stream()
+            .flatMap(
+                part ->
+                    part.violations()
+                        .filter(
+                            each ->
+                                each.cause().loses()
+                                    && (part.described().role() == Programs.Role.RECOVERER
+                                        || code.events(
+                                                event ->
+                                                    isAt(each.step(), event)
+                                                        && (event.isWork()
+                                                            || event.what()
+                                                                instanceof Event.Judged))
+                                            .findAny()
+                                            .isEmpty()))
+                        .map(this::grounds));
+    Stream<Grounds> doubts =
+        parts.stream()
+            .flatMap(part -> part.result().doubts().entrySet().stream())
+            .filter(each -> !code.onlyProduces() || each.getValue() != Run.Doubt.OUT_OF_ORDER)
+            .map(each -> ofDoubt(each.getKey(), each.getValue()));
+    Stream<Grounds> bounds =
+        Stream.of(fits && parts.stream().allMatch(part -> part.result().complete()))
+            .filter(complete -> !complete)
+            .map(
+                incomplete ->
+                    Grounds.open(
+                        Doubt.LOSS_AND_DUPLICATE,
+                        code.flow().entry(),
+                        "The search for failures did not get through this pipeline within its bounds.",
+                        "Move the processing of records into smaller methods."));
+    return Grounds.all(Stream.of(ofSteps, doubts, bounds).flatMap(each -> each));
+  }
+
+  private static Grounds ofDoubt(Site site, Run.Doubt doubt) {
+    return switch (doubt) {
+      case UNKNOWN_OFFSETS ->
+          Grounds.open(
+              Doubt.LOSS_AND_DUPLICATE,
+              site,
+              "The offsets are not seen to come from the polled records.",
+              "Use records.nextOffsets(), or the offset of each partition's last record plus one.");
+      case UNKNOWN_SEEK ->
+          Grounds.open(
+              Doubt.LOSS_AND_DUPLICATE,
+              site,
+              "The sources do not show where this seek goes.",
+              "Seek each assigned partition to its committed offset.");
+      case UNKNOWN_CALL ->
+          Grounds.open(
+              Doubt.LOSS,
+              site,
+              "The sources do not show what this call waits for or does with a failure.",
+              "Wait for the result of the work with get() or join().");
+      case UNKNOWN_TIMING ->
+          Grounds.open(
+              Doubt.LOSS,
+              site,
+              "This call gets a function with work, and the sources do not show when it runs.",
+              "Do the work on the thread that gets the record.");
+      case OUT_OF_ORDER ->
+          Grounds.open(
+              Doubt.LOSS_AND_DUPLICATE,
+              site,
+              "The producer is not in a state that allows this call, so it throws.",
+              "Begin, send and commit on one path.");
+    };
+  }
+
+  private Grounds grounds(Violation violation) {
+    Site site = violation.site();
+    if (violation.cause() == Violation.Cause.RETRIES_EXHAUSTED) {
+      return Grounds.assumed(
+          site,
+          "No failure outlasts %s, after which the record is skipped.".formatted(retriesAt(site)));
+    } else if (!violation.cause().loses() && !isHarmfulToRepeat(violation.step())) {
+      return Grounds.NONE;
+    }
+    boolean loses = violation.cause().loses();
+    String text = Causes.describe(violation);
+    return violation
+        .doubt()
+        .map(
+            condition ->
+                Grounds.open(
+                    loses ? Doubt.LOSS : Doubt.DUPLICATE,
+                    condition,
+                    "Depending on what happens here: " + text,
+                    "Make the order of work and commit the same on every path."))
+        .orElseGet(
+            () ->
+                Grounds.broken(
+                    loses && violation.cause() != Violation.Cause.HANDLED_IN_TRANSACTION
+                        ? Harm.LOSS
+                        : Harm.DUPLICATE,
+                    site,
+                    text,
+                    violation.counterexample()));
+  }
+
+  private boolean isHarmfulToRepeat(Step step) {
+    return (step.action() instanceof Step.Send && !code.onlyProduces())
+        || (step.action() instanceof Step.Access access
+            && access.repetition() == Step.Repetition.ADDS);
+  }
+
+  private String retriesAt(Site site) {
+    Result.Retries retries =
+        parts.stream()
+            .map(part -> part.result().retries().get(site))
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElseThrow();
+    return retries.attempts()
+        + " attempts"
+        + (retries.backOffMillis() == 0
+            ? ""
+            : " with " + retries.backOffMillis() + " ms of back-off in all");
+  }
+}

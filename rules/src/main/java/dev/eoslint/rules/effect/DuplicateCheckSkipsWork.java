@@ -1,0 +1,28 @@
+package dev.eoslint.rules.effect;
+
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm.Kind;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Rule;
+import dev.eoslint.analyzer.rule.RuleInfo;
+import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.ProvenHarms;
+import java.util.List;
+
+/** Reports a duplicate check or idempotency key that drops work which has never been done. */
+@RuleInfo(
+    name = "duplicate-check-skips-work",
+    title = "Duplicate check skips unfinished work",
+    since = "0.1.0",
+    severity = Severity.WARNING,
+    confidence = Confidence.MEDIUM,
+    showsFailure = true,
+    tags = {"consumer", "effects", "idempotency"})
+public final class DuplicateCheckSkipsWork implements Rule {
+  @Override
+  public List<Problem> judge(KafkaApplication application) {
+    return ProvenHarms.addedTo(
+        List.of(), application, Kind.MARKED_EARLY, Kind.SHARED_KEY, Kind.INVERTED_CHECK);
+  }
+}

@@ -1,0 +1,207 @@
+package dev.eoslint.rules.hazard;
+
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm.Kind;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.TelemetryNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Describes the losses and duplicates that a counterexample shows, in any framework. */
+public final class ProvenHarms {
+  private static final String NEVER_AGAIN =
+      "The record is never read again, so an outage loses every record that fails during it.";
+  private static final String KEEP =
+      "Let the exception propagate so that the record is retried, or send the record to a dead-letter topic and wait for that send.";
+  private static final String WAIT =
+      "Call get() or join() on the future of each send, and stop if it throws.";
+  private static final String FAILS = "the call that can fail";
+
+  private ProvenHarms() {}
+
+  /**
+   * Returns {@code known} and the harms of these kinds, except where {@code known} has a problem.
+   */
+  public static List<Problem> addedTo(
+      List<Problem> known, KafkaApplication application, Kind... kinds) {
+    List<Problem> all = new ArrayList<>(known);
+    application
+        .hazards(ProvenHarm.class)
+        .filter(harm -> Stream.of(kinds).anyMatch(harm.kind()::equals))
+        .filter(harm -> all.stream().noneMatch(problem -> covers(problem, harm)))
+        .forEachOrdered(
+            harm ->
+                all.add(
+                    problem(harm).withPath(harm.path()).withCounterexample(harm.counterexample())));
+    return all;
+  }
+
+  /** One finding covers the sends of a file. */
+  private static boolean covers(Problem problem, ProvenHarm harm) {
+    return problem.site().equals(harm.site())
+        || problem.related().stream()
+            .anyMatch(place -> place.site().equals(harm.site()) && harm.site().equals(harm.work()));
+  }
+
+  private static Problem problem(ProvenHarm harm) {
+    String send = harm.topic().isEmpty() ? "Send" : "Send to '%s'".formatted(harm.topic());
+    return switch (harm.kind()) {
+      case EARLY_COMMIT ->
+          at(
+              harm,
+              "Offsets are committed before their records are processed.",
+              "A failure or crash loses the records that are not processed yet.",
+              "Commit only the offsets of records whose work is done.",
+              "processes a record after the commit");
+      case COMMIT_IN_DATABASE_TRANSACTION ->
+          at(
+              harm,
+              "Offsets are committed while the database transaction is still open.",
+              "A crash or a failed commit rolls the rows back, and their records are not read again.",
+              "Commit the database transaction first, and then the offsets.",
+              "opens the database transaction");
+      case BUFFERED ->
+          at(
+              harm,
+              "Records wait in memory while their offsets are committed.",
+              "A crash or a rebalance loses every record that is still in the buffer.",
+              "Write the buffer out before each commit and turn auto-commit off, or keep it in a store that survives a crash.",
+              "commits past the buffered records");
+      case COMMIT_AFTER_FAILURE ->
+          at(
+              harm,
+              "Offsets are committed even when the processing of a record has failed.",
+              "This commits the position of the whole poll, as close() does with auto-commit, so the unprocessed records are never read again.",
+              "Set enable.auto.commit to false, and commit only after the records have been processed, not in cleanup code.",
+              FAILS);
+      case SWALLOWED ->
+          at(
+              harm,
+              "The failure of a record is caught, and its offset is committed all the same.",
+              NEVER_AGAIN,
+              KEEP,
+              FAILS);
+      case NOT_RECOVERED ->
+          at(
+              harm,
+              "Recovery code can end without having kept the failed record.",
+              NEVER_AGAIN,
+              KEEP,
+              FAILS);
+      case IGNORED_STATUS ->
+          at(
+              harm,
+              "An HTTP error status does not fail the record, so the record is skipped.",
+              "This client throws nothing for a 503, so an outage loses every request that is made during it.",
+              "Throw an exception unless the status is 2xx.",
+              "commits past the record");
+      case SWALLOWED_IN_TRANSACTION ->
+          at(
+              harm,
+              "A failure is swallowed and the transaction is still committed.",
+              "The offset of the failed record is committed without its output.",
+              "Rethrow so that the transaction is aborted and retried, or send the record to a dead-letter topic in the same transaction.",
+              FAILS);
+      case UNPROCESSED ->
+          at(
+              harm,
+              "This commit goes past records that were never processed.",
+              "The group does not read them again.",
+              "Process every record that poll() returns, or seek back to the first unprocessed one of each partition.",
+              "leaves records unprocessed");
+      case NOT_REWOUND ->
+          at(
+                  harm,
+                  "The consumer goes on after this abort without seeking back to all aborted records.",
+                  "Its position is already past them, so the next commit skips them and they are lost.",
+                  "After every abort, seek each assigned partition to its committed offset and leave the loop over the records, or rethrow and stop.",
+                  "the poll")
+              .withSeverity(Severity.WARNING);
+      case HAND_OFF, OUT_OF_ORDER ->
+          at(
+              harm,
+              "Another thread processes the records, and the commit does not wait for it.",
+              "A crash or a failed task loses records whose offsets are already committed.",
+              "Keep the futures of a batch, and call get() on each before committing.",
+              "commits past the record");
+      case UNCONFIRMED_SEND ->
+          at(
+                  harm,
+                  send + " can fail without failing the operation that depends on it.",
+                  "The broker's failure only reaches the future and the callback, so nothing sends the record again.",
+                  WAIT,
+                  "counts the input as done")
+              .withSeverity(TelemetryNames.isOne(harm.topic()) ? Severity.INFO : Severity.WARNING);
+      case UNOBSERVED_SEND ->
+          at(
+                  harm,
+                  send + " can fail without its caller learning of it.",
+                  "The broker's failure only reaches the future and the callback, so nothing sends the record again.",
+                  WAIT,
+                  "returns normally")
+              .withSeverity(Severity.INFO);
+      case MARKED_EARLY ->
+          at(
+                  harm,
+                  "The duplicate check skips a record that was marked before its work was done.",
+                  "After a failure or crash between the mark and the work, the retry is taken for a duplicate and the work is lost.",
+                  "Write the mark and the work in one database transaction, or mark the record only after the work has succeeded.",
+                  "marks the record as processed")
+              .withRelated(harm.work(), "the work that is lost");
+      case SEND_SKIPPED ->
+          at(
+              harm,
+              "A duplicate check also skips this send when a record is redelivered.",
+              "The record is marked as processed before the send is permanent, so after a failure the output is lost.",
+              "Guard only the writes outside Kafka, and send on every delivery.",
+              "checks for a duplicate");
+      case SHARED_KEY ->
+          at(
+              harm,
+              "Different work has the same idempotency key.",
+              "The later work is taken for a duplicate of the earlier and is dropped.",
+              "Make the key unique: add the topic and partition to an offset, and the id of the element to the id of its record.",
+              "stores the key");
+      case INVERTED_CHECK ->
+          at(
+                  harm,
+                  "The duplicate check skips the first delivery of a record.",
+                  "Only a redelivery does the work, so nearly every record is lost.",
+                  "Do the work if the insert has changed a row, and skip it otherwise.",
+                  "")
+              .withRelated(harm.work(), "the work that is lost");
+      case RETRIED_IN_TRANSACTION ->
+          at(
+              harm,
+              send + " is repeated by a retry inside the same transaction.",
+              "The first attempt is not rolled back, so both copies are committed.",
+              "Retry only the call that fails and send after it, or abort and retry the whole transaction.",
+              FAILS);
+      case OFFSET_LEFT_OUT ->
+          at(
+                  harm,
+                  "This transaction can commit output without the offsets of all its records.",
+                  "After a restart or rebalance, those records are read again and their output is written twice.",
+                  "Before every commit, send the offset of the last processed record plus one for each partition.",
+                  "sends the output")
+              .withSeverity(Severity.WARNING);
+      case REPLAYED ->
+          at(
+              harm,
+              "The consumer seeks back to records whose output is committed.",
+              "The next poll returns them again, so their output is written twice.",
+              "Seek to the committed offsets, and leave the rest of the poll and any retry of it to the next poll.",
+              "sends the output");
+    };
+  }
+
+  private static Problem at(ProvenHarm harm, String message, String why, String fix, String other) {
+    return Problem.at(harm.site(), message)
+        .withWhy(why)
+        .withFix(fix)
+        .withRelated(harm.other(), other);
+  }
+}
