@@ -48,6 +48,9 @@ final class ApiSignatures {
             .results()
             .forEach(name -> pending.add(name.group()));
         Stream.of(type.getDeclaredClasses()).forEach(nested -> pending.add(nested.getName()));
+        if (type.isSealed()) {
+          Stream.of(type.getPermittedSubclasses()).forEach(kind -> pending.add(kind.getName()));
+        }
       }
     }
     return api;
