@@ -6,10 +6,12 @@ import dev.eoslint.proofs.programs.asynccommitwithoutfinalsync.Repaired;
 import dev.eoslint.proofs.programs.asynccommitwithoutfinalsync.Wrong;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class AsyncCommitWithoutFinalSyncTest {
 
   private static final Run WRONG = Run.working(Wrong::new, program -> program::work);

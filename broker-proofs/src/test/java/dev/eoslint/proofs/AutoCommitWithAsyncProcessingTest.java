@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.eoslint.proofs.programs.autocommitwithasyncprocessing.Repaired;
 import dev.eoslint.proofs.programs.autocommitwithasyncprocessing.Wrong;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class AutoCommitWithAsyncProcessingTest {
 
   private static final Run WRONG = Run.working(Wrong::new, program -> program::work);

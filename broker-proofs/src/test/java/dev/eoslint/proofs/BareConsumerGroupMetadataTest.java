@@ -2,10 +2,12 @@ package dev.eoslint.proofs;
 
 import dev.eoslint.proofs.programs.bareconsumergroupmetadata.Repaired;
 import dev.eoslint.proofs.programs.bareconsumergroupmetadata.Wrong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class BareConsumerGroupMetadataTest {
 
   private static final Proof PROOF =

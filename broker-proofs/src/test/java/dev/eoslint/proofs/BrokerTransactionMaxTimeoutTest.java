@@ -8,8 +8,10 @@ import dev.eoslint.proofs.programs.brokertransactionmaxtimeout.Wrong;
 import java.util.List;
 import java.util.Properties;
 import org.apache.kafka.common.KafkaException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class BrokerTransactionMaxTimeoutTest {
 
   @Test

@@ -7,8 +7,10 @@ import dev.eoslint.proofs.programs.brokertransactionstateexpiry.Program;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.errors.InvalidPidMappingException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class BrokerTransactionStateExpiryTest {
 
   @Test

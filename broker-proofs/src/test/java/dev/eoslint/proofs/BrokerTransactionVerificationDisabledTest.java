@@ -7,8 +7,10 @@ import dev.eoslint.proofs.programs.brokertransactionverificationdisabled.Program
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.IsolationLevel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class BrokerTransactionVerificationDisabledTest {
 
   private static final Clients CLIENTS = Clients.of39();

@@ -2,10 +2,12 @@ package dev.eoslint.proofs;
 
 import dev.eoslint.proofs.programs.cachedgroupmetadata.Repaired;
 import dev.eoslint.proofs.programs.cachedgroupmetadata.Wrong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class CachedGroupMetadataTest {
 
   private static final Proof PROOF =

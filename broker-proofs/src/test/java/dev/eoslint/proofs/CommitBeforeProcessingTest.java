@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.eoslint.proofs.programs.commitbeforeprocessing.Repaired;
 import dev.eoslint.proofs.programs.commitbeforeprocessing.Wrong;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class CommitBeforeProcessingTest {
 
   private static final Run WRONG = Run.working(Wrong::new, program -> program::work);

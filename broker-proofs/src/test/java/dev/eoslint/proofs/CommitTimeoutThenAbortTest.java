@@ -7,10 +7,12 @@ import dev.eoslint.proofs.programs.committimeoutthenabort.Repaired;
 import dev.eoslint.proofs.programs.committimeoutthenabort.Wrong;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class CommitTimeoutThenAbortTest {
 
   @Test

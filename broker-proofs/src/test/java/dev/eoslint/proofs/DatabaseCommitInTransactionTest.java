@@ -7,10 +7,12 @@ import dev.eoslint.proofs.programs.databasecommitintransaction.Repaired;
 import dev.eoslint.proofs.programs.databasecommitintransaction.Wrong;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class DatabaseCommitInTransactionTest {
 
   @Test

@@ -7,10 +7,12 @@ import dev.eoslint.proofs.programs.deliverytimeouttoosmall.Repaired;
 import dev.eoslint.proofs.programs.deliverytimeouttoosmall.Wrong;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class DeliveryTimeoutTooSmallTest {
 
   @Test

@@ -6,10 +6,12 @@ import dev.eoslint.proofs.programs.duplicatecheckskipssend.Repaired;
 import dev.eoslint.proofs.programs.duplicatecheckskipssend.Wrong;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class DuplicateCheckSkipsSendTest {
 
   @Test

@@ -7,10 +7,12 @@ import dev.eoslint.proofs.programs.errorswallowedintransaction.Wrong;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.kafka.common.errors.SerializationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class ErrorSwallowedInTransactionTest {
 
   private static final Run WRONG =

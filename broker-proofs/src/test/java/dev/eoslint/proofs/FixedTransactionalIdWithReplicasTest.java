@@ -3,10 +3,12 @@ package dev.eoslint.proofs;
 import dev.eoslint.proofs.OverlappingInstances.Instance;
 import dev.eoslint.proofs.programs.fixedtransactionalidwithreplicas.Repaired;
 import dev.eoslint.proofs.programs.fixedtransactionalidwithreplicas.Wrong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class FixedTransactionalIdWithReplicasTest {
 
   private static final Proof PROOF =

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.eoslint.proofs.programs.foreignproducerintransaction.Repaired;
 import dev.eoslint.proofs.programs.foreignproducerintransaction.Wrong;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class ForeignProducerInTransactionTest {
 
   @Test

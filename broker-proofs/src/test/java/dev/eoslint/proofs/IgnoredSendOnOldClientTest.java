@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.eoslint.proofs.programs.ignoredsendonoldclient.Repaired;
 import dev.eoslint.proofs.programs.ignoredsendonoldclient.Wrong;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class IgnoredSendOnOldClientTest {
 
   private static final List<String> ITEMS = List.of("i1", "i".repeat(5_000), "i3");

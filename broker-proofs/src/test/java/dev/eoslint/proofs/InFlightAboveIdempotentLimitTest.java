@@ -7,10 +7,12 @@ import dev.eoslint.proofs.programs.inflightaboveidempotentlimit.Repaired;
 import dev.eoslint.proofs.programs.inflightaboveidempotentlimit.Wrong;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class InFlightAboveIdempotentLimitTest {
 
   private static final Proof PROOF =

@@ -6,10 +6,12 @@ import dev.eoslint.proofs.programs.nextoffsetsdropped.Program;
 import dev.eoslint.proofs.programs.nextoffsetsdropped.Repaired;
 import dev.eoslint.proofs.programs.nextoffsetsdropped.Wrong;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class NextOffsetsDroppedTest {
 
   @Test

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.eoslint.proofs.programs.offsetsnotintransaction.Repaired;
 import dev.eoslint.proofs.programs.offsetsnotintransaction.Wrong;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class OffsetsNotInTransactionTest {
 
   private static final Run WRONG = Run.relaying(Wrong::new, program -> program::relay);

@@ -7,10 +7,12 @@ import dev.eoslint.proofs.programs.opentransactionabandoned.Repaired;
 import dev.eoslint.proofs.programs.opentransactionabandoned.Wrong;
 import java.util.List;
 import org.apache.kafka.common.IsolationLevel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class OpenTransactionAbandonedTest {
 
   @Test

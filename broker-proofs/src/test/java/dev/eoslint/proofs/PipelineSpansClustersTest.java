@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.eoslint.proofs.programs.pipelinespansclusters.Repaired;
 import dev.eoslint.proofs.programs.pipelinespansclusters.Wrong;
 import org.apache.kafka.clients.consumer.CommitFailedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class PipelineSpansClustersTest {
 
   private static final Run WRONG =

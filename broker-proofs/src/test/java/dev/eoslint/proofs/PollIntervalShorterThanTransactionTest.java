@@ -7,10 +7,12 @@ import dev.eoslint.proofs.programs.pollintervalshorterthantransaction.Repaired;
 import dev.eoslint.proofs.programs.pollintervalshorterthantransaction.Wrong;
 import java.time.Duration;
 import org.apache.kafka.clients.consumer.CommitFailedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class PollIntervalShorterThanTransactionTest {
 
   private static final Run WRONG = Run.relaying(Wrong::new, program -> program::relay);

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.proofs.programs.producerpertransaction.Repaired;
 import dev.eoslint.proofs.programs.producerpertransaction.Wrong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class ProducerPerTransactionTest {
 
   private static final Run WRONG = Run.relaying(Wrong::new, program -> program::relay);

@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.ProducerFencedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class ProducerReusedAfterFatalErrorTest {
 
   @Test

@@ -8,10 +8,12 @@ import dev.eoslint.proofs.programs.shareconsumerintransaction.Wrong;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class ShareConsumerInTransactionTest {
 
   @Test

@@ -6,10 +6,12 @@ import dev.eoslint.proofs.programs.staticmemberidshared.Repaired;
 import dev.eoslint.proofs.programs.staticmemberidshared.Wrong;
 import java.util.List;
 import org.apache.kafka.common.errors.FencedInstanceIdException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class StaticMemberIdSharedTest {
 
   @Test

@@ -7,11 +7,13 @@ import dev.eoslint.proofs.programs.streamsguaranteevalueremoved.Repaired;
 import dev.eoslint.proofs.programs.streamsguaranteevalueremoved.Wrong;
 import java.nio.file.Path;
 import org.apache.kafka.common.config.ConfigException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class StreamsGuaranteeValueRemovedTest {
 
   @Test

@@ -6,11 +6,13 @@ import dev.eoslint.proofs.programs.streamstransactionalidset.Repaired;
 import dev.eoslint.proofs.programs.streamstransactionalidset.Wrong;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class StreamsTransactionalIdSetTest {
 
   @Test

@@ -8,10 +8,12 @@ import dev.eoslint.proofs.programs.transactionacrossrebalance.Wrong;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.CommitFailedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class TransactionAcrossRebalanceTest {
 
   private static final Run WRONG =

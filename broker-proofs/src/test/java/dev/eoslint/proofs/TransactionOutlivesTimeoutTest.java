@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.eoslint.proofs.programs.transactionoutlivestimeout.Repaired;
 import dev.eoslint.proofs.programs.transactionoutlivestimeout.Wrong;
 import org.apache.kafka.common.errors.InvalidTxnStateException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class TransactionOutlivesTimeoutTest {
 
   @Test

@@ -8,10 +8,12 @@ import dev.eoslint.proofs.programs.transactiontimeouttoolong.Wrong;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.IsolationLevel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class TransactionTimeoutTooLongTest {
 
   @Test

@@ -8,10 +8,12 @@ import dev.eoslint.proofs.programs.transactionalidsharedinprocess.Wrong;
 import java.util.List;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.ProducerFencedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class TransactionalIdSharedInProcessTest {
 
   @Test

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.eoslint.proofs.programs.transactionalidwithouttransactions.Repaired;
 import dev.eoslint.proofs.programs.transactionalidwithouttransactions.Wrong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class TransactionalIdWithoutTransactionsTest {
 
   @Test

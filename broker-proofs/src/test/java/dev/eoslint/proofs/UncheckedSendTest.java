@@ -7,10 +7,12 @@ import dev.eoslint.proofs.programs.uncheckedsend.Repaired;
 import dev.eoslint.proofs.programs.uncheckedsend.Wrong;
 import java.util.List;
 import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class UncheckedSendTest {
 
   @Test
