@@ -23,6 +23,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Right applications yield nothing, and each mistake that is made in one of them is found.
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>A finding counts when it is of the rule that the mutation names, in the file and on the line
  * that it names. Findings of other rules are allowed: one mistake can break several promises.
  */
+@Execution(ExecutionMode.CONCURRENT)
 final class MutationTest {
 
   private static final int FEWEST_APPLICATIONS = 10;
