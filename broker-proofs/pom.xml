@@ -116,16 +116,16 @@
   </build>
 
   <profiles>
-    <!-- Keeps a plain build short. CI runs all proofs. -->
+    <!-- All proofs, without the rest of `-Dfull`. -->
     <profile>
-      <id>without-slow-proofs</id>
+      <id>all-proofs</id>
       <activation>
         <property>
-          <name>!proofs.all</name>
+          <name>proofs.all</name>
         </property>
       </activation>
       <properties>
-        <excludedGroups>slow</excludedGroups>
+        <excludedGroups/>
       </properties>
     </profile>
     <!-- Shares the broker with the proofs of frameworks. -->

@@ -28,6 +28,8 @@
     <!-- Ignoring a future is one of the mistakes, and is right in a transaction. -->
     <error-prone.flags.of-module>-Xep:FutureReturnValueIgnored:OFF</error-prone.flags.of-module>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- These proofs depend on timing, so they run on the JVM that applications get. -->
+    <tests.jvm-options/>
   </properties>
 
   <dependencyManagement>

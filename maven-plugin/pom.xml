@@ -100,7 +100,7 @@
       <id>integration-tests</id>
       <activation>
         <property>
-          <name>!quick</name>
+          <name>full</name>
         </property>
       </activation>
       <dependencies>
