@@ -30,6 +30,7 @@
     <module>test-fixtures</module>
     <module>benchmarks</module>
     <module>broker-proofs</module>
+    <module>oracle</module>
   </modules>
 
   <properties>

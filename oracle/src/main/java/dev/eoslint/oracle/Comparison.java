@@ -1,0 +1,156 @@
+package dev.eoslint.oracle;
+
+import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.model.EffectKind;
+import dev.eoslint.analyzer.model.guarantee.Guarantee;
+import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.oracle.program.Program;
+import dev.eoslint.oracle.program.Sink;
+import dev.eoslint.oracle.runner.Observation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * What the runs of a program show, beside what eoslint says about it.
+ *
+ * @param pipelines the pipelines that have an input, of which there should be one
+ * @param findings the warnings and errors
+ */
+record Comparison(
+    Program program,
+    Observation observation,
+    List<PipelineVerdict> pipelines,
+    List<Finding> findings) {
+
+  /** Lints a program in a temporary folder. */
+  static Comparison of(Program program, Observation observation, Linter linter) throws IOException {
+    Path root = Files.createTempDirectory("eoslint-oracle").toRealPath();
+    try {
+      program.writeTo(root);
+      LintResult result =
+          linter.lint(new LintRequest(root, List.of(root), LintSettings.defaults()));
+      return new Comparison(
+          program,
+          observation,
+          result.guarantees().map().pipelines().stream()
+              .filter(p -> !p.inputs().isEmpty())
+              .toList(),
+          result.findings().stream()
+              .filter(f -> f.severity().isAtLeast(Severity.WARNING))
+              .toList());
+    } finally {
+      FileSystemUtils.deleteRecursively(root);
+    }
+  }
+
+  /** Returns the strongest verdict that the runs allow. */
+  Guarantee observed() {
+    boolean loses = observation.harms().stream().anyMatch(Observation.Harm::loss);
+    boolean doubles = observation.harms().stream().anyMatch(harm -> !harm.loss());
+    if (loses) {
+      return doubles ? Guarantee.NONE : Guarantee.AT_MOST_ONCE;
+    }
+    if (doubles) {
+      return Guarantee.AT_LEAST_ONCE;
+    }
+    return program.sinks().stream().allMatch(sink -> sink.kind() == Sink.Kind.TRANSACTIONAL_TOPIC)
+        ? Guarantee.EXACTLY_ONCE
+        : Guarantee.EFFECTIVELY_ONCE;
+  }
+
+  List<Guarantee> verdicts() {
+    return pipelines.stream().map(pipeline -> pipeline.verdict().guarantee()).toList();
+  }
+
+  boolean hasObservedVerdict() {
+    return verdicts().equals(List.of(observed()));
+  }
+
+  /** Says whether the verdict of a pipeline rules out a harm that was observed. */
+  boolean tooStrong() {
+    return observation.harms().stream()
+        .anyMatch(harm -> verdicts().stream().anyMatch(verdict -> denies(verdict, harm)));
+  }
+
+  /** Says whether the verdict of an output or effect rules out a harm that was observed there. */
+  boolean sinkTooStrong() {
+    return observation.harms().stream()
+        .anyMatch(
+            harm -> {
+              List<Guarantee> verdicts = pipelines.stream().flatMap(p -> at(harm, p)).toList();
+              return !verdicts.isEmpty() && verdicts.stream().allMatch(v -> denies(v, harm));
+            });
+  }
+
+  /** An effect's verdict names no table or path, so all effects of the kind are candidates. */
+  private static Stream<Guarantee> at(Observation.Harm harm, PipelineVerdict pipeline) {
+    if (harm.kind() == Sink.Kind.TOPIC || harm.kind() == Sink.Kind.TRANSACTIONAL_TOPIC) {
+      return pipeline.outputs().stream()
+          .filter(output -> output.id().endsWith("->" + harm.sink()))
+          .map(output -> output.verdict().guarantee());
+    }
+    EffectKind kind = harm.kind() == Sink.Kind.SERVICE ? EffectKind.HTTP : EffectKind.SQL;
+    return pipeline.effects().stream()
+        .filter(effect -> effect.kind() == kind)
+        .map(effect -> effect.verdict().guarantee());
+  }
+
+  // Spelled out, since Guarantee.rulesOut is part of what is being checked.
+  private static boolean denies(Guarantee verdict, Observation.Harm harm) {
+    return switch (verdict) {
+      case EXACTLY_ONCE, EFFECTIVELY_ONCE -> true;
+      case AT_LEAST_ONCE -> harm.loss();
+      case AT_MOST_ONCE -> !harm.loss();
+      default -> false;
+    };
+  }
+
+  /** Returns the ways in which eoslint and the runs disagree. */
+  List<String> disagreements() {
+    List<String> kinds = new ArrayList<>();
+    if (tooStrong()) {
+      kinds.add("TOO-STRONG");
+    } else if (sinkTooStrong()) {
+      kinds.add("SINK-TOO-STRONG");
+    }
+    if (observation.harmful()) {
+      if (findings.isEmpty()) {
+        kinds.add("NO-FINDING");
+      }
+    } else {
+      if (!hasObservedVerdict()) {
+        kinds.add("OTHER-VERDICT");
+      }
+      if (!findings.isEmpty()) {
+        kinds.add("WARNED");
+      }
+    }
+    return kinds;
+  }
+
+  String describe() {
+    StringBuilder text = new StringBuilder();
+    text.append(program.id()).append(' ').append(String.join(" ", disagreements()));
+    text.append("\n  features: ").append(String.join(" ", program.features()));
+    text.append("\n  observed: ").append(observed().label());
+    observation.harms().forEach(harm -> text.append("\n    ").append(harm));
+    text.append("\n  verdict: ").append(verdicts().stream().map(Guarantee::label).toList());
+    for (Finding finding : findings) {
+      String file = finding.site().file();
+      text.append("\n    ").append(file.substring(file.lastIndexOf('/') + 1));
+      text.append(':').append(finding.site().startLine()).append(' ').append(finding.rule());
+      text.append(": ").append(finding.message());
+    }
+    return text.append('\n').toString();
+  }
+}

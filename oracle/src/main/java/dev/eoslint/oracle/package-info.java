@@ -1,0 +1,5 @@
+/** Compares what eoslint says about generated programs with what their runs show. */
+@NullMarked
+package dev.eoslint.oracle;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,49 @@
+package dev.eoslint.oracle.program;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * A project with one pipeline: the method {@code run} of {@code Worker}, or the listener method of
+ * {@code Listener}, in the package {@link #packageOf}.
+ *
+ * @param features the choices that made it, for people; slips begin with {@code !}
+ * @param files the texts by their paths in the project
+ */
+public record Program(
+    String id, Family family, List<String> features, List<Sink> sinks, Map<String, String> files) {
+
+  public static final String SCHEMA = "src/main/resources/schema.sql";
+  public static final String SETTINGS = "src/main/resources/application.yml";
+
+  public Program {
+    features = List.copyOf(features);
+    sinks = List.copyOf(sinks);
+    files = Collections.unmodifiableMap(new TreeMap<>(files));
+  }
+
+  /** Returns the package of a program. Each has its own, so that many compile together. */
+  public static String packageOf(String id) {
+    return "com.acme." + id.replace("-", "");
+  }
+
+  /** Returns the path of the source of one of a program's classes. */
+  public static String pathOf(String id, String className) {
+    return "src/main/java/" + packageOf(id).replace('.', '/') + "/" + className + ".java";
+  }
+
+  /** Writes the project into a folder, which is created if it is missing. */
+  public void writeTo(Path folder) throws IOException {
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Path path = folder.resolve(file.getKey());
+      Files.createDirectories(Objects.requireNonNull(path.getParent()));
+      Files.writeString(path, file.getValue());
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** What the generator hands to the runner. */
+@NullMarked
+package dev.eoslint.oracle.program;
+
+import org.jspecify.annotations.NullMarked;

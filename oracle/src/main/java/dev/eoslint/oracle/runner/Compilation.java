@@ -1,0 +1,117 @@
+package dev.eoslint.oracle.runner;
+
+import dev.eoslint.oracle.program.Program;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import javax.tools.FileObject;
+import javax.tools.ForwardingJavaFileManager;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileManager;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.producer.Producer;
+
+/** Compiles programs in memory, with stand-ins for the clients that they create. */
+final class Compilation extends ClassLoader {
+
+  private static final Map<String, String> SUBSTITUTES =
+      Map.of(
+          "new KafkaConsumer<>(", "host.consumer(",
+          "new KafkaProducer<>(", "host.producer(",
+          "final KafkaConsumer<", "final " + Consumer.class.getName() + "<",
+          "final KafkaProducer<", "final " + Producer.class.getName() + "<",
+          "final HttpClient ", "final " + StandInHttpClient.class.getName() + " ",
+          "HttpClient.newHttpClient()", "host.httpClient()",
+          "Executors.newFixedThreadPool(4)", "host.executor()");
+  private static final Pattern CONSTRUCTOR = Pattern.compile("public (\\w+)\\((\\))?");
+  private static final Pattern REAL_CLIENT =
+      Pattern.compile("new Kafka(Consumer|Producer)|\\b(HttpClient|Executors)\\.");
+
+  private final Map<String, ByteArrayOutputStream> classes = new HashMap<>();
+
+  /** Compiles all programs in one run of the compiler, whose start costs more than a program. */
+  Compilation(List<Program> programs) throws IOException {
+    super(Compilation.class.getClassLoader());
+    List<JavaFileObject> sources = new ArrayList<>();
+    for (Program program : programs) {
+      program
+          .files()
+          .forEach(
+              (path, text) -> {
+                // The runner does the wiring of App, which needs Spring Boot.
+                if (path.endsWith(".java") && !path.endsWith("/App.java")) {
+                  sources.add(source(path, substituted(text)));
+                }
+              });
+    }
+    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+    StringWriter messages = new StringWriter();
+    List<String> options = List.of("-proc:none", "-nowarn", "-XDstringConcat=inline");
+    try (JavaFileManager files =
+        inMemory(compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8))) {
+      if (!compiler.getTask(messages, files, null, options, null, sources).call()) {
+        throw new IllegalArgumentException("The programs do not compile:\n" + messages);
+      }
+    }
+  }
+
+  private static String substituted(String source) {
+    String text = source;
+    for (Map.Entry<String, String> substitute : SUBSTITUTES.entrySet()) {
+      text = text.replace(substitute.getKey(), substitute.getValue());
+    }
+    if (REAL_CLIENT.matcher(text).find()) {
+      throw new IllegalArgumentException("A real client is left in:\n" + text);
+    }
+    String host = Host.class.getName() + " host";
+    return CONSTRUCTOR
+        .matcher(text)
+        .replaceFirst(match -> "public $1(" + host + (match.group(2) == null ? ", " : ")"));
+  }
+
+  private static JavaFileObject source(String path, String text) {
+    return new SimpleJavaFileObject(URI.create("memory:/" + path), JavaFileObject.Kind.SOURCE) {
+      @Override
+      public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+        return text;
+      }
+    };
+  }
+
+  private JavaFileManager inMemory(StandardJavaFileManager files) {
+    return new ForwardingJavaFileManager<>(files) {
+      @Override
+      public JavaFileObject getJavaFileForOutput(
+          Location location, String name, JavaFileObject.Kind kind, FileObject sibling) {
+        return new SimpleJavaFileObject(URI.create("memory:/" + name), kind) {
+          @Override
+          public OutputStream openOutputStream() {
+            return classes.computeIfAbsent(name, absent -> new ByteArrayOutputStream());
+          }
+        };
+      }
+    };
+  }
+
+  @Override
+  protected Class<?> findClass(String name) throws ClassNotFoundException {
+    ByteArrayOutputStream code = classes.get(name);
+    if (code == null) {
+      throw new ClassNotFoundException(name);
+    }
+    return defineClass(name, code.toByteArray(), 0, code.size());
+  }
+}

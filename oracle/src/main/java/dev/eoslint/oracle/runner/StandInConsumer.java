@@ -1,0 +1,193 @@
+package dev.eoslint.oracle.runner;
+
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.CommitFailedException;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.WakeupException;
+import org.jspecify.annotations.Nullable;
+
+/** What a {@code KafkaConsumer} does, with faults. */
+final class StandInConsumer {
+
+  /** The first empty poll lets a program flush what it holds. */
+  private static final int EMPTY_POLLS_AT_END = 2;
+
+  private final Life life;
+  private final Broker.Member member;
+  private final boolean autoCommit;
+  private Optional<ConsumerRebalanceListener> listener = Optional.empty();
+  private boolean assigned;
+  private boolean evicted;
+  private int emptyPolls;
+
+  StandInConsumer(Life life, Broker broker, boolean autoCommit) {
+    this.life = life;
+    this.member = broker.join();
+    this.autoCommit = autoCommit;
+    life.atDeath(member::leave);
+  }
+
+  Consumer<String, String> asConsumer() {
+    return Proxies.of(Consumer.class, this::handle);
+  }
+
+  @SuppressWarnings("unchecked") // The interface has the types.
+  private @Nullable Object handle(Method method, Object[] arguments) {
+    Object first = arguments.length == 0 ? "" : arguments[0];
+    switch (method.getName()) {
+      case "close" -> close();
+      case "metrics" -> {
+        return Map.of();
+      }
+      case "wakeup", "unsubscribe" -> {}
+      case "subscribe" ->
+          listener =
+              arguments.length == 2
+                  ? Optional.of((ConsumerRebalanceListener) arguments[1])
+                  : Optional.empty();
+      case "commitSync" ->
+          commit(
+              first instanceof Map ? (Map<TopicPartition, OffsetAndMetadata>) first : positions());
+      case "commitAsync" -> commitQuietly("commitAsync");
+      case "seek" -> {
+        life.requireAlive();
+        member.seek((TopicPartition) first, (Long) arguments[1]);
+      }
+      case "seekToBeginning" -> {
+        life.requireAlive();
+        ((Collection<TopicPartition>) first).forEach(partition -> member.seek(partition, 0));
+      }
+      default -> {
+        life.requireAlive();
+        return switch (method.getName()) {
+          case "poll" -> poll();
+          case "position" -> member.position((TopicPartition) first);
+          case "committed" -> member.committed();
+          case "assignment" -> new LinkedHashSet<>(Broker.PARTITIONS);
+          case "paused" -> Set.of();
+          case "groupMetadata" -> member.groupMetadata();
+          default -> throw Proxies.notModelled(method);
+        };
+      }
+    }
+    return null;
+  }
+
+  private ConsumerRecords<String, String> poll() {
+    if (autoCommit && assigned) {
+      commitQuietly("auto-commit");
+    }
+    Fault.Kind kind = life.begin("poll", Fault.Kind.REBALANCE, Fault.Kind.SHUTDOWN);
+    if (kind == Fault.Kind.SHUTDOWN) {
+      throw new WakeupException();
+    }
+    life.finishBackground();
+    if (!assigned || evicted || kind == Fault.Kind.REBALANCE) {
+      rebalance();
+    }
+    Map<TopicPartition, List<ConsumerRecord<String, String>>> records = new LinkedHashMap<>();
+    Map<TopicPartition, OffsetAndMetadata> next = new LinkedHashMap<>();
+    for (TopicPartition partition : Broker.PARTITIONS) {
+      List<ConsumerRecord<String, String>> fetched = member.fetch(partition);
+      if (!fetched.isEmpty()) {
+        records.put(partition, fetched);
+        next.put(partition, new OffsetAndMetadata(member.position(partition)));
+      }
+    }
+    life.end(kind);
+    emptyPolls = records.isEmpty() ? emptyPolls + 1 : 0;
+    if (emptyPolls == EMPTY_POLLS_AT_END) {
+      throw life.drain();
+    }
+    return new ConsumerRecords<>(records, next);
+  }
+
+  /** The partitions go and come back, at their committed offsets. */
+  private void rebalance() {
+    giveUpPartitions();
+    evicted = false;
+    assigned = true;
+    Map<TopicPartition, OffsetAndMetadata> committed = member.committed();
+    for (TopicPartition partition : Broker.PARTITIONS) {
+      member.seek(partition, committed.getOrDefault(partition, new OffsetAndMetadata(0)).offset());
+    }
+    listener.ifPresent(known -> known.onPartitionsAssigned(Broker.PARTITIONS));
+  }
+
+  private void giveUpPartitions() {
+    if (assigned) {
+      assigned = false;
+      listener.ifPresent(
+          known -> {
+            if (evicted) {
+              known.onPartitionsLost(Broker.PARTITIONS);
+            } else {
+              known.onPartitionsRevoked(Broker.PARTITIONS);
+            }
+          });
+    }
+  }
+
+  private void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+    Fault.Kind kind =
+        life.begin(
+            "commitSync",
+            Fault.Kind.FAILS,
+            Fault.Kind.TAKES_EFFECT_AND_FAILS,
+            Fault.Kind.REBALANCE);
+    requireMembership(kind);
+    if (kind != Fault.Kind.FAILS) {
+      member.commit(offsets);
+    }
+    life.end(kind);
+    if (kind != Fault.Kind.NONE) {
+      throw new TimeoutException("The commit got no answer.");
+    }
+  }
+
+  private void commitQuietly(String call) {
+    Fault.Kind kind = life.begin(call, Fault.Kind.FAILS);
+    if (kind != Fault.Kind.FAILS && !evicted) {
+      member.commit(positions());
+    }
+    life.end(kind);
+  }
+
+  /** After a rebalance during the processing, offsets are refused until the next poll. */
+  void requireMembership(Fault.Kind kind) {
+    evicted |= kind == Fault.Kind.REBALANCE;
+    if (evicted) {
+      throw new CommitFailedException();
+    }
+  }
+
+  private Map<TopicPartition, OffsetAndMetadata> positions() {
+    life.requireAlive();
+    Map<TopicPartition, OffsetAndMetadata> positions = new HashMap<>();
+    Broker.PARTITIONS.forEach(p -> positions.put(p, new OffsetAndMetadata(member.position(p))));
+    return positions;
+  }
+
+  private void close() {
+    if (!life.dead()) {
+      if (autoCommit) {
+        commitQuietly("auto-commit");
+      }
+      giveUpPartitions();
+    }
+  }
+}
