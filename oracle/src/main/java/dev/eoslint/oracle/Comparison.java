@@ -63,7 +63,9 @@ record Comparison(
     if (doubles) {
       return Guarantee.AT_LEAST_ONCE;
     }
-    return program.sinks().stream().allMatch(sink -> sink.kind() == Sink.Kind.TRANSACTIONAL_TOPIC)
+    return !program.files().containsKey(Program.SCHEMA)
+            && program.sinks().stream()
+                .allMatch(sink -> sink.kind() == Sink.Kind.TRANSACTIONAL_TOPIC)
         ? Guarantee.EXACTLY_ONCE
         : Guarantee.EFFECTIVELY_ONCE;
   }

@@ -29,7 +29,10 @@ final class Unit {
 
   /** Puts the work, its endings and the commit together. */
   Code around(Code work, Code commit, Dice dice) {
-    boolean late = !endings.text().isEmpty() && dice.slips("finished-after-commit");
+    boolean late =
+        !endings.text().isEmpty()
+            && !commit.text().isEmpty()
+            && dice.slips("finished-after-commit");
     Code code = late ? work.then(commit).then(endings) : work.then(endings).then(commit);
     for (int i = frames.size() - 1; i >= 0; i--) {
       code = frames.get(i).apply(code);

@@ -70,6 +70,7 @@ final class ListenerApplication {
   }
 
   /** Runs until the process ends. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The container gets the future of its loop.
   void run(Host host) throws ReflectiveOperationException {
     ProducerFactory<String, String> producers = producers(host);
     Object bean = new Beans(host, annotations, () -> template(producers, host.life())).create(type);

@@ -52,7 +52,7 @@ final class StandInProducer {
     return Proxies.of(Producer.class, this::handle);
   }
 
-  @SuppressWarnings("unchecked") // The interface has the types.
+  @SuppressWarnings({"unchecked", "FutureReturnValueIgnored"}) // The interface has the types.
   private @Nullable Object handle(Method method, Object[] arguments) {
     switch (method.getName()) {
       case "send" -> {
