@@ -15,6 +15,8 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- They need the broker, which only the profile below has. -->
+    <tests.left-out>**/*RealBroker*.java</tests.left-out>
     <!-- The release that spring-kafka is built with. -->
     <version.spring>6.2.11</version.spring>
   </properties>
@@ -72,10 +74,35 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <testExcludes>
+            <testExclude>${tests.left-out}</testExclude>
+          </testExcludes>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The broker brings Log4j, through which Spring would report every planned crash. -->
+          <argLine>-Dfile.encoding=UTF-8 -Dlog4j2.level=OFF -XX:TieredStopAtLevel=1</argLine>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <!-- Only this profile packages the broker of the broker proofs. -->
     <profile>
       <id>framework-proofs</id>
+      <properties>
+        <tests.left-out>none</tests.left-out>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>dev.eoslint</groupId>
@@ -89,6 +116,35 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+    </profile>
+    <!-- Runs the command with the arguments in -Doracle. -->
+    <profile>
+      <id>run</id>
+      <activation>
+        <property>
+          <name>oracle</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <phase>compile</phase>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <commandlineArgs>-classpath %classpath dev.eoslint.oracle.Oracle ${oracle}</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

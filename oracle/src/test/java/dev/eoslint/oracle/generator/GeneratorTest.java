@@ -1,0 +1,25 @@
+package dev.eoslint.oracle.generator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.oracle.program.Program;
+import org.junit.jupiter.api.Test;
+
+class GeneratorTest {
+
+  @Test
+  void sameSeedGivesSameProgramsWhateverTheCount() {
+    assertThat(Generator.programs(7, 200).subList(0, 100)).isEqualTo(Generator.programs(7, 100));
+  }
+
+  @Test
+  void otherSeedGivesOtherPrograms() {
+    assertThat(Generator.programs(7, 5)).isNotEqualTo(Generator.programs(8, 5));
+  }
+
+  @Test
+  void programsRarelyShareTheirFeatures() {
+    assertThat(Generator.programs(7, 500).stream().map(Program::features).distinct())
+        .hasSizeGreaterThan(400);
+  }
+}
