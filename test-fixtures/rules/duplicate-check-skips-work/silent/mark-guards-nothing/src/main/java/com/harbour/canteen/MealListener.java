@@ -1,0 +1,29 @@
+package com.harbour.canteen;
+
+import lombok.RequiredArgsConstructor;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.RestClient;
+
+@Component
+@RequiredArgsConstructor
+public class MealListener {
+
+  private final JdbcTemplate jdbc;
+  private final RestClient kitchen;
+
+  @KafkaListener(topics = "meals", groupId = "canteen")
+  public void onMeal(Meal meal) {
+    jdbc.update("INSERT INTO seen_meal (id) VALUES (?) ON CONFLICT DO NOTHING", meal.id());
+    kitchen
+        .post()
+        .uri("/orders")
+        .header("Idempotency-Key", meal.id())
+        .body(meal)
+        .retrieve()
+        .toBodilessEntity();
+  }
+
+  public record Meal(String id, String badge, long cents) {}
+}

@@ -1,0 +1,32 @@
+package com.harbour.canteen;
+
+import lombok.RequiredArgsConstructor;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.RestClient;
+
+@Component
+@RequiredArgsConstructor
+public class MealListener {
+
+  private final StringRedisTemplate redis;
+  private final RestClient kitchen;
+
+  @KafkaListener(topics = "meals", groupId = "canteen")
+  public void onMeal(Meal meal) {
+    if (Boolean.TRUE.equals(redis.hasKey("meal:" + meal.id()))) {
+      return;
+    }
+    kitchen
+        .post()
+        .uri("/orders")
+        .header("Idempotency-Key", meal.id())
+        .body(meal)
+        .retrieve()
+        .toBodilessEntity();
+    redis.opsForValue().set("meal:" + meal.id(), "1");
+  }
+
+  public record Meal(String id, String badge, long cents) {}
+}

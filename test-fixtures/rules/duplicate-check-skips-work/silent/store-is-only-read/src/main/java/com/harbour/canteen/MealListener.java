@@ -1,0 +1,31 @@
+package com.harbour.canteen;
+
+import lombok.RequiredArgsConstructor;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.RestClient;
+
+@Component
+@RequiredArgsConstructor
+public class MealListener {
+
+  private final StringRedisTemplate redis;
+  private final RestClient kitchen;
+
+  @KafkaListener(topics = "meals", groupId = "canteen")
+  public void onMeal(Meal meal) {
+    if (Boolean.TRUE.equals(redis.hasKey("blocked:" + meal.badge()))) {
+      return;
+    }
+    kitchen
+        .post()
+        .uri("/orders")
+        .header("Idempotency-Key", meal.id())
+        .body(meal)
+        .retrieve()
+        .toBodilessEntity();
+  }
+
+  public record Meal(String id, String badge, long cents) {}
+}

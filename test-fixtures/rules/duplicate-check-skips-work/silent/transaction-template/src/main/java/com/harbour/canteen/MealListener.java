@@ -1,0 +1,29 @@
+package com.harbour.canteen;
+
+import lombok.RequiredArgsConstructor;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+@Component
+@RequiredArgsConstructor
+public class MealListener {
+
+  private final JdbcTemplate jdbc;
+  private final TransactionTemplate transactions;
+
+  @KafkaListener(topics = "meals", groupId = "canteen")
+  public void onMeal(Meal meal) {
+    transactions.executeWithoutResult(status -> book(meal));
+  }
+
+  private void book(Meal meal) {
+    if (jdbc.update("INSERT INTO seen_meal (id) VALUES (?) ON CONFLICT DO NOTHING", meal.id()) == 0) {
+      return;
+    }
+    jdbc.update("UPDATE badge SET cents = cents - ? WHERE id = ?", meal.cents(), meal.badge());
+  }
+
+  public record Meal(String id, String badge, long cents) {}
+}

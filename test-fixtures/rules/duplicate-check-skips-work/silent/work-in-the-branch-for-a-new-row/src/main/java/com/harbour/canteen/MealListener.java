@@ -1,0 +1,24 @@
+package com.harbour.canteen;
+
+import lombok.RequiredArgsConstructor;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+@Component
+@RequiredArgsConstructor
+public class MealListener {
+
+  private final JdbcTemplate jdbc;
+
+  @KafkaListener(topics = "meals", groupId = "canteen")
+  @Transactional
+  public void onMeal(Meal meal) {
+    if (jdbc.update("INSERT INTO seen_meal (id) VALUES (?) ON CONFLICT DO NOTHING", meal.id()) == 1) {
+      jdbc.update("UPDATE badge SET cents = cents - ? WHERE id = ?", meal.cents(), meal.badge());
+    }
+  }
+
+  public record Meal(String id, String badge, long cents) {}
+}
