@@ -41,7 +41,7 @@ public final class Checker {
   private final Map<Site, Run.Doubt> doubts = new TreeMap<>();
   private final Map<Site, Result.Retries> retries = new TreeMap<>();
   private final Set<Step> reached = new LinkedHashSet<>();
-  private final Set<Step> tracked = new LinkedHashSet<>();
+  private final Map<Step, Site> guards = new LinkedHashMap<>();
   private boolean commits;
   private boolean complete = true;
 
@@ -56,7 +56,7 @@ public final class Checker {
         List.copyOf(checker.violations.values()),
         checker.doubts,
         checker.reached,
-        checker.tracked,
+        checker.guards,
         checker.commits,
         checker.complete,
         checker.retries);
@@ -74,9 +74,8 @@ public final class Checker {
       commits |= run.passed() != 0;
       run.events().stream()
           .filter(event -> event.kind() == Event.Kind.DONE && event.records() != 0)
-          .map(Event::step)
-          .filter(Objects::nonNull)
-          .forEach(tracked::add);
+          .map(Event::step).filter(step -> step != null && step.action() instanceof Step.Access && !guards.containsKey(step)).distinct().toList()
+ .forEach(step -> guardOf(step, scenario).ifPresent(check -> guards.put(step, check)));
       for (Choice choice : run.choices()) {
         Route other = route.against(choice);
         if (!route.choices().containsKey(choice.symbol())
@@ -194,29 +193,12 @@ public final class Checker {
         && scenario.faults().size() == 1) {
       retries.putIfAbsent(blame.site(), new Result.Retries((int) attempts, run.sleptMillis()));
       return new Blame(Cause.RETRIES_EXHAUSTED, blame.site(), blame.other());
-    } else if (blame.cause() == Cause.REDELIVERED && isStoppedOnceFinished(harm.step(), scenario)) {
+    } else if (blame.cause() == Cause.REDELIVERED && guardOf(harm.step(), scenario).isPresent()) {
       return new Blame(Cause.MARKED_LATE, blame.site(), blame.other());
     }
     return blame;
   }
 
-  private boolean isStoppedOnceFinished(Step step, Scenario scenario) {
-    Scenario alone =
-        new Scenario(
-            Input.SINGLE,
-            scenario.route(),
-            List.of(),
-            Durable.EMPTY,
-            false,
-            scenario.manualCommit());
-    List<Run.Snapshot> states = lives.run(alone).snapshots();
-    Durable finished =
-        new Durable(
-            Durable.EMPTY.committed(),
-            Durable.EMPTY.stored(),
-            states.get(states.size() - 1).state().rows());
-    return !History.counts(lives.run(alone.after(finished)).events(), 1).containsKey(step);
-  }
 
   /**
    * Returns what keeps a harm from being certain: an unknown operand, or a condition that avoids
@@ -244,6 +226,17 @@ public final class Checker {
                             && avoids(harm, scenario.with(scenario.route().against(choice))))
                 .map(Choice::site)
                 .findFirst());
+  }
+
+  /** Returns the lookup or seek that keeps a finished record from repeating {@code step}. */
+  private Optional<Site> guardOf(Step step, Scenario scenario) {
+    Scenario alone = new Scenario(Input.SINGLE, scenario.route(), List.of(), Durable.EMPTY, false, scenario.manualCommit());
+    Run first = lives.run(alone);
+    Durable end = first.snapshots().get(first.snapshots().size() - 1).state();
+    List<Event> again = lives.run(alone.after(new Durable(Durable.EMPTY.committed(), end.stored(), end.rows()))).events();
+    return History.counts(first.events(), 1).containsKey(step) && !History.counts(again, 1).containsKey(step)
+        ? again.stream().filter(History.is(Event.Kind.FOUND).or(History.is(Event.Kind.SOUGHT))).map(Event::site).findFirst()
+        : Optional.empty();
   }
 
   private boolean avoids(Harm harm, Scenario other) {

@@ -181,8 +181,9 @@ record Diagnosis(History history, Step step, int record) {
     int restart =
         history.first(first, last, is(Kind.CRASHED).or(is(Kind.REBALANCED)).or(is(Kind.ENDED)));
     int sought = history.last(0, last, is(Kind.SOUGHT, record));
-    if (history.first(first, last, is(Kind.DELIVERED, record)) < 0) {
-      return blame(Cause.RETRIED_IN_TRANSACTION, first, history.last(0, last, is(Kind.FAILED)));
+    if (history.first(first, last, is(Kind.DELIVERED, record)) < 0 && history.first(0, last, is(Kind.REBALANCED)) >= 0) {
+      return blame(Cause.REASSIGNED, history.last(0, last, is(Kind.REBALANCED)), -1);
+    } else if (history.first(first, last, is(Kind.DELIVERED, record)) < 0) { return blame(Cause.RETRIED_IN_TRANSACTION, first, history.last(0, last, is(Kind.FAILED)));
     } else if (restart < 0 && sought >= 0) {
       return blame(Cause.REPLAYED, sought, -1);
     }

@@ -154,6 +154,21 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
       }
     }
     inverted(expected, record, counts, history).ifPresent(harms::add);
+    if (passed) {
+      queued(record, history).ifPresent(harms::add);
+    }
+  }
+
+  /** The thread that drains a queue is not in the program, and nothing makes a commit wait for it. */
+  private Optional<Harm> queued(int record, History history) {
+    int commit = history.first(0, history.events().size(), History.is(Kind.PASSED, record));
+    int held = history.last(0, commit, History.is(Kind.HELD, record).and(History.with(Detail.DRAINED)));
+    if (held < 0 || history.first(0, commit, History.is(Kind.DONE, record)) >= 0) {
+      return Optional.empty();
+    }
+    Site site = history.at(held).site();
+    Step taking = new Step(site, List.of(), "the work behind the queue", false, new Step.Unseen(true, List.of()));
+    return Optional.of(new Harm(new Blame(Cause.BUFFERED, site, history.at(commit).site()), taking, record, history));
   }
 
   /** The life without the crash shows what the commit was too early for. */

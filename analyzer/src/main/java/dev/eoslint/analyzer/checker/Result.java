@@ -12,7 +12,7 @@ import java.util.Set;
  *
  * @param violations the shortest one for each cause, place and step
  * @param reached the steps that some run has executed
- * @param tracked the steps that were seen to be done for a record, and so were checked
+ * @param guards what keeps a finished record from repeating each step, if anything does
  * @param commits whether a run without faults moves on past its records
  * @param complete whether the search ended within its bounds
  * @param retries what each {@link Violation.Cause#RETRIES_EXHAUSTED} has tried, by its site
@@ -21,7 +21,7 @@ public record Result(
     List<Violation> violations,
     Map<Site, Run.Doubt> doubts,
     Set<Step> reached,
-    Set<Step> tracked,
+    Map<Step, Site> guards,
     boolean commits,
     boolean complete,
     Map<Site, Retries> retries) {

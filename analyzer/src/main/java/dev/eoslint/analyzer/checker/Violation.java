@@ -66,7 +66,9 @@ public record Violation(
     MARKED_LATE,
     /** A retry repeats a send inside its transaction. */
     RETRIED_IN_TRANSACTION,
-    /** A transaction commits output without the offset of its record. */
+    /** A rebalance delivers records again that are still in the open transaction or its buffer. */
+ REASSIGNED,
+ /** A transaction commits output without the offset of its record. */
     OFFSET_LEFT_OUT,
     /** The seek at the site returns to records that are committed afterwards. */
     REPLAYED;

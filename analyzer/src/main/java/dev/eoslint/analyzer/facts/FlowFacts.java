@@ -1,5 +1,9 @@
 package dev.eoslint.analyzer.facts;
 
+import java.util.HashMap;
+import java.util.Map;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.Action;
@@ -16,6 +20,7 @@ import java.util.function.Supplier;
 
 /** Collects the flows that dialects state. */
 public final class FlowFacts {
+  private final Map<List<Object>, IdempotencyEvidence> guards = new HashMap<>();
 
   private final List<FlowFact> flows = new ArrayList<>();
   private Optional<FlowFact> running = Optional.empty();
@@ -105,6 +110,21 @@ public final class FlowFacts {
 
   public List<FlowFact> all() {
     return List.copyOf(flows);
+  }
+
+  /** Says that the search has shown {@code guard} to stop a repetition of {@code effect}. */
+  public void guards(Effect effect, IdempotencyEvidence guard) {
+    guards.putIfAbsent(List.of(effect.site(), effect.path()), guard);
+  }
+
+  /** Returns {@code effect} with the guard that the search has shown, if it lacks one. */
+  public Effect withGuard(Effect effect) {
+    IdempotencyEvidence guard = guards.get(List.of(effect.site(), effect.path()));
+    return guard == null ? effect : new Effect(effect.site(), effect.kind(), effect.call(), effect.repetition(), effect.reason(), List.of(guard), effect.path());
+  }
+
+  public List<Action> withGuards(List<Action> actions) {
+    return actions.stream().map(action -> action instanceof Effect effect ? withGuard(effect) : action).toList();
   }
 
   public void adviseWith(Adviser adviser) {

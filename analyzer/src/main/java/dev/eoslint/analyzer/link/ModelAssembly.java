@@ -160,7 +160,7 @@ public final class ModelAssembly {
 
   private List<Action> actions(ScopeFact seen) {
     boolean withLess = facts.protocol().isBegunWithLess(seen.begin());
-    return seen.actions().stream()
+    return facts.flows().withGuards(seen.actions()).stream()
         .filter(action -> !(action instanceof CollectedBatch && withLess))
         .toList();
   }
@@ -242,7 +242,7 @@ public final class ModelAssembly {
       if (fact.transactions().isEmpty()) {
         pipelines.add(
             new Pipeline(
-                consumer, fact.entry(), Optional.empty(), false, fact.actions(), unmanaged(fact)));
+                consumer, fact.entry(), Optional.empty(), false, facts.flows().withGuards(fact.actions()), unmanaged(fact)));
       }
       for (ScopeFact transaction : fact.transactions()) {
         pipelines.add(

@@ -139,6 +139,8 @@ public sealed interface DeliveryHazard {
       SEND_SKIPPED,
       SHARED_KEY,
       INVERTED_CHECK,
+ /** A redelivery repeats a database write in spite of its duplicate check. */
+ GUARD_DEFEATED,
       RETRIED_IN_TRANSACTION,
       OFFSET_LEFT_OUT,
       REPLAYED

@@ -1,5 +1,7 @@
 package dev.eoslint.rules.effect;
 
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.rules.hazard.ProvenHarms;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
@@ -55,7 +57,7 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
       }
     }
     application.hazards(DeliveryHazard.RepeatedWrite.class).map(SINK::at).forEach(problems::add);
-    return problems;
+    return ProvenHarms.addedTo(problems, application, ProvenHarm.Kind.GUARD_DEFEATED);
   }
 
   private static Stream<Problem> calls(Pipeline pipeline) {

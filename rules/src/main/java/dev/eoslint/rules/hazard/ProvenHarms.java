@@ -173,7 +173,8 @@ public final class ProvenHarms {
                   "Do the work if the insert has changed a row, and skip it otherwise.",
                   "")
               .withRelated(harm.work(), "the work that is lost");
-      case RETRIED_IN_TRANSACTION ->
+      case GUARD_DEFEATED -> at(harm, "A redelivery can repeat this database write in spite of the duplicate check.", "The write can be permanent while the check still lets its record pass.", "Store the mark in the same transaction as the write, and skip every record that has it.", "");
+ case RETRIED_IN_TRANSACTION ->
           at(
               harm,
               send + " is repeated by a retry inside the same transaction.",
@@ -199,9 +200,7 @@ public final class ProvenHarms {
   }
 
   private static Problem at(ProvenHarm harm, String message, String why, String fix, String other) {
-    return Problem.at(harm.site(), message)
-        .withWhy(why)
-        .withFix(fix)
-        .withRelated(harm.other(), other);
+    Problem problem = Problem.at(harm.site(), message).withWhy(why).withFix(fix);
+    return harm.other().equals(harm.site()) ? problem : problem.withRelated(harm.other(), other);
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.checker.machine;
 
+import dev.eoslint.analyzer.checker.value.Promise;
 import dev.eoslint.analyzer.checker.library.Library;
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.library.Values;
@@ -206,14 +207,12 @@ final class Calls {
         call.arguments().stream().filter(each -> !machine.host.isFunction(each)).toList();
     for (Val argument : call.arguments()) {
       if (argument instanceof Closure closure) {
-        result =
-            Data.of(
-                op.method(),
-                result,
-                callBack(
-                    closure.routine(),
-                    op,
-                    () -> machine.routines.call(closure, List.of(call.derived(), call.derived()))));
+        Val made = callBack(closure.routine(), op, () -> machine.routines.call(closure, List.of(call.derived(), call.derived())));
+        if (made instanceof Publisher || made instanceof Promise) {
+          // As with a reactive session or transaction, the call stands for what its function starts.
+          return made;
+        }
+        result = Data.of(op.method(), result, made);
       }
     }
     for (Routine callback : op.callbacks()) {

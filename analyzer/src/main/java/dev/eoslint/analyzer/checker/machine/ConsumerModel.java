@@ -91,7 +91,8 @@ final class ConsumerModel {
       case POLL -> {
         return Values.polled(poll(step));
       }
-      case ASSIGNMENT -> {
+      case STRAY_POLL -> { return Values.polled(strayPoll(step, call)); }
+ case ASSIGNMENT -> {
         return Values.list(assigned || subscription == null ? partitions() : List.of());
       }
       case POSITION -> {
@@ -188,13 +189,32 @@ final class ConsumerModel {
       machine.log(Event.Kind.REBALANCED, step.site(), 0);
       revoke(step.site(), Event.Detail.AUTOMATICALLY);
     }
+    join();
+    List<Rec> records = fetch(step.site());
+    delivers(records, step.site());
+    return records;
+  }
+
+  private void join() {
     if (!assigned) {
       assigned = true;
       notifyListener("onPartitionsAssigned");
     }
-    List<Rec> records = fetch(step.site());
-    delivers(records, step.site());
-    return records;
+  }
+
+  /** It gets records unless it does not wait. A record on its own comes later, to show its work. */
+  private List<Rec> strayPoll(Step step, LibraryCall call) {
+    if (input != Input.SINGLE && !isZero(call.op().arguments().get(0))) {
+      return poll(step);
+    }
+    join();
+    return List.of();
+  }
+
+  private static boolean isZero(Op timeout) {
+    return timeout instanceof Op.Call made
+        ? made.arguments().size() == 1 && isZero(made.arguments().get(0))
+        : timeout instanceof Op.Constant constant && String.valueOf(constant.value()).matches("0|.*ZERO");
   }
 
   /** Returns the next records, or ends the life once a few polls have had none. */

@@ -168,11 +168,15 @@ final class CallActions {
               .map(own -> Client.OPEN);
     } else if (KafkaTypes.isConsumer(type)) {
       event = first(events, each -> each.calls(call.method()) && isOfConsumer(each));
-      action = event.map(own -> OF_CONSUMER.get(call.method()));
+      action = event.map(own -> isStrayPoll(call) ? Client.STRAY_POLL : OF_CONSUMER.get(call.method()));
     }
     return action.isPresent()
         ? Optional.of(new Meaning(call.name(), action.get(), event))
         : Optional.empty();
+  }
+
+  private boolean isStrayPoll(Call call) {
+    return call.method().equals("poll") && code.loop().flatMap(PollLoop::site).filter(loop -> !call.frame().loops().contains(loop)).isPresent();
   }
 
   private Optional<Meaning> acknowledgment(Optional<Call> call, List<Event> events) {

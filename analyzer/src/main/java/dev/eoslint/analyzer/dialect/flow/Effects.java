@@ -1,12 +1,14 @@
 package dev.eoslint.analyzer.dialect.flow;
 
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.facts.FlowFacts;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.model.Effect;
 import java.util.Optional;
 
-/** The effects of a flow, and whether their guards hold across a crash. */
-record Effects(FlowCode code, Search search) {
+/** The effects of a flow, with what the search has found for each. */
+record Effects(FlowCode code, Search search, FlowFacts flows) {
 
   void addTo(FlowFact flow) {
     for (Event event : code.events(this::counts).toList()) {
@@ -15,7 +17,10 @@ record Effects(FlowCode code, Search search) {
   }
 
   private void add(Effect effect, Event event, FlowFact flow) {
-    flow.affects(effect, search.of(event));
+    if (effect.isUnguarded()) {
+      search.guardOf(event).ifPresent(check -> flows.guards(effect, new IdempotencyEvidence(check, "what is stored with a finished record keeps it from running again", true)));
+    }
+    flow.affects(flows.withGuard(effect), search.of(event));
   }
 
   /** In a later round of a loop, an effect would seem to follow all others. */

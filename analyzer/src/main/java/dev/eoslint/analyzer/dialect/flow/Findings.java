@@ -1,10 +1,12 @@
 package dev.eoslint.analyzer.dialect.flow;
 
+import dev.eoslint.analyzer.model.Effect;
+import java.util.Comparator;
 import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.checker.Violation.Cause;
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Step;
-import dev.eoslint.analyzer.dialect.inject.Handlers;
+
 import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.LoopFact;
@@ -26,16 +28,15 @@ import java.util.Set;
 
 /** Turns the certain violations of a flow into the facts that rules report, one for each cause. */
 record Findings(FlowCode code, Search search, FactCollector facts) {
-  void report() {
+  private static final Set<Cause> AT_COMMIT = Set.of(Cause.EARLY_COMMIT, Cause.COMMIT_AFTER_FAILURE, Cause.UNPROCESSED);
+
+ void report() {
     Set<List<Object>> reported = new HashSet<>();
     for (Search.Part part : search.parts()) {
-      part.violations()
-          .filter(this::isWorthReporting)
+      part.violations().filter(this::isWorthReporting).filter(each -> !isExplained(each)).sorted(Comparator.comparing(Violation::cause))
           .filter(
               each ->
-                  reported.add(
-                      List.of(
-                          each.cause(),
+                  reported.add(List.of(AT_COMMIT.contains(each.cause()) ? AT_COMMIT : each.cause(),
                           each.cause() == Cause.MARKED_EARLY && isSend(each)
                               ? each.step().site()
                               : each.site())))
@@ -62,7 +63,26 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
         && !covered
         && action != Step.Marker.OBSERVE
         && !(action instanceof Step.Unseen unseen && !unseen.command())
-        && (violation.cause().loses() || isSend(violation));
+        && (violation.cause().loses() || isSend(violation) || defeatsGuard(violation)); }
+
+  /** An effect without any guard has its own finding, and a remote one cannot share a transaction. */
+  private boolean defeatsGuard(Violation violation) {
+    return violation.step().action() instanceof Step.Access access
+        && access.repetition() == Step.Repetition.ADDS && access.relational()
+        && code.events(event -> Search.isAt(violation.step(), event)).flatMap(event -> Accesses.effectOf(event).stream())
+            .anyMatch(effect -> !effect.isUnguarded() && effect.guardsElsewhere().isEmpty() && effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT);
+  }
+
+  /** Returns whether a rule on settings or on the protocol names the cause, which is reported once. */
+  private boolean isExplained(Violation violation) {
+    if (AT_COMMIT.contains(violation.cause()) || violation.cause() == Cause.COMMIT_IN_DATABASE_TRANSACTION) {
+      return code.has(event -> event.calls("beginTransaction"))
+          && (code.has(event -> event.calls("commitSync", "commitAsync")) || search.pipeline().filter(part -> part.described().program().autoCommit()).isPresent());
+    } else if (violation.cause() == Cause.OFFSET_LEFT_OUT) {
+      return !code.has(event -> event.calls("sendOffsetsToTransaction"));
+    }
+    return violation.cause() == Cause.UNCONFIRMED_SEND && code.onlyProduces()
+        && facts.hazards().stream().anyMatch(hazard -> hazard instanceof DeliveryHazard.SplitWrite && hazard.site().equals(violation.site()));
   }
 
   private void report(Violation violation, Search.Part part) {
@@ -86,7 +106,7 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
           code.has(event -> event.is(Operation.Basic.DATABASE_WRITE))
               || code.events(event -> Search.isAt(violation.step(), event))
                   .flatMap(event -> event.frame().entered().stream().limit(1))
-                  .anyMatch(entry -> Handlers.threads(entry).isPresent());
+                  .anyMatch(entry -> entry.declaration().annotations().stream().anyMatch(each -> each.simpleName().equals("TransactionalEventListener")));
       proven(
           violation, reliedOn ? ProvenHarm.Kind.UNCONFIRMED_SEND : ProvenHarm.Kind.UNOBSERVED_SEND);
     } else if (violation.cause() == Cause.RETRIED_IN_TRANSACTION) {
@@ -254,6 +274,10 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
   }
 
   private void ofAnyFlow(Violation violation) {
+    if (!violation.cause().loses() && !isSend(violation)) {
+      proven(violation, ProvenHarm.Kind.GUARD_DEFEATED);
+      return;
+    }
     Optional<ProvenHarm.Kind> kind =
         Arrays.stream(ProvenHarm.Kind.values())
             .filter(each -> each.name().equals(violation.cause().name()))

@@ -93,7 +93,7 @@ public final class FlowDialect implements Dialect {
     Search search = Search.of(code, hazards);
     new Findings(code, search, facts).report();
     new Outputs(code, search).find().forEach(flow::add);
-    new Effects(code, search).addTo(flow);
+    new Effects(code, search, facts.flows()).addTo(flow);
     if (code.loop().isPresent()) {
       new LoopEvidence(code, code.loop().get(), search, facts).addTo(flow);
     }

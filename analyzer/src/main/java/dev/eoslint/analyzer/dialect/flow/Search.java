@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.flow;
 
+import java.util.Map;
 import dev.eoslint.analyzer.checker.Checker;
 import dev.eoslint.analyzer.checker.Result;
 import dev.eoslint.analyzer.checker.Violation;
@@ -73,6 +74,14 @@ final class Search {
 
   static boolean isAt(Step step, Event event) {
     return event.isAt(step.site(), step.path());
+  }
+
+  /** Returns the guard of an effect, unless some run repeats the effect for all that. */
+  Optional<Site> guardOf(Event effect) {
+    boolean holds = violationsOf(effect).allMatch(each -> each.cause().loses() || (each.cause() == Violation.Cause.MARKED_LATE && each.doubt().isEmpty()));
+    return pipeline().filter(part -> holds && part.result().complete() && part.result().doubts().isEmpty()).stream()
+        .flatMap(part -> part.result().guards().entrySet().stream())
+        .filter(each -> isAt(each.getKey(), effect)).map(Map.Entry::getValue).findFirst();
   }
 
   boolean reaches(Event event) {

@@ -140,10 +140,7 @@ final class UnseenCalls {
   }
 
   private static boolean isReport(UnfollowedCall call) {
-    return Reporting.isReport(call.method())
-        && call.type()
-            .filter(type -> !type.simpleName().toLowerCase(Locale.ROOT).contains("log"))
-            .isEmpty();
+    return call.method().equals("printStackTrace") || (Reporting.isReport(call.method()) && call.type().filter(type -> !type.simpleName().toLowerCase(Locale.ROOT).contains("log")).isEmpty());
   }
 
   private boolean isBuilding(UnfollowedCall call) {
