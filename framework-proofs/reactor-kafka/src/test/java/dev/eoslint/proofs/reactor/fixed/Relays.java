@@ -24,6 +24,13 @@ import reactor.util.retry.Retry;
 /** The three relays with their fixes. */
 public final class Relays {
 
+  /**
+   * So many that a proof never requests more. A later request can make {@code receiveExactlyOnce()}
+   * use the consumer on the requesting thread, which ends the chain with a {@code
+   * ConcurrentModificationException}.
+   */
+  private static final int PREFETCHED_POLLS = 32;
+
   private final String servers;
   private final Function<String, Mono<String>> service;
 
@@ -76,7 +83,7 @@ public final class Relays {
             .consumerProperty(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed")
             .subscription(List.of("fixed-transactional-in"));
     return KafkaReceiver.create(options)
-        .receiveExactlyOnce(transactions)
+        .receiveExactlyOnce(transactions, PREFETCHED_POLLS)
         .concatMap(
             poll ->
                 sender

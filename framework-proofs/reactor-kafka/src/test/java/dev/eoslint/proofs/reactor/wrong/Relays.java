@@ -23,6 +23,13 @@ import reactor.kafka.sender.TransactionManager;
 /** Three relays that lose records. */
 public final class Relays {
 
+  /**
+   * So many that a proof never requests more. A later request can make {@code receiveExactlyOnce()}
+   * use the consumer on the requesting thread, which ends the chain with a {@code
+   * ConcurrentModificationException}.
+   */
+  private static final int PREFETCHED_POLLS = 32;
+
   private final String servers;
   private final Function<String, Mono<String>> service;
 
@@ -57,7 +64,13 @@ public final class Relays {
         .subscribe();
   }
 
-  /** Copies each record in a transaction. */
+  /**
+   * Copies each record in a transaction.
+   *
+   * <p>An error is delayed to the end of its poll, because the receiver stays paused until a poll
+   * terminates. {@code concatMap()} would cancel the poll, and the relay would stall instead of
+   * losing the record, unless it happened to have fetched the next poll already.
+   */
   public Disposable transactional() {
     KafkaSender<String, String> sender =
         KafkaSender.create(
@@ -68,11 +81,13 @@ public final class Relays {
             .consumerProperty(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 1)
             .subscription(List.of("wrong-transactional-in"));
     return KafkaReceiver.create(options)
-        .receiveExactlyOnce(transactions)
+        .receiveExactlyOnce(transactions, PREFETCHED_POLLS)
         .concatMap(
             poll ->
                 sender
-                    .send(poll.concatMap(record -> output("wrong-transactional-out", record)))
+                    .send(
+                        poll.concatMapDelayError(
+                            record -> output("wrong-transactional-out", record)))
                     .concatWith(transactions.commit())
                     .onErrorResume(error -> transactions.abort()))
         .subscribe();
