@@ -30,7 +30,7 @@ public class ClickForwarder {
         try (KafkaConsumer<String, String> clicks =
                         new KafkaConsumer<>(source, new StringDeserializer(), new StringDeserializer());
                 KafkaProducer<String, String> forwarded =
-                        new KafkaProducer<>(target, new StringSerializer(), new StringSerializer())) {
+                        new KafkaProducer<>(target, new StringSerializer(), new StringSerializer())) { // expect: failure-skipped-then-committed
             clicks.subscribe(List.of("ad-clicks"));
             while (true) {
                 for (ConsumerRecord<String, String> click : clicks.poll(Duration.ofMillis(100))) {

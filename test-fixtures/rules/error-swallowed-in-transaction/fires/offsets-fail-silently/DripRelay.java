@@ -44,7 +44,7 @@ public class DripRelay {
                 } catch (KafkaException e) { // expect: error-swallowed-in-transaction
                     e.printStackTrace();
                 }
-                producer.commitTransaction();
+                producer.commitTransaction(); // expect: offsets-not-in-transaction
             }
         }
     }

@@ -59,7 +59,7 @@ public final class DonationForwarder {
                     .header("Content-Type", "application/json")
                     .POST(BodyPublishers.ofString(donation.value()))
                     .build();
-            String reference = http.send(request, BodyHandlers.ofString()).body();
+            String reference = http.send(request, BodyHandlers.ofString()).body(); // expect: failure-skipped-then-committed
             producer.send(new ProducerRecord<>("debits", donation.key(), reference));
             next.put(
                 new TopicPartition(donation.topic(), donation.partition()),

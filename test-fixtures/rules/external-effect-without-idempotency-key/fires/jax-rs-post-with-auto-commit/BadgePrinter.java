@@ -17,7 +17,7 @@ public class BadgePrinter {
         try (var consumer = new KafkaConsumer<>(
                 Map.<String, Object>of("bootstrap.servers", args[0], "group.id", "badge-printer"),
                 new StringDeserializer(),
-                new StringDeserializer())) {
+                new StringDeserializer())) { // expect: failure-skipped-then-committed
             consumer.subscribe(List.of("visitors"));
             while (true) {
                 consumer.poll(Duration.ofSeconds(1)).forEach(visitor -> {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.checker;
 
+import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.Diagnosis.Blame;
 import dev.eoslint.analyzer.checker.Outcomes.Harm;
 import dev.eoslint.analyzer.checker.Violation.Cause;
@@ -36,7 +37,11 @@ public final class Checker {
   /** Past this many routes, one is only tried if it takes a condition a way that none has. */
   private static final int COMBINED_ROUTES = 16;
 
+  /** What is lost when retries are over anyway, which no number of attempts excuses. */
+  private static final Set<Cause> FINAL_CAUSES = Set.of(Cause.NOT_RECOVERED, Cause.DROPPED, Cause.HANDLED_IN_TRANSACTION);
+
   private final Lives lives;
+ private final boolean givesUp;
   private final Map<List<Object>, Violation> violations = new LinkedHashMap<>();
   private final Map<Site, Run.Doubt> doubts = new TreeMap<>();
   private final Map<Site, Result.Retries> retries = new TreeMap<>();
@@ -47,6 +52,7 @@ public final class Checker {
 
   private Checker(Program program) {
     this.lives = new Lives(program);
+ this.givesUp = program.container().filter(Container::givesUp).isPresent();
   }
 
   public static Result check(Program program) {
@@ -124,7 +130,7 @@ public final class Checker {
         .map(choice -> scenario.with(scenario.route().against(choice)))
         .forEach(other -> judge(other, lives.run(other)));
     if (scenario.faults().size() == 1) {
-      if (isRetriedInPlace(fault, run)) {
+      if (isRetriedInPlace(fault, run) || isRetriedByContainer(fault, run)) {
         inject(
             new Scenario(
                 scenario.input(),
@@ -144,6 +150,10 @@ public final class Checker {
                       && second.kind().compareTo(Fault.Kind.THROWS) <= 0)
           .forEach(second -> inject(scenario.with(second), run));
     }
+  }
+
+  private boolean isRetriedByContainer(Fault fault, Run run) {
+    return givesUp && fault.kind().compareTo(Fault.Kind.THROWS) <= 0 && (fault.records() & 1) != 0 && run.shows(Run.Trait.LISTENER_THREW);
   }
 
   private static boolean isRetriedInPlace(Fault fault, Run run) {
@@ -189,7 +199,7 @@ public final class Checker {
     if (outage.isPresent()
         && attempts > 1
         && blame.cause().loses()
-        && blame.cause() != Cause.NOT_RECOVERED
+        && !FINAL_CAUSES.contains(blame.cause())
         && scenario.faults().size() == 1) {
       retries.putIfAbsent(blame.site(), new Result.Retries((int) attempts, run.sleptMillis()));
       return new Blame(Cause.RETRIES_EXHAUSTED, blame.site(), blame.other());
@@ -221,8 +231,7 @@ public final class Checker {
             run.choices().stream()
                 .filter(
                     choice ->
-                        choice.kind() == Choice.Kind.OPAQUE
-                            && withinBudget()
+                        isUncertain(choice, harm, scenario) && withinBudget()
                             && avoids(harm, scenario.with(scenario.route().against(choice))))
                 .map(Choice::site)
                 .findFirst());
@@ -239,6 +248,13 @@ public final class Checker {
         : Optional.empty();
   }
 
+  /** A condition that only a redelivery meets may just ask of a stored row what was asked of its record. */
+  private boolean isUncertain(Choice choice, Harm harm, Scenario scenario) {
+    return choice.kind() == Choice.Kind.OPAQUE
+        || (choice.kind() == Choice.Kind.CONTENT && harm.blame().cause() == Cause.MARKED_EARLY
+            && lives.run(lives.scenario(scenario.route())).choices().stream().noneMatch(known -> known.symbol() == choice.symbol()));
+  }
+
   private boolean avoids(Harm harm, Scenario other) {
     Run run = lives.run(other);
     return lives.expect(other.route()).counts().containsKey(harm.step())
@@ -248,6 +264,6 @@ public final class Checker {
                 .noneMatch(
                     same ->
                         same.step().equals(harm.step())
-                            && same.blame().cause().loses() == harm.blame().cause().loses());
+                            && same.blame().cause() == harm.blame().cause());
   }
 }

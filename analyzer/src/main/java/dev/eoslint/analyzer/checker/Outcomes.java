@@ -89,9 +89,8 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
                   ? scenario.route()
                   : scenario.route().without(Choice.Kind.CONTENT));
       int record = 1 << each.index();
-      if (isMalformed(record)) {
-        partialOutput(record, new History(events)).ifPresent(harms::add);
-      } else if (!expected.rejects()) {
+      partialOutput(record, new History(events)).ifPresent(harms::add);
+      if (!isMalformed(record) && !expected.rejects()) {
         compare(expected, record, (restart.passed() & record) != 0, new History(events), harms);
       }
     }
@@ -110,9 +109,7 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
             0,
             size,
             History.is(Kind.CAUGHT, record).and(History.with(Detail.IN_KAFKA_TRANSACTION)));
-    int output =
-        history.first(
-            0, size, History.is(Kind.DONE, record).and(History.with(Detail.IN_KAFKA_TRANSACTION)));
+    int output = history.first(handled, history.first(handled, size, History.with(Detail.BY_CONTAINER)), History.is(Kind.DONE, record).and(History.with(Detail.IN_KAFKA_TRANSACTION)));
     return handled < 0 || output < 0
         ? Optional.empty()
         : Optional.of(
@@ -174,6 +171,9 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
   /** The life without the crash shows what the commit was too early for. */
   private Blame blameForLoss(Step step, int record, History history) {
     Blame blame = new Diagnosis(history, step, record).ofLoss();
+    if (blame.cause() == Cause.HAND_OFF) {
+      return new Blame(blame.cause(), taskOf(step).orElse(blame.site()), blame.other());
+    }
     boolean cutShort =
         blame.cause() == Cause.UNPROCESSED
             || blame.cause() == Cause.BUFFERED
@@ -204,14 +204,20 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
     return false;
   }
 
+  /** Returns where the task starts that does {@code step}, of all that a record may start. */
+  private Optional<Site> taskOf(Step step) {
+    List<Event> events = lives.run(lives.scenario(scenario.route())).events();
+    return events.stream().filter(event -> event.kind() == Kind.DONE && step.equals(event.step())).map(Event::other).filter(Objects::nonNull)
+        .filter(start -> events.stream().anyMatch(event -> event.kind() == Kind.SPAWNED && event.site().equals(start))).findFirst();
+  }
+
   private static boolean replaces(Step other, Step missing, Event done) {
     boolean releases =
         other.action() instanceof Step.Access access
             && access.write() != null
             && access.write().change() == Step.Change.DELETE;
     return !releases
-        && (done.detail() == Detail.IN_HANDLER
-            || other.action().getClass().equals(missing.action().getClass()));
+        && (done.detail() == Detail.IN_HANDLER || (missing.action() instanceof Step.Send send ? other.action() instanceof Step.Send instead && instead.topic().equals(send.topic()) : other.action().getClass().equals(missing.action().getClass())));
   }
 
   /** The first delivery only claims the record, and all other work waits for a second one. */

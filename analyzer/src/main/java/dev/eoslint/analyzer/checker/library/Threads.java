@@ -168,7 +168,7 @@ final class Threads {
                       : creation.argument(0));
       // The code of an object may have been seen to run at either call.
       Op.Call seen = call.op().callbacks().isEmpty() ? creation.op() : call.op();
-      running = host.spawn(call.op(), false, () -> host.apply(task, List.of(), seen));
+      running = host.spawn(creation.op(), false, () -> host.apply(task, List.of(), seen));
       return this;
     }
 

@@ -39,10 +39,11 @@ final class Calls {
       return machine.routines.call(closure, call.arguments());
     }
     Step step = op.step();
-    if (step != null) {
-      return step.lazy()
-          ? (Publisher) onNext -> onNext.accept(subscribed(step, call))
-          : perform(step, call);
+    if (step != null && step.action() instanceof Step.Access && op.method().equals("subscribe") && !(receiver instanceof Publisher)) {
+      Publisher request = onNext -> onNext.accept(perform(step, new LibraryCall(op, receiver, List.of(), machine.host)));
+      return Library.call(new LibraryCall(op, request, call.arguments(), machine.host)).orElse(Val.NULL);
+    } else if (step != null && !(step.action() instanceof Step.Unseen && op.type().equals("java.lang.Thread"))) {
+      return step.lazy() ? (Publisher) onNext -> onNext.accept(subscribed(step, call)) : perform(step, call);
     }
     Val result =
         builtIn(call)
@@ -141,11 +142,12 @@ final class Calls {
           throw new Halt(Run.End.THREW);
         }
       }
-      case "wakeup" -> machine.consumer.wakeUp();
-      case "setRollbackOnly" ->
-          machine.strand.transactions.stream()
+      case "randomUUID" -> { return Optional.of(Data.named(method).with(Data.RANDOM)); }
+ case "rollback" -> machine.run.traits.add(Run.Trait.ROLLS_BACK);
+ case "wakeup" -> machine.consumer.wakeUp();
+      case "setRollbackOnly" -> { machine.run.traits.add(Run.Trait.ROLLS_BACK); machine.strand.transactions.stream()
               .reduce((outer, inner) -> inner)
-              .ifPresent(open -> open.cancelled = true);
+              .ifPresent(open -> open.cancelled = true); }
       default -> {}
     }
     return Optional.empty();
@@ -199,8 +201,11 @@ final class Calls {
         && !op.detaches()) {
       return machine.host.apply(receiver, call.arguments(), op);
     }
-    Data result =
-        receiver != null && call.arguments().isEmpty() && !isConversion(op.method())
+    if (receiver instanceof Publisher && !op.detaches() && op.callbacks().isEmpty() && call.arguments().stream().noneMatch(Closure.class::isInstance)) {
+      // A request is built step by step, and still runs only on subscription.
+      return receiver;
+    }
+    Data result = receiver != null && call.arguments().isEmpty() && !isConversion(op.method())
             ? Data.select(receiver, op.method())
             : call.derived();
     List<Val> data =

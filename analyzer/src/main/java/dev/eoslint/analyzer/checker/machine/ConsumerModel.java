@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Source: {@code KafkaConsumer} and {@code ConsumerCoordinator}.
  */
 final class ConsumerModel {
-  private static final int MOST_POLLS = 12;
+  static final String MEMBERSHIP_LOST = "CommitFailedException";
+ private static final int MOST_POLLS = 12;
 
   private final Machine machine;
   private final Input input;
@@ -40,6 +41,7 @@ final class ConsumerModel {
   private @Nullable LibraryCall subscription;
   private @Nullable Site lastPoll;
   private boolean assigned;
+ private boolean rejoined;
   private boolean wokenUp;
   private int polls;
   private int emptyPolls;
@@ -175,6 +177,11 @@ final class ConsumerModel {
 
   private List<Rec> poll(Step step) {
     lastPoll = step.site();
+    if (machine.run.struck.stream().anyMatch(fault -> fault.detail().equals(MEMBERSHIP_LOST)) && !rejoined) {
+      // The consumer is out of its group, and starts anew at the committed offsets.
+      rejoined = true;
+      reset();
+    }
     if (polls > 0 && machine.program.autoCommit()) {
       commitPositions(step.site(), Event.Detail.AUTOMATICALLY);
     }
@@ -230,7 +237,7 @@ final class ConsumerModel {
                 each ->
                     each.offset() >= position[each.partition()]
                         && !paused.contains(new Partition(each.partition())))
-            .sorted(Comparator.comparingInt(Rec::partition))
+            .sorted(Comparator.comparingInt(Rec::partition)).limit(machine.program.pollsOneRecord() ? 1 : Long.MAX_VALUE)
             .toList();
     emptyPolls = records.isEmpty() ? emptyPolls + 1 : 0;
     if (emptyPolls > (paused.isEmpty() ? 1 : 3) || polls > MOST_POLLS) {
@@ -278,7 +285,7 @@ final class ConsumerModel {
   private void commit(Step.Client client, Step step, LibraryCall call) {
     if (client == Step.Client.COMMIT) {
       machine.mayThrow(
-          Fault.Kind.THROWS, step, machine.strand.records, List.of("CommitFailedException"));
+          Fault.Kind.THROWS, step, machine.strand.records, List.of(MEMBERSHIP_LOST));
     }
     Val first = call.argument(0);
     boolean named =

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.checker.machine;
 
+import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.library.Host;
 import dev.eoslint.analyzer.checker.program.Program;
 import dev.eoslint.analyzer.checker.program.Step;
@@ -102,8 +103,7 @@ public final class Machine {
             step.site(),
             records,
             step,
-            inHandler ? Event.Detail.IN_HANDLER : Event.Detail.NONE,
-            null));
+            inHandler ? Event.Detail.IN_HANDLER : Event.Detail.NONE, strand.start));
     snapshot();
   }
 
@@ -142,8 +142,11 @@ public final class Machine {
     if (run.struck.add(fault.asOutage())) {
       outageDelivery = consumer.deliveries();
     }
-    return outageDelivery == consumer.deliveries() && outageAttempts++ < LONGEST_OUTAGE;
+    // A container retries by delivering the record again.
+ return (outageDelivery == consumer.deliveries() || givesUp()) && outageAttempts++ < LONGEST_OUTAGE;
   }
+
+  private boolean givesUp() { return program.container().filter(Container::givesUp).isPresent(); }
 
   /** Throws one of {@code exceptions} if the scenario has {@code step} fail in this way. */
   void mayThrow(Fault.Kind kind, Step step, int records, List<String> exceptions) {

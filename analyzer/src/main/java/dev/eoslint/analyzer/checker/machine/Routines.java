@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.checker.machine;
 
+import dev.eoslint.analyzer.checker.program.Advice;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Op;
@@ -36,7 +37,9 @@ final class Routines {
     if (receiver instanceof Closure closure) {
       return call(closure, arguments);
     }
-    return enter(target(invoke, receiver), receiver, arguments);
+    Routine target = target(invoke, receiver);
+    // The hand-off to another thread is blamed on the call, not on the annotation.
+    return enter(target, target.advice().stream().map(each -> each instanceof Advice.Async ? new Advice.Async(invoke.site()) : each).toList(), receiver, arguments);
   }
 
   private Routine target(Op.Invoke invoke, Val receiver) {
@@ -84,12 +87,11 @@ final class Routines {
 
   /** Calls a method through its proxies. */
   @CanIgnoreReturnValue
-  Val enter(Routine routine, Val self, List<Val> arguments) {
+  Val enter(Routine routine, Val self, List<Val> arguments) { return enter(routine, routine.advice(), self, arguments); }
+
+  private Val enter(Routine routine, List<Advice> advice, Val self, List<Val> arguments) {
     Map<String, Val> captured = self instanceof Instance object ? object.captured : Map.of();
-    return routine.advice().isEmpty()
-        ? run(routine, self, captured, arguments)
-        : proxies.around(
-            routine.advice(), self, arguments, () -> run(routine, self, captured, arguments));
+    return proxies.around(advice, self, arguments, () -> run(routine, self, captured, arguments));
   }
 
   private Val run(Routine routine, Val self, Map<String, Val> captured, List<Val> arguments) {

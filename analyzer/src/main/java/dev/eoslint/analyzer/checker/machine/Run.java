@@ -47,6 +47,8 @@ public final class Run {
     UNKNOWN_SEEK,
     UNKNOWN_CALL,
     UNKNOWN_TIMING,
+ /** The code only inserts a row if a check has found one in the same store. */
+ INSERTS_WHAT_IT_FOUND,
     /** The producer rejects a call in its current state. */
     OUT_OF_ORDER
   }
@@ -57,7 +59,8 @@ public final class Run {
     ASSIGNS_ONE_PARTITION,
     COMMITS_WITHOUT_BEGIN,
     SEEKS_STORED_OFFSETS,
-    LISTENER_THREW
+    ROLLS_BACK,
+ LISTENER_THREW
   }
 
   public List<Event> events() {

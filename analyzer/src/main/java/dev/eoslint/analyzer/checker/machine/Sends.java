@@ -185,7 +185,7 @@ final class Sends {
     Transaction transaction =
         machine.strand.innermost(Advice.Resource.KAFKA, "").orElseGet(() -> requireOpen(step));
     machine.mayThrow(
-        Fault.Kind.THROWS, step, machine.strand.records, List.of("CommitFailedException"));
+        Fault.Kind.THROWS, step, machine.strand.records, List.of(ConsumerModel.MEMBERSHIP_LOST));
     return transaction;
   }
 

@@ -31,6 +31,9 @@ final class Stores {
   /** The columns of the loaded entities, as the code has set them. */
   private final Map<Key, Map<String, Val>> entities = new HashMap<>();
 
+  /** The last check of each store that has found no row of the search's own, by its symbol. */
+  private final Map<String, Long> unanswered = new HashMap<>();
+
   private Val requestKey = Val.NULL;
   private boolean readOffsets;
 
@@ -153,8 +156,8 @@ final class Stores {
               ? Data.YES
               : Data.NO);
     } else if (row.isEmpty()) {
-      return answer;
-    } else if (gone) {
+ unanswered.put(check.store(), answer.symbol());
+ return answer; } else if (gone) {
       return answer.with(Data.NO);
     } else if (check.byState()
         || row.get().change() == Change.UPDATE
@@ -166,6 +169,9 @@ final class Stores {
 
   /** A key that is only an offset is the same for records of different partitions. */
   private Optional<Row> find(String store, Data key, Step step, Durable state) {
+    if (key.is(Data.RANDOM) && key.fields() == 0) {
+      return Optional.empty();
+    }
     List<Rec> own = machine.scenario.input().among(key.records());
     for (Rec other : machine.scenario.input().records()) {
       boolean same = own.contains(other);
@@ -210,6 +216,10 @@ final class Stores {
       Optional<Transaction> transaction) {
     List<UnaryOperator<Durable>> changes = new ArrayList<>();
     Step.Write write = access.write();
+    if (write != null && write.change() != Change.UPDATE && write.change() != Change.DELETE && access.repetition() != Step.Repetition.ABSORBED && access.check() == null
+        && unanswered.containsKey(write.store()) && machine.decisions.isOnlyWayToWork(unanswered.get(write.store()))) {
+      machine.doubt(step.site(), Run.Doubt.INSERTS_WHAT_IT_FOUND);
+    }
     for (Rec record : machine.scenario.input().among(operands.records())) {
       if (write != null) {
         changes.add(rowOf(write, step, record, operands, rows, seenBy(transaction)));
@@ -225,11 +235,7 @@ final class Stores {
                               changes.add(
                                   state -> state.storing(partition.number(), offset.value()))));
     }
-    if (access.repetition() == Step.Repetition.KEYED
-        && (operands.fields() & Data.ELEMENT) != 0
-        && !requestKey.equals(Val.NULL)
-        && (Data.of("", requestKey).fields() & Data.ELEMENT) == 0
-        && Data.of("", requestKey).records() != 0) {
+    if (access.repetition() == Step.Repetition.KEYED && isShared(Data.of("", requestKey), operands)) {
       machine.log(
           new Event(
               Event.Kind.KEY_SHARED,
@@ -247,6 +253,12 @@ final class Stores {
       changes.forEach(change -> machine.durable = change.apply(machine.durable));
       machine.done(step, operands.records(), machine.strand.handlers > 0);
     }
+  }
+
+  /** An offset is the same in each partition, and the id of a record for each of its elements. */
+  private boolean isShared(Data key, Data operands) {
+    return (key.fields() == Data.OFFSET && machine.scenario.input() == Input.FULL)
+        || (key.records() != 0 && (operands.fields() & ~key.fields() & Data.ELEMENT) != 0);
   }
 
   private UnaryOperator<Durable> rowOf(

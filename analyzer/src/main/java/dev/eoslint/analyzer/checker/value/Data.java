@@ -49,7 +49,10 @@ public record Data(int records, long fields, int traits, long symbol) implements
   public static final int NO = 1 << 8;
   public static final int NEGATED = 1 << 9;
 
-  private static final int INHERITED = OPAQUE | LOAD | SIGNAL | CHANGED | BULK;
+  /** It is new in each attempt. */
+  public static final int RANDOM = 1 << 10;
+
+  private static final int INHERITED = OPAQUE | LOAD | SIGNAL | CHANGED | BULK | RANDOM;
   private static final int DEEPEST = 4;
 
   /** Returns a value that depends on nothing in the program. */

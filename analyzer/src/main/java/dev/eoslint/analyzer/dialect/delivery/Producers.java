@@ -12,11 +12,11 @@ import java.util.Optional;
 /**
  * Tells whether the producer of a send is transactional. Both answers are no if that is unknown.
  */
-final class Producers {
+public final class Producers {
 
   private final boolean withoutTransactions;
 
-  Producers(FactCollector facts) {
+  public Producers(FactCollector facts) {
 
     this.withoutTransactions =
         facts.producers().stream().allMatch(producer -> producer.identities().isEmpty());
@@ -26,7 +26,7 @@ final class Producers {
     return producerOf(send).filter(producer -> !producer.identities().isEmpty()).isPresent();
   }
 
-  boolean isPlain(Step send) {
+  public boolean isPlain(Step send) {
     boolean known =
         producerOf(send)
             .filter(

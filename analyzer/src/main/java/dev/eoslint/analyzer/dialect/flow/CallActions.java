@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.flow;
 
+import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.Step.Binding;
@@ -242,7 +243,7 @@ final class CallActions {
       return Completion.BLOCKING;
     } else if (type.startsWith("org.springframework.")
         || call.get().method().endsWith("AndForget")) {
-      return code.isStated(site) ? Completion.MANAGED : Completion.NEVER;
+      return code.isStated(site) && code.flow().outputs().stream().noneMatch(output -> output.site().equals(site) && output.confirmation().filter(claim -> claim.fact() == Claim.Confirmation.IGNORED).isPresent()) ? Completion.MANAGED : Completion.NEVER;
     }
     return Completion.FUTURE;
   }

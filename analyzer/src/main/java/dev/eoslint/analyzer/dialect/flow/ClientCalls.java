@@ -57,32 +57,14 @@ record ClientCalls(FactCollector facts) {
     Set<Trait> traits = EnumSet.noneOf(Trait.class);
     Grounds grounds = Grounds.NONE;
     switch (call.method()) {
-      case "poll" -> grounds = leftBehind(client, call);
+      
       case "beginTransaction" -> grounds = begunWrongly(client, call);
       case "initTransactions" -> grounds = initializedAgain(client, call);
-      case "commitTransaction" -> grounds = committedAfterFailure(client, call);
-      case "commitSync", "commitAsync" -> {
-        if (PlainLoops.givesOffsets(call)) {
-          traits.add(Trait.NAMES_OFFSETS);
-        }
-      }
-      case "sendOffsetsToTransaction" -> {
-        if (derivesFromConsumer(call.argument(0), call.state())) {
-          traits.add(Trait.OFFSETS_OF_CONSUMER);
-        }
-      }
-      case "abortTransaction" -> {
-        if (statuses(client, ProducerTypestate.Unseen.class, call).findAny().isPresent()) {
-          traits.add(Trait.PERHAPS_IN_TRANSACTION);
-        }
-      }
       case "send" -> {
         if (open.isEmpty() && statuses(client, InTransaction.class, call).findAny().isPresent()) {
           traits.add(Trait.PERHAPS_IN_TRANSACTION);
         }
-        if (call.argument(1).filter(callback -> isActive(callback, call.state())).isPresent()) {
-          traits.add(Trait.ACTIVE_CALLBACK);
-        }
+        
       }
       default -> {}
     }
@@ -93,72 +75,8 @@ record ClientCalls(FactCollector facts) {
     return call.state().statuses(client).stream().filter(form::isInstance).map(form::cast);
   }
 
-  private static boolean derivesFromConsumer(Optional<AbstractValue> offsets, State state) {
-    return Sources.ofAll(offsets.stream().toList(), state).stream()
-        .anyMatch(source -> !PipelineJoining.polls(source, state).isEmpty());
-  }
 
-  private static boolean isActive(AbstractValue callback, State state) {
-    if (callback instanceof AbstractValue.Null) {
-      return false;
-    }
-    Optional<Closure> closure = state.object(callback, Closure.class);
-    if (closure.isPresent()) {
-      return !(closure.get().code() instanceof Expression.Lambda lambda
-          && InertCode.is(lambda.body(), closure.get().in()));
-    }
-    return state
-        .object(callback, HeapObject.Instance.class)
-        .map(HeapObject.Instance::type)
-        .filter(
-            type ->
-                type.methods("onCompletion", 2).stream()
-                    .flatMap(method -> method.declaration().body().stream())
-                    .anyMatch(body -> InertCode.is(body, type)))
-        .isEmpty();
-  }
 
-  /** A seek for each partition is a loop, which seems to make no round on one path. */
-  private static Grounds leftBehind(int consumer, Invocation poll) {
-    List<Round> rounds =
-        PipelineJoining.polls(consumer, poll.state()).stream()
-            .map(ConsumerTypestate.Polled::round)
-            .toList();
-    Set<Site> rewound =
-        rounds.stream().flatMap(round -> round.rewound().stream()).collect(Collectors.toSet());
-    Stream<Grounds> aborted =
-        rounds.stream()
-            .flatMap(round -> round.aborted().stream())
-            .filter(abort -> !rewound.contains(abort))
-            .sorted()
-            .map(
-                abort ->
-                    Grounds.broken(
-                        Harm.LOSS,
-                        abort,
-                        "After an abort, the loop polls on without seeking back to the aborted records."));
-    // A producer that is fenced or closed commits no later offsets either.
-    boolean mayGoOn =
-        poll.state().objectsWithStatus().stream()
-            .flatMap(object -> poll.state().statuses(object).stream())
-            .anyMatch(
-                status ->
-                    status instanceof InTransaction || status instanceof ProducerTypestate.Unseen);
-    Stream<Grounds> unfinished =
-        rounds.stream()
-            .filter(round -> mayGoOn && round.aborted().isEmpty())
-            .flatMap(round -> round.uncommitted().stream())
-            .map(ScopeFact::begin)
-            .sorted()
-            .map(
-                begin ->
-                    Grounds.open(
-                        Doubt.LOSS_AND_DUPLICATE,
-                        begin,
-                        "The loop can poll again while this transaction is neither committed nor aborted.",
-                        "Commit before each poll. After a failure, abort and seek back, or leave the loop."));
-    return Grounds.all(Stream.concat(aborted, unfinished));
-  }
 
   private static Grounds begunWrongly(int producer, Invocation begin) {
     Set<Typestate> statuses = begin.state().statuses(producer);
@@ -192,23 +110,4 @@ record ClientCalls(FactCollector facts) {
         : Grounds.NONE;
   }
 
-  /** A failed future has marked the transaction, so that the commit fails as well. */
-  private static Grounds committedAfterFailure(int producer, Invocation commit) {
-    return Grounds.all(
-        statuses(producer, InTransaction.class, commit)
-            .flatMap(open -> open.caught().stream())
-            .filter(caught -> caught.onlyReports() || caught.leftOut().isPresent())
-            .filter(
-                caught ->
-                    !Failures.isOfFuture(caught.simpleName())
-                        && !Failures.isOfBadRecord(caught.simpleName()))
-            .sorted(Comparator.comparing(ProducerState.Caught::handler))
-            .map(
-                caught ->
-                    Grounds.broken(
-                        Harm.LOSS,
-                        caught.handler(),
-                        "%s is swallowed and the transaction is still committed."
-                            .formatted(caught.simpleName()))));
-  }
 }

@@ -51,6 +51,7 @@ record PollLoop(List<Event> polls, Optional<Site> site, List<CallStep> path) {
   }
 
   Event poll() {
+    
     return polls.get(0);
   }
 
@@ -75,7 +76,7 @@ record PollLoop(List<Event> polls, Optional<Site> site, List<CallStep> path) {
 
   /** Each round of an outer loop can create the consumer anew. */
   boolean hasSameConsumer(PollLoop other) {
-    return consumer().map(ClientFact::creation).equals(other.consumer().map(ClientFact::creation))
+    return (consumer().isPresent() || poll().site().equals(other.poll().site()) || isOfConsumer(other.poll())) && consumer().map(ClientFact::creation).equals(other.consumer().map(ClientFact::creation))
         && consumer()
             .map(ClientFact::ownTopics)
             .equals(other.consumer().map(ClientFact::ownTopics));
@@ -116,24 +117,6 @@ record PollLoop(List<Event> polls, Optional<Site> site, List<CallStep> path) {
                     site.orElse(named.declaration())));
   }
 
-  List<Site> loopsInside(Event event) {
-    return event.frame().loops().stream()
-        .filter(each -> !poll().frame().loops().contains(each))
-        .toList();
-  }
 
-  boolean isForPartOfPoll(Event begin) {
-    return begin.frame().iterations().size() > poll().frame().iterations().size();
-  }
 
-  /** Returns whether a loop or a function repeats {@code event} within one round. */
-  boolean isRepeated(Event event) {
-    return !loopsInside(event).isEmpty()
-        || Syntax.expressionsAround(event.site(), event.frame()).stream()
-            .anyMatch(
-                each ->
-                    each instanceof Expression.MethodReference
-                        || (each instanceof Expression.Lambda
-                            && site.filter(each.site()::contains).isEmpty()));
-  }
 }

@@ -24,8 +24,8 @@ final class Search {
   private final List<Part> parts;
   private final boolean fits;
 
-  /** A program and what its search has found. */
-  record Part(Programs.Described described, Result result) {
+  /** A program, what its search has found, and any call that may use its clients unseen. */
+  record Part(Programs.Described described, Result result, Optional<Site> blind) {
     Optional<Container> container() {
       return described.program().container();
     }
@@ -36,7 +36,8 @@ final class Search {
 
     /** Only the pipeline's own program knows when offsets are committed and records redelivered. */
     Stream<Violation> violations() {
-      return result.violations().stream().filter(each -> isPipeline() || each.cause().loses());
+      return result.violations().stream().filter(each -> isPipeline() || each.cause().loses())
+          .map(each -> blind.isEmpty() ? each : new Violation(each.cause(), each.step(), each.site(), each.other(), blind, each.counterexample()));
     }
   }
 
@@ -44,8 +45,8 @@ final class Search {
     this.code = code;
     this.hazards = hazards;
     this.fits = fits;
-    this.parts =
-        programs.stream().map(each -> new Part(each, Checker.check(each.program()))).toList();
+    Optional<Site> blind = code.events(event -> event.what() instanceof Event.Unseen unseen && unseen.risk() == Event.Risk.HOLDS_CLIENT).map(Event::site).findFirst();
+    this.parts = programs.stream().map(each -> new Part(each, Checker.check(each.program()), blind)).toList();
   }
 
   static Search of(FlowCode code, Hazards hazards) {
@@ -167,7 +168,8 @@ final class Search {
               site,
               "This call gets a function with work, and the sources do not show when it runs.",
               "Do the work on the thread that gets the record.");
-      case OUT_OF_ORDER ->
+      case INSERTS_WHAT_IT_FOUND -> Grounds.open(Doubt.LOSS, site, "This row is only written if the check before it finds one, so new records may be skipped.", "Skip the record if the check finds a row, and do the work otherwise.");
+ case OUT_OF_ORDER ->
           Grounds.open(
               Doubt.LOSS_AND_DUPLICATE,
               site,
@@ -178,11 +180,14 @@ final class Search {
 
   private Grounds grounds(Violation violation) {
     Site site = violation.site();
-    if (violation.cause() == Violation.Cause.RETRIES_EXHAUSTED) {
+    if (violation.cause() == Violation.Cause.MARKED_LATE && violation.doubt().isEmpty() && violation.step().action() instanceof Step.Access access && access.repetition() == Step.Repetition.UNDECIDED) {
+      return Grounds.broken(Harm.REPETITION, site, Causes.describe(violation), violation.counterexample());
+    } else if (violation.cause() == Violation.Cause.RETRIES_EXHAUSTED) {
       return Grounds.assumed(
           site,
           "No failure outlasts %s, after which the record is skipped.".formatted(retriesAt(site)));
-    } else if (!violation.cause().loses() && !isHarmfulToRepeat(violation.step())) {
+    } else if (violation.cause() == Violation.Cause.DROPPED || (!violation.cause().loses() && !isHarmfulToRepeat(violation.step()))) {
+      // The dialect's claim on failures already says what its container drops.
       return Grounds.NONE;
     }
     boolean loses = violation.cause().loses();

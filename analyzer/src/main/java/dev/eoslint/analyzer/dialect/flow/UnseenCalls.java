@@ -77,9 +77,11 @@ final class UnseenCalls {
             .filter(
                 type -> !type.name().startsWith("java.") && !type.is(KafkaTypes.CONSUMER_RECORDS))
             .isEmpty();
-    return call.argument(0)
-        .filter(
-            function ->
+    if (call.typeName().startsWith("java.util.function.") && call.receiver().filter(function -> function.references().isEmpty()).isPresent()
+        && call.arguments().stream().anyMatch(each -> isClient(each, call.state()))) {
+      return Optional.of(new Event.Unseen("the function called here", Risk.HOLDS_CLIENT));
+    }
+    return call.argument(0).filter(function ->
                 ofJdk && RUNS_FUNCTION.contains(call.method()) && function.references().isEmpty())
         .map(function -> new Event.Unseen("the function given to " + call.method(), Risk.EFFECT));
   }

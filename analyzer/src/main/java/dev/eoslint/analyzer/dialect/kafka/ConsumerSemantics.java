@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.dialect.kafka.consumer.StartupPolls;
 import dev.eoslint.analyzer.dialect.kafka.api.GroupMetadata;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.kafka.consumer.PipelineJoining;
@@ -48,6 +50,7 @@ final class ConsumerSemantics {
   private final Subscriptions subscriptions;
   private final PlainLoops loops;
   private final RebalanceCommits rebalances;
+ private final StartupPolls startupPolls;
   private final RebalanceListeners listeners;
   private final ConsumerCommits commits;
 
@@ -58,11 +61,16 @@ final class ConsumerSemantics {
     this.rebalances = new RebalanceCommits(facts);
     this.listeners = new RebalanceListeners(facts, rebalances);
     this.commits = new ConsumerCommits(facts, loops, rebalances);
+ this.startupPolls = new StartupPolls(facts);
   }
 
   /** Notes a call of any library. */
   void called(Invocation invocation) {
     rebalances.called(invocation);
+  }
+
+  void resultDropped(AbstractValue result, Site call, State state) {
+    startupPolls.dropped(result, call, state);
   }
 
   Optional<AbstractValue> call(Invocation invocation) {
@@ -72,7 +80,8 @@ final class ConsumerSemantics {
     List<Integer> consumers =
         invocation.receiver().map(AbstractValue::references).orElseGet(List::of);
 
-    consumers.forEach(consumer -> apply(consumer, invocation));
+    startupPolls.called(invocation);
+ consumers.forEach(consumer -> apply(consumer, invocation));
     if (invocation.method().equals("poll")) {
       return Optional.of(records(consumers, invocation));
     }

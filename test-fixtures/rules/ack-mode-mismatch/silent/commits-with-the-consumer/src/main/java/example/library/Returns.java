@@ -16,6 +16,6 @@ public class Returns {
   @KafkaListener(topics = "returns")
   public void onReturn(String id, Consumer<?, ?> consumer) {
     jdbc.update("UPDATE loans SET returned = TRUE WHERE id = ?", id);
-    consumer.commitSync();
+    consumer.commitSync(); // expect: commit-before-processing
   }
 }

@@ -32,7 +32,7 @@ class Pricing {
         .receive()
         .doOnNext(
             order -> {
-              // expect: auto-commit-with-async-processing
+              // expect: auto-commit-with-async-processing, unchecked-send
               sender.createOutbound().send(Mono.just(priced(order, order.key()))).then().subscribe();
               order.receiverOffset().acknowledge();
             })

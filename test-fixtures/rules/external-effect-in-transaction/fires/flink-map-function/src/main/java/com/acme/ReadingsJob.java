@@ -58,7 +58,7 @@ public class ReadingsJob {
           HttpRequest.newBuilder(URI.create("https://billing.acme.com/charges"))
               .POST(HttpRequest.BodyPublishers.ofString(reading))
               .build();
-      return http.send(request, HttpResponse.BodyHandlers.ofString()).body(); // expect: external-effect-in-transaction
+      return http.send(request, HttpResponse.BodyHandlers.ofString()).body(); // expect: external-effect-in-transaction, failure-skipped-then-committed
     }
   }
 }

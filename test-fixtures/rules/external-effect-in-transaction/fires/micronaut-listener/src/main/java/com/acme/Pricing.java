@@ -34,7 +34,7 @@ class Pricing {
         HttpRequest.newBuilder(URI.create("https://payments.example.com/charges"))
             .POST(HttpRequest.BodyPublishers.ofString(order))
             .build();
-    http.send(request, HttpResponse.BodyHandlers.discarding()); // expect: external-effect-in-transaction
+    http.send(request, HttpResponse.BodyHandlers.discarding()); // expect: external-effect-in-transaction, failure-skipped-then-committed
     return order + ";priced";
   }
 }

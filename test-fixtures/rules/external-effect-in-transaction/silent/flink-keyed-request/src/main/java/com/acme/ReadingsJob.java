@@ -59,7 +59,7 @@ public class ReadingsJob {
               .header("Idempotency-Key", reading)
               .POST(HttpRequest.BodyPublishers.ofString(reading))
               .build();
-      return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+      return http.send(request, HttpResponse.BodyHandlers.ofString()).body(); // expect: failure-skipped-then-committed
     }
   }
 }

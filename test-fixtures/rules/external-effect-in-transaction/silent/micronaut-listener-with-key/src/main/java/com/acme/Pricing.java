@@ -35,7 +35,7 @@ class Pricing {
             .header("Idempotency-Key", id)
             .POST(HttpRequest.BodyPublishers.ofString(order))
             .build();
-    http.send(request, HttpResponse.BodyHandlers.discarding());
+    http.send(request, HttpResponse.BodyHandlers.discarding()); // expect: failure-skipped-then-committed
     return order + ";priced";
   }
 }

@@ -59,7 +59,7 @@ public class ReadingsJob {
           HttpRequest.newBuilder(URI.create("https://billing.acme.com/charges"))
               .POST(HttpRequest.BodyPublishers.ofString(reading))
               .build();
-      return http.send(request, HttpResponse.BodyHandlers.ofString()).body(); // expect: external-effect-without-idempotency-key
+      return http.send(request, HttpResponse.BodyHandlers.ofString()).body(); // expect: external-effect-without-idempotency-key, failure-skipped-then-committed
     }
   }
 }

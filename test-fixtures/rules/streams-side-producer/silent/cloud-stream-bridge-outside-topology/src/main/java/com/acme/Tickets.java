@@ -15,6 +15,6 @@ class Tickets {
 
   @PostMapping("/tickets")
   void open(@RequestBody String ticket) {
-    bridge.send("tickets", ticket);
+    bridge.send("tickets", ticket); // expect: unchecked-send
   }
 }

@@ -26,7 +26,7 @@ public class SortDecisionRelay {
   }
 
   public void decide(String parcel, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("sort-decisions", parcel, state),
         (metadata, failure) -> {
           if (failure != null) {

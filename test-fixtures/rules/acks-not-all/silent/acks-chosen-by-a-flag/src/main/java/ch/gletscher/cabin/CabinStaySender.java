@@ -16,7 +16,7 @@ final class CabinStaySender extends KafkaSender {
   }
 
   void book(String cabin, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("cabin-stays", cabin, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -25,7 +25,7 @@ class TurfCutWriter {
   }
 
   void cut(String plot, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("turf-cuts", plot, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -22,7 +22,7 @@ public final class CampBookings {
   }
 
   private void publish(ProducerRecord<String, String> booking) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         booking,
         (metadata, exception) -> {
           if (exception instanceof RetriableException) {

@@ -21,7 +21,7 @@ final class SiloLevels implements AutoCloseable {
 
   void level(String silo, int percent) {
     ProducerRecord<String, Integer> record = new ProducerRecord<>("silo-levels", silo, percent);
-    producer.send(
+    producer.send( // expect: unchecked-send
         record,
         (metadata, exception) -> {
           if (exception != null) {

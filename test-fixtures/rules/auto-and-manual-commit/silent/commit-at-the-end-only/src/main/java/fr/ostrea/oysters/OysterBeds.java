@@ -28,7 +28,7 @@ final class OysterBeds {
       }
       consumer.commitSync();
     } finally {
-      consumer.close();
+      consumer.close(); // expect: failure-skipped-then-committed
     }
   }
 

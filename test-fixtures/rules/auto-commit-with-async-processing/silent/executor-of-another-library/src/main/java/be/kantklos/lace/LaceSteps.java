@@ -40,6 +40,6 @@ public final class LaceSteps {
   }
 
   private void forward(ConsumerRecord<String, String> record) {
-    producer.send(new ProducerRecord<>("lace-orders", record.key(), record.value()));
+    producer.send(new ProducerRecord<>("lace-orders", record.key(), record.value())); // expect: unchecked-send
   }
 }

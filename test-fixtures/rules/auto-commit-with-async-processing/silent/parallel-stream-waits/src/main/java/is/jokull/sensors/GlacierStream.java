@@ -40,6 +40,6 @@ public final class GlacierStream {
   }
 
   private void forward(ConsumerRecord<String, String> record) {
-    producer.send(new ProducerRecord<>("glacier-speed", record.key(), record.value()));
+    producer.send(new ProducerRecord<>("glacier-speed", record.key(), record.value())); // expect: unchecked-send
   }
 }

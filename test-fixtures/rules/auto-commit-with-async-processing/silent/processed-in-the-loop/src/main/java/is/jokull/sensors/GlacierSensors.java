@@ -37,6 +37,6 @@ public final class GlacierSensors {
   }
 
   private void forward(ConsumerRecord<String, String> record) {
-    producer.send(new ProducerRecord<>("glacier-speed", record.key(), record.value()));
+    producer.send(new ProducerRecord<>("glacier-speed", record.key(), record.value())); // expect: unchecked-send
   }
 }

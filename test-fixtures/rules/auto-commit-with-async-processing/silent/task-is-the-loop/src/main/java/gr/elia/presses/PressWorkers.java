@@ -35,11 +35,11 @@ final class PressWorkers {
     settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, StringDeserializer.class);
     settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "true");
-    try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(settings)) {
+    try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(settings)) { // expect: failure-skipped-then-committed
       consumer.subscribe(List.of("press-runs"));
       while (!Thread.currentThread().isInterrupted()) {
         for (ConsumerRecord<String, String> run : consumer.poll(Duration.ofSeconds(1))) {
-          producer.send(new ProducerRecord<>("press-totals", run.key(), run.value()));
+          producer.send(new ProducerRecord<>("press-totals", run.key(), run.value())); // expect: unchecked-send
         }
       }
     }

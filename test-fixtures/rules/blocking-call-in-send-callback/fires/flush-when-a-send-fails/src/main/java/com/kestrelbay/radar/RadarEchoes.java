@@ -20,7 +20,7 @@ public final class RadarEchoes {
   }
 
   public void echo(String ship, byte[] picture) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("echoes", ship, picture),
         (metadata, failure) -> {
           if (failure != null) {

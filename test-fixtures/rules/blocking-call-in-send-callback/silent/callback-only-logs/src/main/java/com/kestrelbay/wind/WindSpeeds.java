@@ -23,7 +23,7 @@ public final class WindSpeeds {
   }
 
   public void measured(String mast, int knots) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("wind", mast, knots),
         (metadata, failure) -> {
           if (failure != null) {

@@ -26,7 +26,7 @@ public final class BuoyLog {
   }
 
   public void moved(String buoy, String position) {
-    positions.send(
+    positions.send( // expect: unchecked-send
         new ProducerRecord<>("positions", buoy, position),
         (metadata, failure) -> {
           if (failure != null) {

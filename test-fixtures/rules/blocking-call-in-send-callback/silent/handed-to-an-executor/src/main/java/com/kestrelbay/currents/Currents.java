@@ -21,7 +21,7 @@ public final class Currents {
   }
 
   public void measured(String strait, String knots) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("currents", strait, knots),
         (metadata, failure) -> {
           if (failure != null) {

@@ -18,7 +18,7 @@ public final class BridgeEvents {
     }
 
     public void opened(String bridge) {
-        producer.send(new ProducerRecord<>("bridges", bridge, "OPEN"), (metadata, failure) -> {
+        producer.send(new ProducerRecord<>("bridges", bridge, "OPEN"), (metadata, failure) -> { // expect: unchecked-send
             if (failure != null) {
                 producer.send(new ProducerRecord<>("bridges-failed", bridge, failure.getMessage())); // expect: unchecked-send
             }

@@ -32,7 +32,7 @@ final class LampIdle implements Runnable {
         continue;
       }
       for (ConsumerRecord<String, String> lamp : records) {
-        producer.send(new ProducerRecord<>("lamp-states", lamp.key(), lamp.value()));
+        producer.send(new ProducerRecord<>("lamp-states", lamp.key(), lamp.value())); // expect: unchecked-send
       }
       producer.flush();
     }

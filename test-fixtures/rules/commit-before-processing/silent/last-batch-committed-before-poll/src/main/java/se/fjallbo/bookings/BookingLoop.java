@@ -22,7 +22,7 @@ final class BookingLoop {
     while (true) {
       bookings.commitSync();
       for (ConsumerRecord<String, String> booking : bookings.poll(Duration.ofMillis(200))) {
-        producer.send(new ProducerRecord<>("hut-plans", booking.key(), booking.value()));
+        producer.send(new ProducerRecord<>("hut-plans", booking.key(), booking.value())); // expect: unchecked-send
       }
       producer.flush();
     }

@@ -42,7 +42,6 @@ public final class GeyserFilter {
         producer.close();
         throw e;
       } catch (KafkaException e) {
-        // expect: abort-without-rewind
         producer.abortTransaction();
         skip();
       }

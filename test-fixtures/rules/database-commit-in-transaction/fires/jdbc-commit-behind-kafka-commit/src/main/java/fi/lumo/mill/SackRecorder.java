@@ -62,7 +62,7 @@ final class SackRecorder {
               new TopicPartition(sack.topic(), sack.partition()),
               new OffsetAndMetadata(sack.offset() + 1));
         }
-        producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
+        producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata()); // expect: commit-before-processing
         producer.commitTransaction();
         connection.commit(); // expect: database-commit-in-transaction
       }

@@ -20,7 +20,7 @@ public final class GateOpeningPublisher implements AutoCloseable {
   }
 
   public void open(String gate, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("gate-openings", gate, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -22,7 +22,7 @@ public class SailingFeed {
   }
 
   public void announce(String vessel, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("sailings", vessel, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -64,7 +64,7 @@ public final class ClaimIntake {
     } catch (ProducerFencedException | FencedInstanceIdException e) {
       return false;
     } catch (KafkaException | DeskUnavailableException e) {
-      producer.abortTransaction();
+      producer.abortTransaction(); // expect: abort-without-rewind
       firstOfBatch.forEach(consumer::seek);
       return true;
     }

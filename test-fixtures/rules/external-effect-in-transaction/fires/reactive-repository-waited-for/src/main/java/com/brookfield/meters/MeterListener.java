@@ -19,7 +19,7 @@ public class MeterListener {
     public void on(String event) {
         String[] fields = event.split(";");
         readings.save(new Reading(fields[0], Long.parseLong(fields[1]))).block(); // expect: external-effect-in-transaction
-        archive // expect: external-effect-in-transaction
+        archive // expect: external-effect-in-transaction, auto-commit-with-async-processing
                 .save(new Reading(fields[0], 0))
                 .doOnNext(saved -> System.out.println(saved))
                 .subscribe();

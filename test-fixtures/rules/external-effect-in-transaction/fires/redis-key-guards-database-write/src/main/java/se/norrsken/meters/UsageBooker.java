@@ -28,7 +28,7 @@ final class UsageBooker {
   }
 
   private void book(ConsumerRecord<String, String> reading) {
-    if (redis.setnx("booked:" + reading.key() + ":" + reading.offset(), "") == 1) {
+    if (redis.setnx("booked:" + reading.key() + ":" + reading.offset(), "") == 1) { // expect: duplicate-check-skips-work
       // expect: external-effect-in-transaction
       jdbc.update(
           "update meter set used = used + ? where number = ?",

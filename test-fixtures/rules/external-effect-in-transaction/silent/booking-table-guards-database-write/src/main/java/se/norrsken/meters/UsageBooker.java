@@ -27,7 +27,7 @@ final class UsageBooker {
 
   private void book(ConsumerRecord<String, String> reading) {
     int first =
-        jdbc.update(
+        jdbc.update( // expect: duplicate-check-skips-work
             "insert into processed_reading (meter, position) values (?, ?) on conflict do nothing",
             reading.key(),
             reading.offset());

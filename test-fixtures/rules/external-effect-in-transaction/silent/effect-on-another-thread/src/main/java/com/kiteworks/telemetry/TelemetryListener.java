@@ -24,8 +24,8 @@ public class TelemetryListener {
 
   @KafkaListener(topics = "flight-telemetry")
   public void onTelemetry(ConsumerRecord<String, String> sample) {
-    sideChannel.submit(() -> track("/samples", sample.value()));
-    CompletableFuture.runAsync(
+    sideChannel.submit(() -> track("/samples", sample.value())); // expect: auto-commit-with-async-processing
+    CompletableFuture.runAsync( // expect: auto-commit-with-async-processing
         () -> analytics.post().uri("/kites/" + sample.key()).retrieve().toBodilessEntity(), sideChannel);
     kafka.send("telemetry-cleaned", sample.key(), sample.value().trim());
   }

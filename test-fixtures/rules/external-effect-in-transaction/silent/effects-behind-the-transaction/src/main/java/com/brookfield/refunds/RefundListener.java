@@ -28,6 +28,6 @@ public class RefundListener {
             }
         });
         events.publishEvent(new Refunded(event));
-        letters.write(event);
+        letters.write(event); // expect: auto-commit-with-async-processing
     }
 }

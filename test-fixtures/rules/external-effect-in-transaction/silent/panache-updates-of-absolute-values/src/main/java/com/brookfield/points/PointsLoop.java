@@ -42,7 +42,7 @@ public class PointsLoop {
         if (ConsumedEvent.count("id", record.key()) > 0) {
             return;
         }
-        Member.update("points = points + ?1 where number = ?2", points, record.key());
+        Member.update("points = points + ?1 where number = ?2", points, record.key()); // expect: external-effect-without-idempotency-key
         ConsumedEvent event = new ConsumedEvent();
         event.id = record.key();
         event.persist();

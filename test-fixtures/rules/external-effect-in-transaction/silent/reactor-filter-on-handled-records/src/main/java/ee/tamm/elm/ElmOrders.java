@@ -25,9 +25,9 @@ public class ElmOrders {
         template.executeInTransaction(
                 operations ->
                         Mono.just(order)
-                                .filter(each -> !handled.existsById(each.key()))
+                                .filter(each -> !handled.existsById(each.key())) // expect: duplicate-check-skips-work
                                 .doOnNext(each -> book(each.key()))
-                                .doOnNext(each -> operations.send("elms-booked", each.key())) // expect: foreign-producer-in-transaction
+                                .doOnNext(each -> operations.send("elms-booked", each.key())) // expect: foreign-producer-in-transaction, duplicate-check-skips-send
                                 .block());
     }
 

@@ -31,7 +31,7 @@ final class AlarmSender {
   }
 
   private void send(ConsumerRecord<String, String> alarm) {
-    if (redis.setnx("alarm:" + alarm.key() + ":" + alarm.offset(), "") == 0) {
+    if (redis.setnx("alarm:" + alarm.key() + ":" + alarm.offset(), "") == 0) { // expect: duplicate-check-skips-work
       return;
     }
     redis.incr("alarms");

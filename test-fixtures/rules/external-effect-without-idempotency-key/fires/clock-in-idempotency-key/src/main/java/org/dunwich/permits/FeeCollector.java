@@ -48,7 +48,7 @@ public class FeeCollector {
     HttpPost post = new HttpPost(treasury + "/fees");
     post.addHeader("X-Idempotency-Key", permit.key() + "-" + Instant.now().toEpochMilli());
     post.setEntity(new StringEntity(permit.value(), StandardCharsets.UTF_8));
-    HttpEntity answer = http.execute(post).getEntity(); // expect: external-effect-without-idempotency-key
+    HttpEntity answer = http.execute(post).getEntity(); // expect: external-effect-without-idempotency-key, failure-skipped-then-committed
     EntityUtils.consume(answer);
   }
 }

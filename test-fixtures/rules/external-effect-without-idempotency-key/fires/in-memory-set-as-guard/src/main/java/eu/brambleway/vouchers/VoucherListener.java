@@ -19,7 +19,7 @@ public class VoucherListener {
 
     @KafkaListener(topics = "vouchers-sold", groupId = "voucher-activation")
     public void onSale(ConsumerRecord<String, String> sale) {
-        if (!seen.add(sale.key())) {
+        if (!seen.add(sale.key())) { // expect: duplicate-check-skips-work
             return;
         }
         restTemplate.postForLocation("http://vouchers/activations", sale.value()); // expect: external-effect-without-idempotency-key

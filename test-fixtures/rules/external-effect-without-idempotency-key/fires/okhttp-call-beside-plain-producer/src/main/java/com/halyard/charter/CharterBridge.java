@@ -49,7 +49,7 @@ public final class CharterBridge {
     if (request.headers().lastHeader("traceparent") != null) {
       post.header("traceparent", new String(request.headers().lastHeader("traceparent").value()));
     }
-    try (Response response = http.newCall(post.build()).execute()) { // expect: external-effect-without-idempotency-key
+    try (Response response = http.newCall(post.build()).execute()) { // expect: external-effect-without-idempotency-key, failure-skipped-then-committed
       return response.body().string();
     }
   }

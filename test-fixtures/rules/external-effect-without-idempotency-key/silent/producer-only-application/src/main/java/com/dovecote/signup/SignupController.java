@@ -28,7 +28,7 @@ public class SignupController {
     welcome.setTo(signup.address());
     welcome.setSubject("Welcome");
     mail.send(welcome);
-    kafka.send("signups", signup.address(), signup.name());
+    kafka.send("signups", signup.address(), signup.name()); // expect: unchecked-send
   }
 
   public record Signup(String name, String address, String answer) {}

@@ -25,6 +25,6 @@ public class BirdCalls {
                 .bodyValue(bird)
                 .retrieve()
                 .bodyToMono(String.class)
-                .doOnNext(answer -> template.send("bird-calls", bird, answer));
+                .doOnNext(answer -> template.send("bird-calls", bird, answer)); // expect: unchecked-send
     }
 }

@@ -27,6 +27,6 @@ class StampListener {
     }
 
     private boolean alreadyStamped(String receipt) {
-        return !redis.opsForValue().setIfAbsent("receipt:" + receipt, "1", REMEMBER);
+        return !redis.opsForValue().setIfAbsent("receipt:" + receipt, "1", REMEMBER); // expect: duplicate-check-skips-work
     }
 }

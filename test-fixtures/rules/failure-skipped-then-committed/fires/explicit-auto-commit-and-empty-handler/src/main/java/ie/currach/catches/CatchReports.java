@@ -34,7 +34,7 @@ final class CatchReports {
       reports.forEach(
           report -> {
             try {
-              producer.send(new ProducerRecord<>("catch-sums", report.key(), report.value()));
+              producer.send(new ProducerRecord<>("catch-sums", report.key(), report.value())); // expect: unchecked-send
             } catch (RuntimeException ignored) { // expect: failure-skipped-then-committed
             }
           });

@@ -21,7 +21,7 @@ final class StoneGradeOutbox {
   }
 
   void grade(String stone, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("stone-grades", stone, state),
         (metadata, failure) -> {
           if (failure != null) {

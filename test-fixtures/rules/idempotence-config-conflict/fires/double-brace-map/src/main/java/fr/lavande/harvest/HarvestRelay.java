@@ -26,7 +26,7 @@ public class HarvestRelay {
   }
 
   public void report(String field, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("harvests", field, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -21,7 +21,7 @@ public final class BedStayPublisher implements AutoCloseable {
   }
 
   public void assign(String bed, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("bed-stays", bed, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -25,7 +25,7 @@ class SeedLotWriter {
   }
 
   void register(String lot, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("seed-lots", lot, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -20,7 +20,7 @@ public final class SailingPublisher implements AutoCloseable {
   }
 
   public void announce(String vessel, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("sailings", vessel, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -23,7 +23,7 @@ public class GateOpeningFeed {
   }
 
   public void open(String gate, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("gate-openings", gate, state),
         (metadata, failure) -> {
           if (failure != null) {

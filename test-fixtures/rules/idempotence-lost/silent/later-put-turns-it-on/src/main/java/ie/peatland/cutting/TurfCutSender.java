@@ -17,7 +17,7 @@ final class TurfCutSender extends KafkaSender {
   }
 
   void cut(String plot, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("turf-cuts", plot, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -20,7 +20,7 @@ public final class PrintJobPublisher implements AutoCloseable {
   }
 
   public void queue(String job, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("print-jobs", job, state),
         (metadata, failure) -> {
           if (failure != null) {

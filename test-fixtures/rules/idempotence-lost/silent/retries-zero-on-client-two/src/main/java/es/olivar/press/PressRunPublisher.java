@@ -21,7 +21,7 @@ public final class PressRunPublisher implements AutoCloseable {
   }
 
   public void start(String press, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("press-runs", press, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -24,7 +24,7 @@ class SapYieldWriter {
   }
 
   void enter(String tree, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("sap-yields", tree, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -21,7 +21,7 @@ final class SortDecisionOutbox {
   }
 
   void decide(String parcel, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("sort-decisions", parcel, state),
         (metadata, failure) -> {
           if (failure != null) {

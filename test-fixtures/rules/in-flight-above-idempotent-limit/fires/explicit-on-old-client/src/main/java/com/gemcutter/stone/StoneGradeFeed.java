@@ -23,7 +23,7 @@ public class StoneGradeFeed {
   }
 
   public void grade(String stone, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("stone-grades", stone, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -17,7 +17,7 @@ final class HarvestSender extends KafkaSender {
   }
 
   void report(String field, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("harvests", field, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -21,7 +21,7 @@ public final class SeedLotPublisher implements AutoCloseable {
   }
 
   public void register(String lot, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("seed-lots", lot, state),
         (metadata, failure) -> {
           if (failure != null) {

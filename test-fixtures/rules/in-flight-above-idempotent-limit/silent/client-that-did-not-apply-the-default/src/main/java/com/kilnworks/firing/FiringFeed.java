@@ -23,7 +23,7 @@ public class FiringFeed {
   }
 
   public void finish(String kiln, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("firings", kiln, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -17,7 +17,7 @@ final class TrainDelaySender extends KafkaSender {
   }
 
   void announce(String train, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("train-delays", train, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -24,7 +24,7 @@ class HarvestWriter {
   }
 
   void report(String field, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("harvests", field, state),
         (metadata, failure) -> {
           if (failure != null) {

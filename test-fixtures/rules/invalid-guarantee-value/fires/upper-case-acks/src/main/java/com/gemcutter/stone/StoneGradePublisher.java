@@ -20,7 +20,7 @@ public final class StoneGradePublisher implements AutoCloseable {
   }
 
   public void grade(String stone, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("stone-grades", stone, state),
         (metadata, failure) -> {
           if (failure != null) {

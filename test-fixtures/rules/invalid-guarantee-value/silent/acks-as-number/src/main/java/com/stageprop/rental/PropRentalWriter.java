@@ -26,7 +26,7 @@ class PropRentalWriter {
   }
 
   void rent(String prop, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("prop-rentals", prop, state),
         (metadata, failure) -> {
           if (failure != null) {

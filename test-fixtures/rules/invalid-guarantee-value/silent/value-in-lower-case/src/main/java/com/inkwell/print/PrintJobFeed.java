@@ -23,7 +23,7 @@ public class PrintJobFeed {
   }
 
   public void queue(String job, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("print-jobs", job, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -22,7 +22,7 @@ public class HarvestFeed {
   }
 
   public void report(String field, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("harvests", field, state),
         (metadata, failure) -> {
           if (failure != null) {

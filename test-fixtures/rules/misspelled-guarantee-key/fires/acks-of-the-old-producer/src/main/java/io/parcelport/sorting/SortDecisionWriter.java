@@ -25,7 +25,7 @@ class SortDecisionWriter {
   }
 
   void decide(String parcel, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("sort-decisions", parcel, state),
         (metadata, failure) -> {
           if (failure != null) {

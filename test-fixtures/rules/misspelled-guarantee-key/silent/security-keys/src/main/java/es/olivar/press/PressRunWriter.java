@@ -27,7 +27,7 @@ class PressRunWriter {
   }
 
   void start(String press, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("press-runs", press, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -41,7 +41,7 @@ public final class SugarBook {
                     int weight;
                     try {
                         weight = Integer.parseInt(item.value());
-                    } catch (NumberFormatException unreadable) {
+                    } catch (NumberFormatException unreadable) { // expect: error-swallowed-in-transaction
                         System.err.println("unreadable: " + item.key());
                         break;
                     }

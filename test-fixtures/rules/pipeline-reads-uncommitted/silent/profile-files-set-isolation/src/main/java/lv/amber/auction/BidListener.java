@@ -22,7 +22,7 @@ public class BidListener {
         long amount = Long.parseLong(bid.value());
         if (amount > highest.getOrDefault(bid.key(), 0L)) {
             highest.put(bid.key(), amount);
-            template.send("leading-bids", bid.key(), bid.value());
+            template.send("leading-bids", bid.key(), bid.value()); // expect: duplicate-check-skips-send
         } else {
             template.send("outbid-notices", bid.key(), bid.value());
         }

@@ -38,7 +38,7 @@ public final class PressRunTotals implements Runnable {
         ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(300));
         if (!records.isEmpty()) {
           for (ConsumerRecord<String, String> record : records) {
-            producer.send(
+            producer.send( // expect: unchecked-send
                 new ProducerRecord<>("press-runs-totals", record.key(), record.value()),
                 (metadata, failure) -> {
                   if (failure != null) {

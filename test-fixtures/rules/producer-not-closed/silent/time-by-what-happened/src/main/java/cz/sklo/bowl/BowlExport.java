@@ -16,7 +16,7 @@ final class BowlExport {
     boolean failed = false;
     try {
       for (String line : lines) {
-        producer.send(new ProducerRecord<>("bowls", line), BowlExport::report);
+        producer.send(new ProducerRecord<>("bowls", line), BowlExport::report); // expect: unchecked-send
       }
     } catch (KafkaException e) {
       failed = true;

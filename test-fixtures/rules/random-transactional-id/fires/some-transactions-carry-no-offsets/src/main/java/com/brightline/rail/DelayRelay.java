@@ -59,7 +59,7 @@ public final class DelayRelay {
     producer.beginTransaction();
     Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
     for (ConsumerRecord<String, String> delay : delays) {
-      lines.put(delay.key(), delay.value());
+      lines.put(delay.key(), delay.value()); // expect: commit-before-processing
       producer.send(new ProducerRecord<>("passengers.informed", delay.key(), delay.value()));
       offsets.put(
           new TopicPartition(delay.topic(), delay.partition()),

@@ -36,7 +36,7 @@ public final class ClaimStreams {
             .POST(HttpRequest.BodyPublishers.ofString(claim))
             .build();
     try {
-      HTTP.send(request, HttpResponse.BodyHandlers.discarding()); // expect: streams-external-effect
+      HTTP.send(request, HttpResponse.BodyHandlers.discarding()); // expect: streams-external-effect, failure-skipped-then-committed
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     } catch (InterruptedException interrupted) {

@@ -45,6 +45,6 @@ final class BookingPipeline {
             .header("Content-Type", "text/plain")
             .POST(HttpRequest.BodyPublishers.ofString(seat + ' ' + guest))
             .build();
-    http.sendAsync(request, HttpResponse.BodyHandlers.discarding()); // expect: streams-external-effect
+    http.sendAsync(request, HttpResponse.BodyHandlers.discarding()); // expect: streams-external-effect, auto-commit-with-async-processing
   }
 }

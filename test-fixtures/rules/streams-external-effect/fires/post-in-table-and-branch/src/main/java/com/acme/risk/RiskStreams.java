@@ -48,7 +48,7 @@ public final class RiskStreams {
             .POST(HttpRequest.BodyPublishers.ofString(risk))
             .build();
     try {
-      HTTP.send(request, HttpResponse.BodyHandlers.discarding()); // expect: streams-external-effect
+      HTTP.send(request, HttpResponse.BodyHandlers.discarding()); // expect: streams-external-effect, failure-skipped-then-committed
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     } catch (InterruptedException interrupted) {

@@ -24,7 +24,7 @@ final class PayoutProcessor implements Processor<String, String, Void, Void> {
             .POST(HttpRequest.BodyPublishers.ofString(claim.value()))
             .build();
     try {
-      bank.send(request, HttpResponse.BodyHandlers.discarding());
+      bank.send(request, HttpResponse.BodyHandlers.discarding()); // expect: failure-skipped-then-committed
     } catch (IOException | InterruptedException failure) {
       throw new IllegalStateException(failure);
     }

@@ -35,7 +35,7 @@ public final class TariffStreams {
             .PUT(HttpRequest.BodyPublishers.ofString(tariff))
             .build();
     try {
-      HTTP.send(request, HttpResponse.BodyHandlers.discarding());
+      HTTP.send(request, HttpResponse.BodyHandlers.discarding()); // expect: failure-skipped-then-committed
     } catch (IOException | InterruptedException failure) {
       throw new IllegalStateException(failure);
     }

@@ -39,7 +39,7 @@ public final class InvoiceStreams {
             .POST(HttpRequest.BodyPublishers.ofString(invoice))
             .build();
     try {
-      HTTP.send(request, HttpResponse.BodyHandlers.discarding());
+      HTTP.send(request, HttpResponse.BodyHandlers.discarding()); // expect: failure-skipped-then-committed
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     } catch (InterruptedException interrupted) {

@@ -16,6 +16,6 @@ public class OrderController {
 
   @PostMapping("/orders")
   void place(@RequestBody String order) {
-    template.send("orders", order);
+    template.send("orders", order); // expect: unchecked-send
   }
 }

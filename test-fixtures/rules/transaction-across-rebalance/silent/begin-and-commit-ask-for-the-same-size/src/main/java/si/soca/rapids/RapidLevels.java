@@ -49,7 +49,7 @@ public final class RapidLevels {
           for (ConsumerRecord<String, String> level : levels) {
             producer.send(new ProducerRecord<>("rapid-warnings", level.key(), level.value()));
           }
-          producer.sendOffsetsToTransaction(next, consumer.groupMetadata());
+          producer.sendOffsetsToTransaction(next, consumer.groupMetadata()); // expect: offsets-ahead-of-processing
           producer.commitTransaction();
         }
       }

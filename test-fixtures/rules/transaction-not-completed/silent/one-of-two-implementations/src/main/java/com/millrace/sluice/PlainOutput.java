@@ -20,7 +20,7 @@ final class PlainOutput implements Output {
 
   @Override
   public void write(String line) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("sluice-lines", line),
         (metadata, failure) -> {
           if (failure != null) {

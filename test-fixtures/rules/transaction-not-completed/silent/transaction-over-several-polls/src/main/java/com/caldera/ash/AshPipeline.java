@@ -72,7 +72,7 @@ public final class AshPipeline implements ConsumerRebalanceListener, AutoCloseab
   private void commit() {
     if (open) {
       producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
-      producer.commitTransaction();
+      producer.commitTransaction(); // expect: offsets-not-in-transaction
       offsets.clear();
       open = false;
       count = 0;

@@ -57,7 +57,7 @@ public final class HiveSync {
         HttpRequest.newBuilder(URI.create("https://hives.miodek.pl/weights/" + hive))
             .PUT(HttpRequest.BodyPublishers.ofString(grams))
             .build();
-    http.send(put, HttpResponse.BodyHandlers.discarding());
+    http.send(put, HttpResponse.BodyHandlers.discarding()); // expect: failure-skipped-then-committed
   }
 
   private Map<String, Object> reading() {

@@ -33,7 +33,7 @@ public final class SeatSales implements AutoCloseable {
   }
 
   public void viewed(String show, String visitor) {
-    plain.send(
+    plain.send( // expect: unchecked-send
         new ProducerRecord<>(VIEWS, show, visitor),
         (metadata, failure) -> {
           if (failure != null) {

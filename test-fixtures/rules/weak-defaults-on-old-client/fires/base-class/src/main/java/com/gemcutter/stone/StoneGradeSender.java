@@ -16,7 +16,7 @@ final class StoneGradeSender extends KafkaSender {
   }
 
   void grade(String stone, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("stone-grades", stone, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -20,7 +20,7 @@ public final class HarvestPublisher implements AutoCloseable {
   }
 
   public void report(String field, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("harvests", field, state),
         (metadata, failure) -> {
           if (failure != null) {

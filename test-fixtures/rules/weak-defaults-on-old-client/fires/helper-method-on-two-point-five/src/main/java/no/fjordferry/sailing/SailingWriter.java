@@ -24,7 +24,7 @@ class SailingWriter {
   }
 
   void announce(String vessel, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("sailings", vessel, state),
         (metadata, failure) -> {
           if (failure != null) {

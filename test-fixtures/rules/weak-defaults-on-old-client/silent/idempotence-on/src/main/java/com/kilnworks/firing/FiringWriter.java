@@ -24,7 +24,7 @@ class FiringWriter {
   }
 
   void finish(String kiln, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("firings", kiln, state),
         (metadata, failure) -> {
           if (failure != null) {

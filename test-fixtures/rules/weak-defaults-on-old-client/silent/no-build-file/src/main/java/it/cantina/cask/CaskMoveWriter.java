@@ -24,7 +24,7 @@ class CaskMoveWriter {
   }
 
   void move(String cask, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("cask-moves", cask, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -22,7 +22,7 @@ public class SapYieldFeed {
   }
 
   public void enter(String tree, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("sap-yields", tree, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -22,7 +22,7 @@ public class BakeOrderFeed {
   }
 
   public void place(String branch, String state) {
-    producer.send(
+    producer.send( // expect: unchecked-send
         new ProducerRecord<>("bake-orders", branch, state),
         (metadata, failure) -> {
           if (failure != null) {

@@ -1,0 +1,65 @@
+package ro.stupar.hives;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import javax.sql.DataSource;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+final class HiveWeights implements Runnable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HiveWeights.class);
+
+  private final Consumer<String, String> consumer;
+  private final Producer<String, String> producer;
+  private final DataSource database;
+
+  HiveWeights(
+      Consumer<String, String> consumer, Producer<String, String> producer, DataSource database) {
+    this.consumer = consumer;
+    this.producer = producer;
+    this.database = database;
+  }
+
+  @Override
+  public void run() {
+    consumer.subscribe(List.of("hive-weights"));
+    while (!Thread.currentThread().isInterrupted()) {
+      ConsumerRecords<String, String> records = consumer.poll(Duration.ofSeconds(1));
+      List<ConsumerRecord<String, String>> failed = new ArrayList<>();
+      for (ConsumerRecord<String, String> record : records) {
+        try {
+          store(record);
+        } catch (SQLException e) { // expect: failure-skipped-then-committed
+          LOG.warn("Weight of {} failed", record.key(), e);
+          failed.add(record);
+        }
+      }
+      failed.forEach(
+          record ->
+              producer.send(new ProducerRecord<>("hive-failures", record.key(), record.value()))); // expect: unchecked-send
+      producer.flush();
+      consumer.commitSync();
+    }
+  }
+
+  private void store(ConsumerRecord<String, String> record) throws SQLException {
+    try (Connection connection = database.getConnection();
+        PreparedStatement upsert =
+            connection.prepareStatement(
+                "INSERT INTO weights (id, content) VALUES (?, ?) ON CONFLICT (id) DO NOTHING")) {
+      upsert.setString(1, record.key());
+      upsert.setString(2, record.value());
+      upsert.executeUpdate();
+    }
+  }
+}

@@ -1,0 +1,17 @@
+package example.library;
+
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Service;
+
+@Service
+public class Returns {
+  private final KafkaTemplate<String, String> kafka;
+
+  Returns(KafkaTemplate<String, String> kafka) {
+    this.kafka = kafka;
+  }
+
+  public void close(String id) {
+    kafka.send("loans-closed", id); // expect: unchecked-send
+  }
+}
