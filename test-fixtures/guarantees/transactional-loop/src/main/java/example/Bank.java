@@ -24,7 +24,9 @@ public class Bank {
 
   private void send(HttpRequest request) {
     try {
-      http.send(request, HttpResponse.BodyHandlers.discarding());
+      if (http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() >= 300) {
+        throw new IOException("The bank refuses the request.");
+      }
     } catch (IOException | InterruptedException failure) {
       throw new IllegalStateException(failure);
     }

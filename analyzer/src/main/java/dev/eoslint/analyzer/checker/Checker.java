@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.checker;
 
-import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.Diagnosis.Blame;
 import dev.eoslint.analyzer.checker.Outcomes.Harm;
 import dev.eoslint.analyzer.checker.Violation.Cause;
@@ -12,6 +11,7 @@ import dev.eoslint.analyzer.checker.machine.Input;
 import dev.eoslint.analyzer.checker.machine.Route;
 import dev.eoslint.analyzer.checker.machine.Run;
 import dev.eoslint.analyzer.checker.machine.Scenario;
+import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Program;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
@@ -22,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -38,10 +37,11 @@ public final class Checker {
   private static final int COMBINED_ROUTES = 16;
 
   /** What is lost when retries are over anyway, which no number of attempts excuses. */
-  private static final Set<Cause> FINAL_CAUSES = Set.of(Cause.NOT_RECOVERED, Cause.DROPPED, Cause.HANDLED_IN_TRANSACTION);
+  private static final Set<Cause> FINAL_CAUSES =
+      Set.of(Cause.NOT_RECOVERED, Cause.DROPPED, Cause.HANDLED_IN_TRANSACTION);
 
   private final Lives lives;
- private final boolean givesUp;
+  private final boolean givesUp;
   private final Map<List<Object>, Violation> violations = new LinkedHashMap<>();
   private final Map<Site, Run.Doubt> doubts = new TreeMap<>();
   private final Map<Site, Result.Retries> retries = new TreeMap<>();
@@ -52,7 +52,7 @@ public final class Checker {
 
   private Checker(Program program) {
     this.lives = new Lives(program);
- this.givesUp = program.container().filter(Container::givesUp).isPresent();
+    this.givesUp = program.container().filter(Container::givesUp).isPresent();
   }
 
   public static Result check(Program program) {
@@ -80,8 +80,13 @@ public final class Checker {
       commits |= run.passed() != 0;
       run.events().stream()
           .filter(event -> event.kind() == Event.Kind.DONE && event.records() != 0)
-          .map(Event::step).filter(step -> step != null && step.action() instanceof Step.Access && !guards.containsKey(step)).distinct().toList()
- .forEach(step -> guardOf(step, scenario).ifPresent(check -> guards.put(step, check)));
+          .map(Event::step)
+          .filter(
+              step ->
+                  step != null && step.action() instanceof Step.Access && !guards.containsKey(step))
+          .distinct()
+          .toList()
+          .forEach(step -> guardOf(step, scenario).ifPresent(check -> guards.put(step, check)));
       for (Choice choice : run.choices()) {
         Route other = route.against(choice);
         if (!route.choices().containsKey(choice.symbol())
@@ -153,7 +158,10 @@ public final class Checker {
   }
 
   private boolean isRetriedByContainer(Fault fault, Run run) {
-    return givesUp && fault.kind().compareTo(Fault.Kind.THROWS) <= 0 && (fault.records() & 1) != 0 && run.shows(Run.Trait.LISTENER_THREW);
+    return givesUp
+        && fault.kind().compareTo(Fault.Kind.THROWS) <= 0
+        && (fault.records() & 1) != 0
+        && run.shows(Run.Trait.LISTENER_THREW);
   }
 
   private static boolean isRetriedInPlace(Fault fault, Run run) {
@@ -209,7 +217,6 @@ public final class Checker {
     return blame;
   }
 
-
   /**
    * Returns what keeps a harm from being certain: an unknown operand, or a condition that avoids
    * it.
@@ -231,7 +238,8 @@ public final class Checker {
             run.choices().stream()
                 .filter(
                     choice ->
-                        isUncertain(choice, harm, scenario) && withinBudget()
+                        isUncertain(choice, harm, scenario)
+                            && withinBudget()
                             && avoids(harm, scenario.with(scenario.route().against(choice))))
                 .map(Choice::site)
                 .findFirst());
@@ -239,20 +247,39 @@ public final class Checker {
 
   /** Returns the lookup or seek that keeps a finished record from repeating {@code step}. */
   private Optional<Site> guardOf(Step step, Scenario scenario) {
-    Scenario alone = new Scenario(Input.SINGLE, scenario.route(), List.of(), Durable.EMPTY, false, scenario.manualCommit());
+    Scenario alone =
+        new Scenario(
+            Input.SINGLE,
+            scenario.route(),
+            List.of(),
+            Durable.EMPTY,
+            false,
+            scenario.manualCommit());
     Run first = lives.run(alone);
     Durable end = first.snapshots().get(first.snapshots().size() - 1).state();
-    List<Event> again = lives.run(alone.after(new Durable(Durable.EMPTY.committed(), end.stored(), end.rows()))).events();
-    return History.counts(first.events(), 1).containsKey(step) && !History.counts(again, 1).containsKey(step)
-        ? again.stream().filter(History.is(Event.Kind.FOUND).or(History.is(Event.Kind.SOUGHT))).map(Event::site).findFirst()
+    List<Event> again =
+        lives
+            .run(alone.after(new Durable(Durable.EMPTY.committed(), end.stored(), end.rows())))
+            .events();
+    return History.counts(first.events(), 1).containsKey(step)
+            && !History.counts(again, 1).containsKey(step)
+        ? again.stream()
+            .filter(History.is(Event.Kind.FOUND).or(History.is(Event.Kind.SOUGHT)))
+            .map(Event::site)
+            .findFirst()
         : Optional.empty();
   }
 
-  /** A condition that only a redelivery meets may just ask of a stored row what was asked of its record. */
+  /**
+   * A condition that only a redelivery meets may just ask of a stored row what was asked of its
+   * record.
+   */
   private boolean isUncertain(Choice choice, Harm harm, Scenario scenario) {
     return choice.kind() == Choice.Kind.OPAQUE
-        || (choice.kind() == Choice.Kind.CONTENT && harm.blame().cause() == Cause.MARKED_EARLY
-            && lives.run(lives.scenario(scenario.route())).choices().stream().noneMatch(known -> known.symbol() == choice.symbol()));
+        || (choice.kind() == Choice.Kind.CONTENT
+            && harm.blame().cause() == Cause.MARKED_EARLY
+            && lives.run(lives.scenario(scenario.route())).choices().stream()
+                .noneMatch(known -> known.symbol() == choice.symbol()));
   }
 
   private boolean avoids(Harm harm, Scenario other) {

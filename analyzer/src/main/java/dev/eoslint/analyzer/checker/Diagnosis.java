@@ -35,7 +35,8 @@ record Diagnosis(History history, Step step, int record) {
     boolean attempted =
         history.first(delivered, end, event -> step.equals(event.step()) && event.concerns(record))
             >= 0;
-    int dropped = history.first(delivered, end, is(Kind.CAUGHT, record).and(with(Detail.BY_CONTAINER)));
+    int dropped =
+        history.first(delivered, end, is(Kind.CAUGHT, record).and(with(Detail.BY_CONTAINER)));
     if (dropped >= 0) {
       return blame(Cause.DROPPED, dropped, history.last(delivered, dropped, is(Kind.FAILED)));
     } else if (found >= 0 && !attempted && history.at(found).detail() == Detail.BY_OTHER_RECORD) {
@@ -59,7 +60,13 @@ record Diagnosis(History history, Step step, int record) {
    * Work that has begun on another thread or in a transaction, and has not failed by the commit.
    */
   private Optional<Blame> unfinished(int delivered, int end, int commit) {
-    if (history.first(delivered, end, is(Kind.FAILED).or(is(Kind.ABORTED, record).and(with(Detail.IN_KAFKA_TRANSACTION)))) >= 0 || history.first(delivered, end, is(Kind.CAUGHT)) >= 0 && history.first(delivered, end, is(Kind.ABORTED, record)) >= 0) {
+    if (history.first(
+                delivered,
+                end,
+                is(Kind.FAILED).or(is(Kind.ABORTED, record).and(with(Detail.IN_KAFKA_TRANSACTION))))
+            >= 0
+        || history.first(delivered, end, is(Kind.CAUGHT)) >= 0
+            && history.first(delivered, end, is(Kind.ABORTED, record)) >= 0) {
       return Optional.empty();
     }
     int started = history.last(delivered, end, is(Kind.STARTED, record, step));
@@ -80,10 +87,14 @@ record Diagnosis(History history, Step step, int record) {
         spawned < 0
             ? history.last(delivered, end, is(Kind.SPAWNED).and(event -> event.records() == 0))
             : spawned;
-    if (spawned >= 0 && step.lazy() && step.action() instanceof Step.Send && history.at(commit).other() == null) {
+    if (spawned >= 0
+        && step.lazy()
+        && step.action() instanceof Step.Send
+        && history.at(commit).other() == null) {
       return Optional.of(new Blame(Cause.UNCONFIRMED_SEND, step.site(), history.at(commit).site()));
     }
-    return spawned < 0 ? Optional.empty()
+    return spawned < 0
+        ? Optional.empty()
         : Optional.of(
             blame(
                 history.at(commit).other() == null ? Cause.HAND_OFF : Cause.OUT_OF_ORDER,
@@ -98,8 +109,10 @@ record Diagnosis(History history, Step step, int record) {
         history.last(delivered, end, is(Kind.ABORTED).and(with(Detail.IN_KAFKA_TRANSACTION)));
     int caught = history.last(failed < 0 ? delivered : failed, end, is(Kind.CAUGHT));
     boolean committedByConsumer = history.at(commit).detail() != Detail.IN_KAFKA_TRANSACTION;
-    int next = history.first(aborted, end, is(Kind.DELIVERED));
-    if (caught >= 0 && history.at(caught).detail() == Detail.BY_CONTAINER) { return Optional.of(blame(Cause.DROPPED, caught, failed)); } else if (aborted >= 0 && (next >= 0 || !committedByConsumer)) {
+    int next = history.first(aborted, history.next(aborted, is(Kind.CRASHED)), is(Kind.DELIVERED));
+    if (caught >= 0 && history.at(caught).detail() == Detail.BY_CONTAINER) {
+      return Optional.of(blame(Cause.DROPPED, caught, failed));
+    } else if (aborted >= 0 && (!committedByConsumer || (next >= 0 && (next < end || history.first(aborted, end, is(Kind.SOUGHT, record)) < 0)))) {
       return Optional.of(blame(Cause.NOT_REWOUND, aborted, next < 0 ? delivered : next));
     } else if (failed < 0 && caught < 0) {
       return aborted < 0
@@ -178,16 +191,20 @@ record Diagnosis(History history, Step step, int record) {
     int size = history.events().size();
     int first = history.first(0, size, is(Kind.DONE, record, step));
     int last = history.last(0, size, is(Kind.DONE, record, step));
-    boolean repeatedCommit = history.first(first, last, is(Kind.FAILED).and(with(Detail.AFTER_EFFECT))) >= 0 && history.first(first, last, is(Kind.DELIVERED, record)) < 0;
+    boolean repeatedCommit =
+        history.first(first, last, is(Kind.FAILED).and(with(Detail.AFTER_EFFECT))) >= 0
+            && history.first(first, last, is(Kind.DELIVERED, record)) < 0;
     if (repeatedCommit || history.at(first).detail() != Detail.IN_KAFKA_TRANSACTION) {
       return blame(Cause.REDELIVERED, first, -1);
     }
     int restart =
         history.first(first, last, is(Kind.CRASHED).or(is(Kind.REBALANCED)).or(is(Kind.ENDED)));
     int sought = history.last(0, last, is(Kind.SOUGHT, record));
-    if (history.first(first, last, is(Kind.DELIVERED, record)) < 0 && history.first(0, last, is(Kind.REBALANCED)) >= 0) {
+    if (history.first(first, last, is(Kind.DELIVERED, record)) < 0
+        && history.first(0, last, is(Kind.REBALANCED)) >= 0) {
       return blame(Cause.REASSIGNED, history.last(0, last, is(Kind.REBALANCED)), -1);
-    } else if (history.first(first, last, is(Kind.DELIVERED, record)) < 0) { return blame(Cause.RETRIED_IN_TRANSACTION, first, history.last(0, last, is(Kind.FAILED)));
+    } else if (history.first(first, last, is(Kind.DELIVERED, record)) < 0) {
+      return blame(Cause.RETRIED_IN_TRANSACTION, first, history.last(0, last, is(Kind.FAILED)));
     } else if (restart < 0 && sought >= 0) {
       return blame(Cause.REPLAYED, sought, -1);
     }

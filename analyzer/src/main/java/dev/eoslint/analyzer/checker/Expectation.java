@@ -48,10 +48,17 @@ record Expectation(Map<Step, Integer> counts, Set<Step> required, Route steady, 
           .filter(done -> !done.isEmpty())
           .forEach(required::retainAll);
     }
-    if (route.choices().isEmpty() && !best.shows(Run.Trait.ROLLS_BACK) && best.events().stream().noneMatch(History.is(Event.Kind.CAUGHT))) {
+    if (route.choices().isEmpty()
+        && !best.shows(Run.Trait.ROLLS_BACK)
+        && best.events().stream().noneMatch(History.is(Event.Kind.CAUGHT))) {
       // A write is meant to last even if the code forgets to commit its transaction.
-      best.events().stream().filter(History.is(Event.Kind.STARTED, 1).and(History.with(Event.Detail.IN_DATABASE_TRANSACTION)))
-          .map(Event::step).filter(step -> step != null && !counts.containsKey(step)).forEach(required::add);
+      best.events().stream()
+          .filter(
+              History.is(Event.Kind.STARTED, 1)
+                  .and(History.with(Event.Detail.IN_DATABASE_TRANSACTION)))
+          .map(Event::step)
+          .filter(step -> step != null && !counts.containsKey(step))
+          .forEach(required::add);
     }
     boolean rejects =
         best.shows(Run.Trait.LISTENER_THREW) || (best.end() == Run.End.THREW && best.passed() == 0);

@@ -34,6 +34,12 @@ record History(List<Event> events) {
         .orElse(-1);
   }
 
+  /** Returns the first such event after {@code from}, or the end. */
+  int next(int from, Predicate<Event> test) {
+    int found = first(from + 1, events.size(), test);
+    return found < 0 ? events.size() : found;
+  }
+
   int last(int from, int to, Predicate<Event> test) {
     return IntStream.range(Math.max(0, from), to)
         .filter(index -> test.test(at(index)))

@@ -109,7 +109,11 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
             0,
             size,
             History.is(Kind.CAUGHT, record).and(History.with(Detail.IN_KAFKA_TRANSACTION)));
-    int output = history.first(handled, history.first(handled, size, History.with(Detail.BY_CONTAINER)), History.is(Kind.DONE, record).and(History.with(Detail.IN_KAFKA_TRANSACTION)));
+    int output =
+        history.first(
+            handled,
+            history.first(handled, size, History.with(Detail.BY_CONTAINER)),
+            History.is(Kind.DONE, record).and(History.with(Detail.IN_KAFKA_TRANSACTION)));
     return handled < 0 || output < 0
         ? Optional.empty()
         : Optional.of(
@@ -136,7 +140,7 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
           }
         });
     for (Step step : expected.required()) {
-      if (passed && !counts.containsKey(step) && !isKept(step, record, expected, history)) {
+      if (passed && !counts.containsKey(step) && !isKept(step, record, expected, history) && !isFailureRecorded(record, history)) {
         harms.add(new Harm(blameForLoss(step, record, history), step, record, history));
       }
     }
@@ -156,16 +160,23 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
     }
   }
 
-  /** The thread that drains a queue is not in the program, and nothing makes a commit wait for it. */
+  /**
+   * The thread that drains a queue is not in the program, and nothing makes a commit wait for it.
+   */
   private Optional<Harm> queued(int record, History history) {
     int commit = history.first(0, history.events().size(), History.is(Kind.PASSED, record));
-    int held = history.last(0, commit, History.is(Kind.HELD, record).and(History.with(Detail.DRAINED)));
+    int held =
+        history.last(0, commit, History.is(Kind.HELD, record).and(History.with(Detail.DRAINED)));
     if (held < 0 || history.first(0, commit, History.is(Kind.DONE, record)) >= 0) {
       return Optional.empty();
     }
     Site site = history.at(held).site();
-    Step taking = new Step(site, List.of(), "the work behind the queue", false, new Step.Unseen(true, List.of()));
-    return Optional.of(new Harm(new Blame(Cause.BUFFERED, site, history.at(commit).site()), taking, record, history));
+    Step taking =
+        new Step(
+            site, List.of(), "the work behind the queue", false, new Step.Unseen(true, List.of()));
+    return Optional.of(
+        new Harm(
+            new Blame(Cause.BUFFERED, site, history.at(commit).site()), taking, record, history));
   }
 
   /** The life without the crash shows what the commit was too early for. */
@@ -207,17 +218,36 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
   /** Returns where the task starts that does {@code step}, of all that a record may start. */
   private Optional<Site> taskOf(Step step) {
     List<Event> events = lives.run(lives.scenario(scenario.route())).events();
-    return events.stream().filter(event -> event.kind() == Kind.DONE && step.equals(event.step())).map(Event::other).filter(Objects::nonNull)
-        .filter(start -> events.stream().anyMatch(event -> event.kind() == Kind.SPAWNED && event.site().equals(start))).findFirst();
+    return events.stream()
+        .filter(event -> event.kind() == Kind.DONE && step.equals(event.step()))
+        .map(Event::other)
+        .filter(Objects::nonNull)
+        .filter(
+            start ->
+                events.stream()
+                    .anyMatch(event -> event.kind() == Kind.SPAWNED && event.site().equals(start)))
+        .findFirst();
+  }
+
+  /** The code may take a failure for an answer, and send or store that in place of the success. */
+  private boolean isFailureRecorded(int record, History history) {
+    int size = history.events().size();
+    int failed = history.first(0, size, History.is(Kind.FAILED, record).and(event -> event.step() != null && event.step().action() instanceof Step.Access));
+    Run faultless = lives.run(lives.scenario(scenario.route()));
+    return failed >= 0 && history.first(failed, history.next(failed, History.is(Kind.DELIVERED, record)), History.is(Kind.DONE, record).and(event -> event.step() != null && !releases(event.step()) && event.records() == record && run.differsFrom(faultless, event.step(), record))) >= 0;
+  }
+
+  private static boolean releases(Step step) {
+    return step.action() instanceof Step.Access access && access.write() != null && access.write().change() == Step.Change.DELETE;
   }
 
   private static boolean replaces(Step other, Step missing, Event done) {
-    boolean releases =
-        other.action() instanceof Step.Access access
-            && access.write() != null
-            && access.write().change() == Step.Change.DELETE;
-    return !releases
-        && (done.detail() == Detail.IN_HANDLER || (missing.action() instanceof Step.Send send ? other.action() instanceof Step.Send instead && instead.topic().equals(send.topic()) : other.action().getClass().equals(missing.action().getClass())));
+    
+    return !releases(other) && (done.detail() == Detail.IN_HANDLER
+            || (missing.action() instanceof Step.Send send
+                ? other.action() instanceof Step.Send instead
+                    && instead.topic().equals(send.topic())
+                : other.action().getClass().equals(missing.action().getClass())));
   }
 
   /** The first delivery only claims the record, and all other work waits for a second one. */

@@ -67,8 +67,8 @@ public record Violation(
     /** A retry repeats a send inside its transaction. */
     RETRIED_IN_TRANSACTION,
     /** A rebalance delivers records again that are still in the open transaction or its buffer. */
- REASSIGNED,
- /** A transaction commits output without the offset of its record. */
+    REASSIGNED,
+    /** A transaction commits output without the offset of its record. */
     OFFSET_LEFT_OUT,
     /** The seek at the site returns to records that are committed afterwards. */
     REPLAYED;

@@ -1,19 +1,19 @@
 package dev.eoslint.analyzer.facts;
 
-import java.util.HashMap;
-import java.util.Map;
-import dev.eoslint.analyzer.model.IdempotencyEvidence;
-import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -120,11 +120,22 @@ public final class FlowFacts {
   /** Returns {@code effect} with the guard that the search has shown, if it lacks one. */
   public Effect withGuard(Effect effect) {
     IdempotencyEvidence guard = guards.get(List.of(effect.site(), effect.path()));
-    return guard == null ? effect : new Effect(effect.site(), effect.kind(), effect.call(), effect.repetition(), effect.reason(), List.of(guard), effect.path());
+    return guard == null
+        ? effect
+        : new Effect(
+            effect.site(),
+            effect.kind(),
+            effect.call(),
+            effect.repetition(),
+            effect.reason(),
+            List.of(guard),
+            effect.path());
   }
 
   public List<Action> withGuards(List<Action> actions) {
-    return actions.stream().map(action -> action instanceof Effect effect ? withGuard(effect) : action).toList();
+    return actions.stream()
+        .map(action -> action instanceof Effect effect ? withGuard(effect) : action)
+        .toList();
   }
 
   public void adviseWith(Adviser adviser) {

@@ -242,7 +242,12 @@ public final class ModelAssembly {
       if (fact.transactions().isEmpty()) {
         pipelines.add(
             new Pipeline(
-                consumer, fact.entry(), Optional.empty(), false, facts.flows().withGuards(fact.actions()), unmanaged(fact)));
+                consumer,
+                fact.entry(),
+                Optional.empty(),
+                false,
+                facts.flows().withGuards(fact.actions()),
+                unmanaged(fact)));
       }
       for (ScopeFact transaction : fact.transactions()) {
         pipelines.add(

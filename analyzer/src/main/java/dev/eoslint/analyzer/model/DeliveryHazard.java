@@ -139,10 +139,10 @@ public sealed interface DeliveryHazard {
       SEND_SKIPPED,
       SHARED_KEY,
       INVERTED_CHECK,
- /** A notification or an unknown call is lost, while the main work of its record is not. */
- SECONDARY_LOST,
- /** A redelivery repeats a database write in spite of its duplicate check. */
- GUARD_DEFEATED,
+      /** A notification or an unknown call is lost, while the main work of its record is not. */
+      SECONDARY_LOST,
+      /** A redelivery repeats a database write in spite of its duplicate check. */
+      GUARD_DEFEATED,
       RETRIED_IN_TRANSACTION,
       OFFSET_LEFT_OUT,
       REPLAYED

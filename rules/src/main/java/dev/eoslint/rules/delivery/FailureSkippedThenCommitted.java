@@ -42,7 +42,8 @@ public final class FailureSkippedThenCommitted implements Rule {
     return ProvenHarms.addedTo(
         problemsOf(application),
         application,
-        ProvenHarm.Kind.COMMIT_AFTER_FAILURE, ProvenHarm.Kind.SECONDARY_LOST,
+        ProvenHarm.Kind.COMMIT_AFTER_FAILURE,
+        ProvenHarm.Kind.SECONDARY_LOST,
         ProvenHarm.Kind.SWALLOWED,
         ProvenHarm.Kind.NOT_RECOVERED,
         ProvenHarm.Kind.IGNORED_STATUS);

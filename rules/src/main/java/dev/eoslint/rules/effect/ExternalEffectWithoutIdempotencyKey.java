@@ -1,8 +1,7 @@
 package dev.eoslint.rules.effect;
 
-import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
-import dev.eoslint.rules.hazard.ProvenHarms;
 import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -13,6 +12,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.HazardText;
+import dev.eoslint.rules.hazard.ProvenHarms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

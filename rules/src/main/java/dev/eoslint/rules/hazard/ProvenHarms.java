@@ -173,9 +173,22 @@ public final class ProvenHarms {
                   "Do the work if the insert has changed a row, and skip it otherwise.",
                   "")
               .withRelated(harm.work(), "the work that is lost");
-      case GUARD_DEFEATED -> at(harm, "A redelivery can repeat this database write in spite of the duplicate check.", "The write can be permanent while the check still lets its record pass.", "Store the mark in the same transaction as the write, and skip every record that has it.", "");
- case SECONDARY_LOST -> at(harm, "The record counts as done even if this part of its work is lost.", "The offset is committed without it, so nothing tries it again.", "If it is more than best effort, do it before the commit and let its failure propagate.", FAILS).withSeverity(Severity.INFO);
- case RETRIED_IN_TRANSACTION ->
+      case GUARD_DEFEATED ->
+          at(
+              harm,
+              "A redelivery can repeat this database write in spite of the duplicate check.",
+              "The write can be permanent while the check still lets its record pass.",
+              "Store the mark in the same transaction as the write, and skip every record that has it.",
+              "");
+      case SECONDARY_LOST ->
+          at(
+                  harm,
+                  "The record counts as done even if this part of its work is lost.",
+                  "The offset is committed without it, so nothing tries it again.",
+                  "If it is more than best effort, do it before the commit and let its failure propagate.",
+                  FAILS)
+              .withSeverity(Severity.INFO);
+      case RETRIED_IN_TRANSACTION ->
           at(
               harm,
               send + " is repeated by a retry inside the same transaction.",

@@ -78,7 +78,11 @@ public final class SendProblems {
             .at(send, send.topic())
             .withPath(send.path());
     return send.reliance()
-        .map(use -> use.equals(send.site()) ? problem : problem.withRelated(use, "relies on the result"))
+        .map(
+            use ->
+                use.equals(send.site())
+                    ? problem
+                    : problem.withRelated(use, "relies on the result"))
         .orElseGet(() -> problem.withSeverity(Severity.INFO));
   }
 

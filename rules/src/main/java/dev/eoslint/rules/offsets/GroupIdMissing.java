@@ -1,6 +1,5 @@
 package dev.eoslint.rules.offsets;
 
-import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
@@ -8,6 +7,7 @@ import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.GroupCall;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
@@ -61,18 +61,24 @@ public final class GroupIdMissing implements Rule {
         .hazards(DeliveryHazard.AnonymousGroup.class)
         .map(GroupIdMissing::anonymous)
         .forEach(problems::add);
-    application.pipelines().stream().filter(pipeline -> pipeline.transaction().isPresent())
+    application.pipelines().stream()
+        .filter(pipeline -> pipeline.transaction().isPresent())
         .flatMap(pipeline -> pipeline.consumer().configs().stream())
         .flatMap(config -> config.lastSetting(Keys.GROUP_ID).stream())
         .filter(group -> !group.conditional() && group.value().hasPart(Value.Random.class))
-        .distinct().map(GroupIdMissing::random).forEach(problems::add);
+        .distinct()
+        .map(GroupIdMissing::random)
+        .forEach(problems::add);
     return problems;
   }
 
   /** A group of its own is how a consumer sees every record, but no transaction needs that. */
   private static Problem random(Setting group) {
-    return Problem.at(group.site(), "The consumer of a transactional pipeline joins a new group at each start.")
-        .withWhy("The offsets that its transactions commit are never used again, so a restart skips or repeats records.")
+    return Problem.at(
+            group.site(),
+            "The consumer of a transactional pipeline joins a new group at each start.")
+        .withWhy(
+            "The offsets that its transactions commit are never used again, so a restart skips or repeats records.")
         .withFix("Set %s to a name that stays the same.".formatted(group.spelling()))
         .withSeverity(Severity.WARNING);
   }

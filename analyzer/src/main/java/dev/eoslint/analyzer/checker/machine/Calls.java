@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.checker.machine;
 
-import dev.eoslint.analyzer.checker.value.Promise;
 import dev.eoslint.analyzer.checker.library.Library;
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.library.Values;
@@ -11,6 +10,7 @@ import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Promise;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Site;
@@ -39,11 +39,20 @@ final class Calls {
       return machine.routines.call(closure, call.arguments());
     }
     Step step = op.step();
-    if (step != null && step.action() instanceof Step.Access && op.method().equals("subscribe") && !(receiver instanceof Publisher)) {
-      Publisher request = onNext -> onNext.accept(perform(step, new LibraryCall(op, receiver, List.of(), machine.host)));
-      return Library.call(new LibraryCall(op, request, call.arguments(), machine.host)).orElse(Val.NULL);
-    } else if (step != null && !(step.action() instanceof Step.Unseen && op.type().equals("java.lang.Thread"))) {
-      return step.lazy() ? (Publisher) onNext -> onNext.accept(subscribed(step, call)) : perform(step, call);
+    if (step != null
+        && step.action() instanceof Step.Access
+        && op.method().equals("subscribe")
+        && !(receiver instanceof Publisher)) {
+      Publisher request =
+          onNext ->
+              onNext.accept(perform(step, new LibraryCall(op, receiver, List.of(), machine.host)));
+      return Library.call(new LibraryCall(op, request, call.arguments(), machine.host))
+          .orElse(Val.NULL);
+    } else if (step != null
+        && !(step.action() instanceof Step.Unseen && op.type().equals("java.lang.Thread"))) {
+      return step.lazy()
+          ? (Publisher) onNext -> onNext.accept(subscribed(step, call))
+          : perform(step, call);
     }
     Val result =
         builtIn(call)
@@ -88,7 +97,8 @@ final class Calls {
     if (action instanceof Step.Client client) {
       return machine.consumer.call(client, step, call);
     } else if (action instanceof Step.Send send) {
-      return machine.sends.send(send, step, records, call);
+      machine.run.operands.put(List.of(step, records), call.derived().symbol());
+ return machine.sends.send(send, step, records, call);
     } else if (action instanceof Step.Access access) {
       return call.method().endsWith("Async")
           ? machine.scheduler.spawn(
@@ -142,12 +152,17 @@ final class Calls {
           throw new Halt(Run.End.THREW);
         }
       }
-      case "randomUUID" -> { return Optional.of(Data.named(method).with(Data.RANDOM)); }
- case "rollback" -> machine.run.traits.add(Run.Trait.ROLLS_BACK);
- case "wakeup" -> machine.consumer.wakeUp();
-      case "setRollbackOnly" -> { machine.run.traits.add(Run.Trait.ROLLS_BACK); machine.strand.transactions.stream()
-              .reduce((outer, inner) -> inner)
-              .ifPresent(open -> open.cancelled = true); }
+      case "randomUUID" -> {
+        return Optional.of(Data.named(method).with(Data.RANDOM));
+      }
+      case "rollback" -> machine.run.traits.add(Run.Trait.ROLLS_BACK);
+      case "wakeup" -> machine.consumer.wakeUp();
+      case "setRollbackOnly" -> {
+        machine.run.traits.add(Run.Trait.ROLLS_BACK);
+        machine.strand.transactions.stream()
+            .reduce((outer, inner) -> inner)
+            .ifPresent(open -> open.cancelled = true);
+      }
       default -> {}
     }
     return Optional.empty();
@@ -201,20 +216,29 @@ final class Calls {
         && !op.detaches()) {
       return machine.host.apply(receiver, call.arguments(), op);
     }
-    if (receiver instanceof Publisher && !op.detaches() && op.callbacks().isEmpty() && call.arguments().stream().noneMatch(Closure.class::isInstance)) {
+    if (receiver instanceof Publisher
+        && !op.detaches()
+        && op.callbacks().isEmpty()
+        && call.arguments().stream().noneMatch(Closure.class::isInstance)) {
       // A request is built step by step, and still runs only on subscription.
       return receiver;
     }
-    Data result = receiver != null && call.arguments().isEmpty() && !isConversion(op.method())
+    Data result =
+        receiver != null && call.arguments().isEmpty() && !isConversion(op.method())
             ? Data.select(receiver, op.method())
             : call.derived();
     List<Val> data =
         call.arguments().stream().filter(each -> !machine.host.isFunction(each)).toList();
     for (Val argument : call.arguments()) {
       if (argument instanceof Closure closure) {
-        Val made = callBack(closure.routine(), op, () -> machine.routines.call(closure, List.of(call.derived(), call.derived())));
+        Val made =
+            callBack(
+                closure.routine(),
+                op,
+                () -> machine.routines.call(closure, List.of(call.derived(), call.derived())));
         if (made instanceof Publisher || made instanceof Promise) {
-          // As with a reactive session or transaction, the call stands for what its function starts.
+          // As with a reactive session or transaction, the call stands for what its function
+          // starts.
           return made;
         }
         result = Data.of(op.method(), result, made);

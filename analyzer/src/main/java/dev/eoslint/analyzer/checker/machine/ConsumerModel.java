@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsumerModel {
   static final String MEMBERSHIP_LOST = "CommitFailedException";
- private static final int MOST_POLLS = 12;
+  private static final int MOST_POLLS = 12;
 
   private final Machine machine;
   private final Input input;
@@ -41,7 +41,7 @@ final class ConsumerModel {
   private @Nullable LibraryCall subscription;
   private @Nullable Site lastPoll;
   private boolean assigned;
- private boolean rejoined;
+  private boolean rejoined;
   private boolean wokenUp;
   private int polls;
   private int emptyPolls;
@@ -93,8 +93,10 @@ final class ConsumerModel {
       case POLL -> {
         return Values.polled(poll(step));
       }
-      case STRAY_POLL -> { return Values.polled(strayPoll(step, call)); }
- case ASSIGNMENT -> {
+      case STRAY_POLL -> {
+        return Values.polled(strayPoll(step, call));
+      }
+      case ASSIGNMENT -> {
         return Values.list(assigned || subscription == null ? partitions() : List.of());
       }
       case POSITION -> {
@@ -177,7 +179,8 @@ final class ConsumerModel {
 
   private List<Rec> poll(Step step) {
     lastPoll = step.site();
-    if (machine.run.struck.stream().anyMatch(fault -> fault.detail().equals(MEMBERSHIP_LOST)) && !rejoined) {
+    if (machine.run.struck.stream().anyMatch(fault -> fault.detail().equals(MEMBERSHIP_LOST))
+        && !rejoined) {
       // The consumer is out of its group, and starts anew at the committed offsets.
       rejoined = true;
       reset();
@@ -221,7 +224,8 @@ final class ConsumerModel {
   private static boolean isZero(Op timeout) {
     return timeout instanceof Op.Call made
         ? made.arguments().size() == 1 && isZero(made.arguments().get(0))
-        : timeout instanceof Op.Constant constant && String.valueOf(constant.value()).matches("0|.*ZERO");
+        : timeout instanceof Op.Constant constant
+            && String.valueOf(constant.value()).matches("0|.*ZERO");
   }
 
   /** Returns the next records, or ends the life once a few polls have had none. */
@@ -237,7 +241,8 @@ final class ConsumerModel {
                 each ->
                     each.offset() >= position[each.partition()]
                         && !paused.contains(new Partition(each.partition())))
-            .sorted(Comparator.comparingInt(Rec::partition)).limit(machine.program.pollsOneRecord() ? 1 : Long.MAX_VALUE)
+            .sorted(Comparator.comparingInt(Rec::partition))
+            .limit(machine.program.pollsOneRecord() ? 1 : Long.MAX_VALUE)
             .toList();
     emptyPolls = records.isEmpty() ? emptyPolls + 1 : 0;
     if (emptyPolls > (paused.isEmpty() ? 1 : 3) || polls > MOST_POLLS) {
@@ -284,8 +289,7 @@ final class ConsumerModel {
 
   private void commit(Step.Client client, Step step, LibraryCall call) {
     if (client == Step.Client.COMMIT) {
-      machine.mayThrow(
-          Fault.Kind.THROWS, step, machine.strand.records, List.of(MEMBERSHIP_LOST));
+      machine.mayThrow(Fault.Kind.THROWS, step, machine.strand.records, List.of(MEMBERSHIP_LOST));
     }
     Val first = call.argument(0);
     boolean named =

@@ -46,8 +46,13 @@ final class Decisions {
     return taken != negated;
   }
 
-  /** Returns whether the code goes on where the answer {@code symbol} is yes, and skips otherwise. */
-  boolean isOnlyWayToWork(long symbol) { return usual.getOrDefault(symbol, false) && !machine.scenario.route().choices().containsKey(symbol); }
+  /**
+   * Returns whether the code goes on where the answer {@code symbol} is yes, and skips otherwise.
+   */
+  boolean isOnlyWayToWork(long symbol) {
+    return usual.getOrDefault(symbol, false)
+        && !machine.scenario.route().choices().containsKey(symbol);
+  }
 
   private boolean chosen(Data data, Site site, boolean usualOutcome) {
     Choice.Kind kind = kindOf(data);

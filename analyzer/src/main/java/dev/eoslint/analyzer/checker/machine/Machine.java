@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.checker.machine;
 
-import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.library.Host;
+import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Program;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.value.Data;
@@ -103,7 +103,8 @@ public final class Machine {
             step.site(),
             records,
             step,
-            inHandler ? Event.Detail.IN_HANDLER : Event.Detail.NONE, strand.start));
+            inHandler ? Event.Detail.IN_HANDLER : Event.Detail.NONE,
+            strand.start));
     snapshot();
   }
 
@@ -143,10 +144,13 @@ public final class Machine {
       outageDelivery = consumer.deliveries();
     }
     // A container retries by delivering the record again.
- return (outageDelivery == consumer.deliveries() || givesUp()) && outageAttempts++ < LONGEST_OUTAGE;
+    return (outageDelivery == consumer.deliveries() || givesUp())
+        && outageAttempts++ < LONGEST_OUTAGE;
   }
 
-  private boolean givesUp() { return program.container().filter(Container::givesUp).isPresent(); }
+  private boolean givesUp() {
+    return program.container().filter(Container::givesUp).isPresent();
+  }
 
   /** Throws one of {@code exceptions} if the scenario has {@code step} fail in this way. */
   void mayThrow(Fault.Kind kind, Step step, int records, List<String> exceptions) {

@@ -88,8 +88,9 @@ final class Operators {
   private static Val compare(String operator, Val left, Val right, Site site) {
     if (isLimit(left, right) || isLimit(right, left)) {
       return Data.named(site.toString()).with(Data.LOAD);
-    } else if (isNumber(left) && isNumber(right)) {
-      return ordered(operator, Long.compare(number(left), number(right)));
+    } else if (operator.equals("==") && (isSuccess(left, right) || isSuccess(right, left))) {
+      return Val.TRUE;
+    } else if (isNumber(left) && isNumber(right)) { return ordered(operator, Long.compare(number(left), number(right)));
     } else if (left instanceof Num && isSetting(right) && !operator.equals("==")) {
       return compare(operator, left, CONFIGURED_LIMIT, site);
     } else if (is(right, Origin.COUNTER) && isSetting(left)) {
@@ -126,6 +127,8 @@ final class Operators {
     return is(size, Origin.SIZE)
         && (limit instanceof Data || (is(limit, Origin.CONSTANT) && number(limit) > 1));
   }
+
+  private static boolean isSuccess(Val status, Val expected) { return is(status, Origin.SUCCESS) && (expected instanceof Num code ? code.value() / 100 == 2 : isSetting(expected)); }
 
   private static boolean isSetting(Val value) {
     return value instanceof Data data && data.records() == 0 && data.traits() == 0;

@@ -9,7 +9,7 @@ record Response(boolean successful, Data body) implements Val {
   Val answer(String method) {
     return switch (method) {
       case "statusCode", "code", "getCode", "getStatusCode", "getStatus" ->
-          Num.constant(successful ? 200 : 503);
+          successful ? new Num(200, Origin.SUCCESS) : Num.constant(503);
       case "isSuccessful" -> Val.of(successful);
       case "getStatusLine" -> this;
       default -> successful ? body : body.with(Data.OPAQUE);

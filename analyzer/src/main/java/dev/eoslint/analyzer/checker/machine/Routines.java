@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.checker.machine;
 
-import dev.eoslint.analyzer.checker.program.Advice;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.eoslint.analyzer.checker.program.Advice;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Routine;
@@ -39,7 +39,13 @@ final class Routines {
     }
     Routine target = target(invoke, receiver);
     // The hand-off to another thread is blamed on the call, not on the annotation.
-    return enter(target, target.advice().stream().map(each -> each instanceof Advice.Async ? new Advice.Async(invoke.site()) : each).toList(), receiver, arguments);
+    return enter(
+        target,
+        target.advice().stream()
+            .map(each -> each instanceof Advice.Async ? new Advice.Async(invoke.site()) : each)
+            .toList(),
+        receiver,
+        arguments);
   }
 
   private Routine target(Op.Invoke invoke, Val receiver) {
@@ -87,7 +93,9 @@ final class Routines {
 
   /** Calls a method through its proxies. */
   @CanIgnoreReturnValue
-  Val enter(Routine routine, Val self, List<Val> arguments) { return enter(routine, routine.advice(), self, arguments); }
+  Val enter(Routine routine, Val self, List<Val> arguments) {
+    return enter(routine, routine.advice(), self, arguments);
+  }
 
   private Val enter(Routine routine, List<Advice> advice, Val self, List<Val> arguments) {
     Map<String, Val> captured = self instanceof Instance object ? object.captured : Map.of();

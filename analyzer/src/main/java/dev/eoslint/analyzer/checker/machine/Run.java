@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.checker.machine;
 
+import java.util.HashMap;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
@@ -14,6 +15,8 @@ import java.util.TreeMap;
 
 /** The history of one life of the process. */
 public final class Run {
+  final Map<List<Object>, Long> operands = new HashMap<>();
+
   final List<Event> events = new ArrayList<>();
   final List<Snapshot> snapshots = new ArrayList<>();
   final Map<Long, Choice> choices = new LinkedHashMap<>();
@@ -47,8 +50,8 @@ public final class Run {
     UNKNOWN_SEEK,
     UNKNOWN_CALL,
     UNKNOWN_TIMING,
- /** The code only inserts a row if a check has found one in the same store. */
- INSERTS_WHAT_IT_FOUND,
+    /** The code only inserts a row if a check has found one in the same store. */
+    INSERTS_WHAT_IT_FOUND,
     /** The producer rejects a call in its current state. */
     OUT_OF_ORDER
   }
@@ -60,7 +63,7 @@ public final class Run {
     COMMITS_WITHOUT_BEGIN,
     SEEKS_STORED_OFFSETS,
     ROLLS_BACK,
- LISTENER_THREW
+    LISTENER_THREW
   }
 
   public List<Event> events() {
@@ -113,5 +116,11 @@ public final class Run {
   /** Returns the number of nodes that it evaluated. */
   public int work() {
     return work;
+  }
+
+  /** Returns whether a step was given other data for these records than in {@code other}. */
+  public boolean differsFrom(Run other, Step step, int records) {
+    List<Object> key = List.of(step, records);
+    return operands.containsKey(key) && !operands.get(key).equals(other.operands.get(key));
   }
 }

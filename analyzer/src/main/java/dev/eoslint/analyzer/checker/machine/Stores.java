@@ -63,7 +63,8 @@ final class Stores {
     Data all = Data.of(step.site().toString(), rows.stream().flatMap(List::stream).toList());
     int records =
         rows.size() > 1 || call.method().endsWith("Batch") ? all.records() : machine.recordsOf(all);
-    machine.mayThrow(Fault.Kind.THROWS, step, records, access.failures());
+    machine.run.operands.put(List.of(step, records), all.symbol());
+ machine.mayThrow(Fault.Kind.THROWS, step, records, access.failures());
     if (access.returnsStatus()
         && machine.strikes(new Fault(Fault.Kind.ERROR_STATUS, step, records, ""))) {
       machine.log(
@@ -156,8 +157,9 @@ final class Stores {
               ? Data.YES
               : Data.NO);
     } else if (row.isEmpty()) {
- unanswered.put(check.store(), answer.symbol());
- return answer; } else if (gone) {
+      unanswered.put(check.store(), answer.symbol());
+      return answer;
+    } else if (gone) {
       return answer.with(Data.NO);
     } else if (check.byState()
         || row.get().change() == Change.UPDATE
@@ -216,8 +218,13 @@ final class Stores {
       Optional<Transaction> transaction) {
     List<UnaryOperator<Durable>> changes = new ArrayList<>();
     Step.Write write = access.write();
-    if (write != null && write.change() != Change.UPDATE && write.change() != Change.DELETE && access.repetition() != Step.Repetition.ABSORBED && access.check() == null
-        && unanswered.containsKey(write.store()) && machine.decisions.isOnlyWayToWork(unanswered.get(write.store()))) {
+    if (write != null
+        && write.change() != Change.UPDATE
+        && write.change() != Change.DELETE
+        && access.repetition() != Step.Repetition.ABSORBED
+        && access.check() == null
+        && unanswered.containsKey(write.store())
+        && machine.decisions.isOnlyWayToWork(unanswered.get(write.store()))) {
       machine.doubt(step.site(), Run.Doubt.INSERTS_WHAT_IT_FOUND);
     }
     for (Rec record : machine.scenario.input().among(operands.records())) {
@@ -235,7 +242,8 @@ final class Stores {
                               changes.add(
                                   state -> state.storing(partition.number(), offset.value()))));
     }
-    if (access.repetition() == Step.Repetition.KEYED && isShared(Data.of("", requestKey), operands)) {
+    if (access.repetition() == Step.Repetition.KEYED
+        && isShared(Data.of("", requestKey), operands)) {
       machine.log(
           new Event(
               Event.Kind.KEY_SHARED,

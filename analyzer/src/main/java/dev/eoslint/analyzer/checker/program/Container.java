@@ -21,7 +21,9 @@ public record Container(
     boolean ordersAcknowledgments,
     Failure failure) {
   /** Returns whether it moves on past a record that keeps failing. */
-  public boolean givesUp() { return failure.outcome() != Outcome.REDELIVERED; }
+  public boolean givesUp() {
+    return failure.outcome() != Outcome.REDELIVERED;
+  }
 
   /** When the offset of a record is committed. */
   public enum Commit {

@@ -9,4 +9,5 @@ import java.util.Optional;
  * @param autoCommit whether the consumer of a poll loop commits by itself
  * @param pollsOneRecord whether {@code max.poll.records} is 1
  */
-public record Program(Code code, Optional<Container> container, boolean autoCommit, boolean pollsOneRecord) {}
+public record Program(
+    Code code, Optional<Container> container, boolean autoCommit, boolean pollsOneRecord) {}

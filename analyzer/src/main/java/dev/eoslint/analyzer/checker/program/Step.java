@@ -42,8 +42,8 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
     ASSIGN,
     UNSUBSCRIBE,
     POLL,
- /** A poll outside the poll loop, as one that waits for the assignment. */
- STRAY_POLL,
+    /** A poll outside the poll loop, as one that waits for the assignment. */
+    STRAY_POLL,
     COMMIT,
     COMMIT_ASYNC,
     SEEK,

@@ -37,6 +37,8 @@ public interface Val {
     CONSTANT,
     /** An index or a number of attempts. */
     COUNTER,
+ /** The status of a successful response, which is whichever of them the code expects. */
+ SUCCESS,
     /** A number of records, which stands for larger ones too: it may or may not reach a limit. */
     SIZE
   }

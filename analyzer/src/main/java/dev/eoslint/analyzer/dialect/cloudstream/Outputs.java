@@ -154,7 +154,10 @@ final class Outputs {
       facts.addHazard(
           new DeliveryHazard.BufferedSend(
               listener,
-              topic, Optional.of(listener), List.of(), CloudStreamWording.bufferedResult(output)));
+              topic,
+              Optional.of(listener),
+              List.of(),
+              CloudStreamWording.bufferedResult(output)));
     }
     if (output.mode() == Output.Mode.SYNCHRONOUS) {
       dependsOn(output, listener, listener, DeliveryDependency.Kind.CONSUMED_INPUT);

@@ -102,16 +102,17 @@ final class Advices {
             .isPresent()) {
       // Inside another transaction, a template adds no scope.
       found.add(transaction(site, Resource.DATABASE, propagation));
-    } else if (call.filter(Advices::retries)
-        .isPresent()) {
+    } else if (call.filter(Advices::retries).isPresent()) {
       found.add(new Advice.Retry(site, DEFAULT_ATTEMPTS, 0, List.of(), null));
     }
     return found;
   }
 
-  static boolean retries(Call call) { return RETRIES.matcher(call.type() + "." + call.method()).matches(); }
+  static boolean retries(Call call) {
+    return RETRIES.matcher(call.type() + "." + call.method()).matches();
+  }
 
- private static Advice transaction(Site site, Resource resource, Propagation propagation) {
+  private static Advice transaction(Site site, Resource resource, Propagation propagation) {
     return new Advice.Transaction(
         site, resource, propagation, "", List.of(Exceptions.ANY), List.of());
   }

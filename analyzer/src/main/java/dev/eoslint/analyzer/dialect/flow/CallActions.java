@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.flow;
 
-import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.Step.Binding;
@@ -14,6 +13,7 @@ import dev.eoslint.analyzer.engine.spi.ReportingMethods;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.Transactions;
+import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Site;
@@ -169,7 +169,8 @@ final class CallActions {
               .map(own -> Client.OPEN);
     } else if (KafkaTypes.isConsumer(type)) {
       event = first(events, each -> each.calls(call.method()) && isOfConsumer(each));
-      action = event.map(own -> isStrayPoll(call) ? Client.STRAY_POLL : OF_CONSUMER.get(call.method()));
+      action =
+          event.map(own -> isStrayPoll(call) ? Client.STRAY_POLL : OF_CONSUMER.get(call.method()));
     }
     return action.isPresent()
         ? Optional.of(new Meaning(call.name(), action.get(), event))
@@ -177,7 +178,11 @@ final class CallActions {
   }
 
   private boolean isStrayPoll(Call call) {
-    return call.method().equals("poll") && code.loop().flatMap(PollLoop::site).filter(loop -> !call.frame().loops().contains(loop)).isPresent();
+    return call.method().equals("poll")
+        && code.loop()
+            .flatMap(PollLoop::site)
+            .filter(loop -> !call.frame().loops().contains(loop))
+            .isPresent();
   }
 
   private Optional<Meaning> acknowledgment(Optional<Call> call, List<Event> events) {
@@ -243,7 +248,17 @@ final class CallActions {
       return Completion.BLOCKING;
     } else if (type.startsWith("org.springframework.")
         || call.get().method().endsWith("AndForget")) {
-      return code.isStated(site) && code.flow().outputs().stream().noneMatch(output -> output.site().equals(site) && output.confirmation().filter(claim -> claim.fact() == Claim.Confirmation.IGNORED).isPresent()) ? Completion.MANAGED : Completion.NEVER;
+      return code.isStated(site)
+              && code.flow().outputs().stream()
+                  .noneMatch(
+                      output ->
+                          output.site().equals(site)
+                              && output
+                                  .confirmation()
+                                  .filter(claim -> claim.fact() == Claim.Confirmation.IGNORED)
+                                  .isPresent())
+          ? Completion.MANAGED
+          : Completion.NEVER;
     }
     return Completion.FUTURE;
   }

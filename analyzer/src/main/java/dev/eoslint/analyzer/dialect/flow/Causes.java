@@ -47,8 +47,9 @@ final class Causes {
               .formatted(violation.step().name());
       case RETRIED_IN_TRANSACTION ->
           "A retry sends the record again inside the same transaction, and both copies commit.";
-      case REASSIGNED -> "A rebalance delivers records again whose transaction is not committed yet, so it holds their output twice.";
- case OFFSET_LEFT_OUT ->
+      case REASSIGNED ->
+          "A rebalance delivers records again whose transaction is not committed yet, so it holds their output twice.";
+      case OFFSET_LEFT_OUT ->
           "The transaction commits output without the offset of its record, which is read again.";
       case REPLAYED ->
           "The consumer seeks back to records whose output is committed, so they are read again.";

@@ -1,36 +1,21 @@
 package dev.eoslint.analyzer.dialect.flow;
 
-import dev.eoslint.analyzer.dialect.delivery.InertCode;
 import dev.eoslint.analyzer.dialect.flow.Event.Trait;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
-import dev.eoslint.analyzer.dialect.kafka.consumer.PipelineJoining;
-import dev.eoslint.analyzer.dialect.kafka.consumer.PlainLoops;
-import dev.eoslint.analyzer.dialect.kafka.typestate.ConsumerTypestate;
 import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
 import dev.eoslint.analyzer.dialect.kafka.typestate.OpenTransactions;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
-import dev.eoslint.analyzer.dialect.kafka.typestate.Round;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.state.HeapObject;
-import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
-import dev.eoslint.analyzer.engine.state.Sources;
-import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
-import dev.eoslint.analyzer.model.Grounds.Harm;
-import dev.eoslint.analyzer.model.ProducerState;
-import dev.eoslint.analyzer.model.Site;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes the calls of producers and consumers, with what their typestates show. */
@@ -57,14 +42,12 @@ record ClientCalls(FactCollector facts) {
     Set<Trait> traits = EnumSet.noneOf(Trait.class);
     Grounds grounds = Grounds.NONE;
     switch (call.method()) {
-      
       case "beginTransaction" -> grounds = begunWrongly(client, call);
       case "initTransactions" -> grounds = initializedAgain(client, call);
       case "send" -> {
         if (open.isEmpty() && statuses(client, InTransaction.class, call).findAny().isPresent()) {
           traits.add(Trait.PERHAPS_IN_TRANSACTION);
         }
-        
       }
       default -> {}
     }
@@ -74,9 +57,6 @@ record ClientCalls(FactCollector facts) {
   private static <T> Stream<T> statuses(int client, Class<T> form, Invocation call) {
     return call.state().statuses(client).stream().filter(form::isInstance).map(form::cast);
   }
-
-
-
 
   private static Grounds begunWrongly(int producer, Invocation begin) {
     Set<Typestate> statuses = begin.state().statuses(producer);
@@ -109,5 +89,4 @@ record ClientCalls(FactCollector facts) {
             "Call it once after the producer is created.")
         : Grounds.NONE;
   }
-
 }

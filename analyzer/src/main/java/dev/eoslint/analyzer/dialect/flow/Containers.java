@@ -24,16 +24,21 @@ final class Containers {
                     claim.fact() == Claim.Commit.BEFORE_PROCESSING
                         && delivery.commit() == Delivery.Commit.ON_RETURN)
             .findFirst();
-    boolean transactional = delivery.transactional() || flow.claims().stream().anyMatch(claim -> claim.fact() == Claim.Commit.IN_TRANSACTION);
+    boolean transactional =
+        delivery.transactional()
+            || flow.claims().stream()
+                .anyMatch(claim -> claim.fact() == Claim.Commit.IN_TRANSACTION);
     // The offsets count only once the transaction commits, whenever they are acknowledged.
-    Commit commit = switch (transactional ? Delivery.Commit.ON_RETURN : delivery.commit()) {
+    Commit commit =
+        switch (transactional ? Delivery.Commit.ON_RETURN : delivery.commit()) {
           case ON_RETURN -> early.isPresent() ? Commit.BEFORE_CALL : Commit.ON_RETURN;
           case ON_ACKNOWLEDGMENT -> Commit.ON_ACKNOWLEDGMENT;
           case IMMEDIATELY -> Commit.IMMEDIATELY;
         };
     return new Container(
         early.map(Claim::site).orElse(delivery.listener()),
-        commit, transactional,
+        commit,
+        transactional,
         handling.batch() || delivery.batchElement().isPresent(),
         handling.awaitsResult() || delivery.awaitsResult(),
         delivery.ordersAcknowledgments(),

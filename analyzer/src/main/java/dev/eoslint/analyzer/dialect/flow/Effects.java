@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.dialect.flow;
 
-import dev.eoslint.analyzer.model.IdempotencyEvidence;
-import dev.eoslint.analyzer.facts.FlowFacts;
 import dev.eoslint.analyzer.facts.FlowFact;
+import dev.eoslint.analyzer.facts.FlowFacts;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import java.util.Optional;
 
 /** The effects of a flow, with what the search has found for each. */
@@ -18,7 +18,16 @@ record Effects(FlowCode code, Search search, FlowFacts flows) {
 
   private void add(Effect effect, Event event, FlowFact flow) {
     if (effect.isUnguarded()) {
-      search.guardOf(event).ifPresent(check -> flows.guards(effect, new IdempotencyEvidence(check, "what is stored with a finished record keeps it from running again", true)));
+      search
+          .guardOf(event)
+          .ifPresent(
+              check ->
+                  flows.guards(
+                      effect,
+                      new IdempotencyEvidence(
+                          check,
+                          "what is stored with a finished record keeps it from running again",
+                          true)));
     }
     flow.affects(flows.withGuard(effect), search.of(event));
   }

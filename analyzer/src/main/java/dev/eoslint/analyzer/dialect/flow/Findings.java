@@ -1,53 +1,59 @@
 package dev.eoslint.analyzer.dialect.flow;
 
-import java.util.stream.Stream;
-import dev.eoslint.analyzer.model.ClientConfig;
-import dev.eoslint.analyzer.facts.ClientFact;
-import dev.eoslint.analyzer.model.SettingValue;
-import dev.eoslint.analyzer.dialect.delivery.Producers;
-import dev.eoslint.analyzer.facts.Transactions;
-import dev.eoslint.analyzer.model.EffectKind;
-import dev.eoslint.analyzer.model.Flow;
-import dev.eoslint.analyzer.model.Effect;
-import java.util.Comparator;
 import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.checker.Violation.Cause;
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Step;
-
+import dev.eoslint.analyzer.dialect.delivery.Producers;
+import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.LoopFact;
 import dev.eoslint.analyzer.facts.Operation;
+import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.facts.Wording;
 import dev.eoslint.analyzer.facts.Wording.Mistake;
+import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.PollingFault;
+import dev.eoslint.analyzer.model.SettingValue;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Turns the certain violations of a flow into the facts that rules report, one for each cause. */
 record Findings(FlowCode code, Search search, FactCollector facts) {
-  private static final Set<Cause> AT_COMMIT = Set.of(Cause.EARLY_COMMIT, Cause.COMMIT_AFTER_FAILURE, Cause.UNPROCESSED);
+  private static final Set<Cause> AT_COMMIT =
+      Set.of(Cause.EARLY_COMMIT, Cause.COMMIT_AFTER_FAILURE, Cause.UNPROCESSED);
 
- /** They run a send after a commit that it announces, or retry it to make sure of it. */
-  private static final Set<String> RELYING = Set.of("TransactionalEventListener", "Retryable", "Retry");
+  /** They run a send after a commit that it announces, or retry it to make sure of it. */
+  private static final Set<String> RELYING =
+      Set.of("TransactionalEventListener", "Retryable", "Retry");
 
   void report() {
     Set<List<Object>> reported = new HashSet<>();
     for (Search.Part part : search.parts()) {
-      part.violations().filter(this::isWorthReporting).filter(each -> !isExplained(each)).sorted(Comparator.comparing(Violation::cause))
+      part.violations()
+          .filter(this::isWorthReporting)
+          .filter(each -> !isExplained(each))
+          .sorted(Comparator.comparing(Violation::cause))
           .filter(
               each ->
-                  reported.add(List.of(AT_COMMIT.contains(each.cause()) ? AT_COMMIT : each.cause(),
+                  reported.add(
+                      List.of(
+                          AT_COMMIT.contains(each.cause()) ? AT_COMMIT : each.cause(),
                           each.cause() == Cause.MARKED_EARLY && isSend(each)
                               ? each.step().site()
                               : each.site())))
@@ -62,7 +68,9 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
   private boolean isWorthReporting(Violation violation) {
     Step.Action action = violation.step().action();
     // The finding on an unconfirmed send already asks for its exception to reach the container.
-    boolean covered = violation.cause() == Cause.SWALLOWED && code.loop().isEmpty()
+    boolean covered =
+        violation.cause() == Cause.SWALLOWED
+            && code.loop().isEmpty()
             && search
                 .violations()
                 .anyMatch(
@@ -72,40 +80,91 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
     return violation.doubt().isEmpty()
         && !covered
         && action != Step.Marker.OBSERVE
-        && !(action instanceof Step.Unseen unseen && !unseen.command() && violation.cause() != Cause.EARLY_COMMIT)
-        && (violation.cause().loses() || isSend(violation) || defeatsGuard(violation)); }
-
-  /** An effect without any guard has its own finding, and a remote one cannot share a transaction. */
-  private boolean defeatsGuard(Violation violation) {
-    return violation.step().action() instanceof Step.Access access
-        && access.repetition() == Step.Repetition.ADDS && access.relational()
-        && code.events(event -> Search.isAt(violation.step(), event)).flatMap(event -> Accesses.effectOf(event).stream())
-            .anyMatch(effect -> !effect.isUnguarded() && effect.guardsElsewhere().isEmpty() && effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT);
+        && !(action instanceof Step.Unseen unseen
+            && !unseen.command()
+            && violation.cause() != Cause.EARLY_COMMIT)
+        && (violation.cause().loses() || isSend(violation) || defeatsGuard(violation));
   }
 
-  /** Returns whether a rule on settings or on the protocol names the cause, which is reported once. */
+  /**
+   * An effect without any guard has its own finding, and a remote one cannot share a transaction.
+   */
+  private boolean defeatsGuard(Violation violation) {
+    return violation.step().action() instanceof Step.Access access
+        && access.repetition() == Step.Repetition.ADDS
+        && access.relational()
+        && code.events(event -> Search.isAt(violation.step(), event))
+            .flatMap(event -> Accesses.effectOf(event).stream())
+            .anyMatch(
+                effect ->
+                    !effect.isUnguarded()
+                        && effect.guardsElsewhere().isEmpty()
+                        && effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT);
+  }
+
+  /**
+   * Returns whether a rule on settings or on the protocol names the cause, which is reported once.
+   */
   private boolean isExplained(Violation violation) {
-    if (AT_COMMIT.contains(violation.cause()) && facts.consuming().aheadOffsets().stream().anyMatch(ahead -> code.has(event -> event.site().equals(ahead.site()) || event.site().equals(ahead.other())))) {
+    if (AT_COMMIT.contains(violation.cause())
+        && facts.consuming().aheadOffsets().stream()
+            .anyMatch(
+                ahead ->
+                    code.has(
+                        event ->
+                            event.site().equals(ahead.site())
+                                || event.site().equals(ahead.other())))) {
       return true;
-    } else if (AT_COMMIT.contains(violation.cause()) || violation.cause() == Cause.COMMIT_IN_DATABASE_TRANSACTION) {
+    } else if (AT_COMMIT.contains(violation.cause())
+        || violation.cause() == Cause.COMMIT_IN_DATABASE_TRANSACTION || violation.cause() == Cause.SWALLOWED) {
       return code.has(event -> event.calls("beginTransaction"))
-          && search.pipeline().filter(part -> part.described().program().autoCommit() 
- || part.result().reached().stream().anyMatch(step -> step.action() == Step.Client.COMMIT || step.action() == Step.Client.COMMIT_ASYNC)).isPresent();
+          && search
+              .pipeline()
+              .filter(
+                  part ->
+                      part.described().program().autoCommit()
+                          || part.result().reached().stream()
+                              .anyMatch(
+                                  step ->
+                                      step.action() == Step.Client.COMMIT
+                                          || step.action() == Step.Client.COMMIT_ASYNC))
+              .isPresent();
     } else if (violation.cause() == Cause.OFFSET_LEFT_OUT) {
       return !code.has(event -> event.calls("sendOffsetsToTransaction"))
-          || facts.protocol().pollingFaults().stream().anyMatch(fault -> fault.kind() == PollingFault.Kind.OFFSET_OF_LAST_RECORD && code.has(event -> event.site().equals(fault.site()) || event.site().equals(fault.other())));
+          || facts.protocol().pollingFaults().stream()
+              .anyMatch(
+                  fault ->
+                      fault.kind() == PollingFault.Kind.OFFSET_OF_LAST_RECORD
+                          && code.has(
+                              event ->
+                                  event.site().equals(fault.site())
+                                      || event.site().equals(fault.other())));
     }
-    return violation.cause() == Cause.UNCONFIRMED_SEND && (isMeantToGoUnanswered(violation) || code.flow().origin().kind() == Flow.Kind.TOPOLOGY || facts.hazards().stream().anyMatch(hazard -> hazard.site().equals(violation.site())
-            && ((hazard instanceof DeliveryHazard.SplitWrite && code.onlyProduces()) || hazard instanceof DeliveryHazard.StraySend || hazard instanceof DeliveryHazard.SendWithoutTransaction)));
+    return violation.cause() == Cause.UNCONFIRMED_SEND
+        && (isMeantToGoUnanswered(violation)
+            || code.flow().origin().kind() == Flow.Kind.TOPOLOGY
+            || facts.hazards().stream()
+                .anyMatch(
+                    hazard ->
+                        hazard.site().equals(violation.site())
+                            && ((hazard instanceof DeliveryHazard.SplitWrite && code.onlyProduces())
+                                || hazard instanceof DeliveryHazard.StraySend
+                                || hazard instanceof DeliveryHazard.SendWithoutTransaction)));
   }
 
   /** With acks=0 no answer is asked for, and an interceptor gets each one. */
   private boolean isMeantToGoUnanswered(Violation violation) {
-    return producerOf(violation).anyMatch(producer -> SettingValue.of(producer.configs(), "acks", "all", violation.site()).is("0") || producer.configs().stream().anyMatch(config -> config.mentions("interceptor.classes")));
+    return producerOf(violation)
+        .anyMatch(
+            producer ->
+                SettingValue.of(producer.configs(), "acks", "all", violation.site()).is("0")
+                    || producer.configs().stream()
+                        .anyMatch(config -> config.mentions("interceptor.classes")));
   }
 
   private Stream<ClientFact> producerOf(Violation violation) {
-    return code.events(event -> event.isSend() && event.site().equals(violation.site())).flatMap(event -> event.step().stream())
+    return code.events(event -> event.isSend() && event.site().equals(violation.site()))
+        .flatMap(event -> event.step().stream())
         .flatMap(send -> ((Operation.Send) send.operation()).producer().stream());
   }
 
@@ -127,23 +186,44 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
 
   /** A mail, a cache eviction or an unknown call beside work that is safe is often best effort. */
   private boolean isSecondary(Violation violation) {
-    boolean minor = violation.step().action() instanceof Step.Unseen
-        || code.events(event -> event.site().equals(violation.step().site())).flatMap(event -> Accesses.effectOf(event).stream()).anyMatch(Findings::isMinor);
-    return minor && violation.cause().loses() && violation.cause() != Cause.DROPPED && !code.onlyProduces()
-        && code.has(event -> (event.isSend() || event.is(Operation.Basic.DATABASE_WRITE)) && !event.frame().handlesException()
-            && search.violationsOf(event).noneMatch(other -> other.cause() == violation.cause()));
+    boolean minor =
+        violation.step().action() instanceof Step.Unseen
+            || code.events(event -> event.site().equals(violation.step().site()))
+                .flatMap(event -> Accesses.effectOf(event).stream())
+                .anyMatch(Findings::isMinor);
+    return minor
+        && violation.cause().loses()
+        && violation.cause() != Cause.DROPPED
+        && !code.onlyProduces()
+        && code.has(
+            event ->
+                (event.isSend() || event.is(Operation.Basic.DATABASE_WRITE))
+                    && !event.frame().handlesException()
+                    && search
+                        .violationsOf(event)
+                        .noneMatch(other -> other.cause() == violation.cause()));
   }
 
   private static boolean isMinor(Effect effect) {
-    return effect.kind() == EffectKind.HTTP ? effect.call().endsWith(".delete") : effect.kind() == EffectKind.MAIL || effect.kind() == EffectKind.NOTIFICATION;
+    return effect.kind() == EffectKind.HTTP
+        ? effect.call().endsWith(".delete")
+        : effect.kind() == EffectKind.MAIL || effect.kind() == EffectKind.NOTIFICATION;
   }
 
   /** What a caller learns of a swallowed failure is not seen, so only silent sends are reported. */
   private void ofProducer(Violation violation) {
-    if (violation.cause() == Cause.UNCONFIRMED_SEND && producerOf(violation).anyMatch(producer -> producer.configs().stream().allMatch(ClientConfig::complete))) { boolean reliedOn = code.has(event -> event.is(Operation.Basic.DATABASE_WRITE)) || code.journal().calls().all().anyMatch(Advices::retries)
+    if (violation.cause() == Cause.UNCONFIRMED_SEND
+        && producerOf(violation)
+            .anyMatch(producer -> producer.configs().stream().allMatch(ClientConfig::complete))) {
+      boolean reliedOn =
+          code.has(event -> event.is(Operation.Basic.DATABASE_WRITE))
+              || code.journal().calls().all().anyMatch(Advices::retries)
               || code.events(event -> Search.isAt(violation.step(), event))
                   .flatMap(event -> event.frame().entered().stream().limit(1))
-                  .anyMatch(entry -> entry.declaration().annotations().stream().anyMatch(each -> RELYING.contains(each.simpleName())));
+                  .anyMatch(
+                      entry ->
+                          entry.declaration().annotations().stream()
+                              .anyMatch(each -> RELYING.contains(each.simpleName())));
       proven(
           violation, reliedOn ? ProvenHarm.Kind.UNCONFIRMED_SEND : ProvenHarm.Kind.UNOBSERVED_SEND);
     } else if (violation.cause() == Cause.RETRIED_IN_TRANSACTION) {
@@ -257,7 +337,9 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
                   site, step.site(), true, wording.of(Mistake.ACKNOWLEDGED_OUT_OF_ORDER)));
       case UNCONFIRMED_SEND ->
           code.events(event -> event.isSend() && event.site().equals(site))
-              .flatMap(event -> event.step().stream()).filter(send -> !delivery.transactional() && new Producers(facts).isPlain(send)).findFirst()
+              .flatMap(event -> event.step().stream())
+              .filter(send -> !delivery.transactional() && new Producers(facts).isPlain(send))
+              .findFirst()
               .ifPresent(
                   send ->
                       facts.addHazard(
@@ -272,7 +354,14 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
                                   .map(template -> template.wording().of(Mistake.UNCONFIRMED_SEND))
                                   .orElse(Explanation.NONE))));
       case DROPPED, HANDLED_IN_TRANSACTION ->
-          delivery.errorHandler().filter(handler -> violation.cause() != Cause.DROPPED || (handler.means() != Means.RECOVERER && handler.means() != Means.RETRY_TOPIC)).ifPresent(
+          delivery
+              .errorHandler()
+              .filter(
+                  handler ->
+                      violation.cause() != Cause.DROPPED
+                          || (handler.means() != Means.RECOVERER
+                              && handler.means() != Means.RETRY_TOPIC))
+              .ifPresent(
                   handler -> {
                     boolean commitsOutput = violation.cause() == Cause.HANDLED_IN_TRANSACTION;
                     Mistake mistake =
@@ -298,9 +387,20 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
 
   /** Inside a transaction of the listener's own, the rule on offsets names the acknowledgment. */
   private void acknowledgedFailure(Violation violation, Wording wording) {
-    Event ack = code.events(event -> event.is(Operation.Basic.ACKNOWLEDGE) && event.site().equals(violation.site())).findFirst().orElseThrow();
-    if (code.events(event -> Search.isAt(violation.step(), event)).allMatch(work -> work.order() > ack.order())) {
-      facts.addHazard(new DeliveryHazard.EarlyAcknowledgment(ack.site(), violation.step().site(), Optional.empty(), wording.of(Mistake.ACKNOWLEDGED_BEFORE_WORK)));
+    Event ack =
+        code.events(
+                event ->
+                    event.is(Operation.Basic.ACKNOWLEDGE) && event.site().equals(violation.site()))
+            .findFirst()
+            .orElseThrow();
+    if (code.events(event -> Search.isAt(violation.step(), event))
+        .allMatch(work -> work.order() > ack.order())) {
+      facts.addHazard(
+          new DeliveryHazard.EarlyAcknowledgment(
+              ack.site(),
+              violation.step().site(),
+              Optional.empty(),
+              wording.of(Mistake.ACKNOWLEDGED_BEFORE_WORK)));
     } else if (Transactions.around(ack.frame()).kafka().isEmpty()) {
       swallowed(violation, Means.ACKNOWLEDGMENT, false, wording.of(Mistake.ACKNOWLEDGED_FAILURE));
     }
@@ -328,9 +428,13 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
             .findFirst();
     kind.ifPresent(
         known ->
-            proven(violation, known == ProvenHarm.Kind.EARLY_COMMIT && code.isTransactional() && isSend(violation) ? ProvenHarm.Kind.UNPROCESSED : known == ProvenHarm.Kind.MARKED_EARLY && isSend(violation)
-                    ? ProvenHarm.Kind.SEND_SKIPPED
-                    : known));
+            proven(
+                violation,
+                known == ProvenHarm.Kind.EARLY_COMMIT && code.isTransactional() && isSend(violation)
+                    ? ProvenHarm.Kind.UNPROCESSED
+                    : known == ProvenHarm.Kind.MARKED_EARLY && isSend(violation)
+                        ? ProvenHarm.Kind.SEND_SKIPPED
+                        : known));
   }
 
   private void proven(Violation violation, ProvenHarm.Kind kind) {

@@ -84,7 +84,9 @@ final class FlowMarks implements Marks {
   }
 
   private Step step(Place asked, Place seen, CallActions.Meaning meaning) {
-    boolean lazy = journal.trace().meanings().isLazy(seen) && journal.calls().at(seen.site()).findAny().isPresent();
+    boolean lazy =
+        journal.trace().meanings().isLazy(seen)
+            && journal.calls().at(seen.site()).findAny().isPresent();
     Step step = new Step(asked.site(), asked.path(), meaning.name(), lazy, meaning.action());
     meaning.event().ifPresent(event -> events.put(step, event));
     return step;
@@ -95,7 +97,8 @@ final class FlowMarks implements Marks {
     Set<List<CallStep>> paths =
         new LinkedHashSet<>(bySite.getOrDefault(asked.site(), Map.of()).keySet());
     // What happens on subscription is recorded under the path of the subscriber.
-    if (paths.stream().noneMatch(path -> journal.trace().meanings().isLazy(new Place(asked.site(), path)))) {
+    if (paths.stream()
+        .noneMatch(path -> journal.trace().meanings().isLazy(new Place(asked.site(), path)))) {
       journal.calls().at(asked.site()).forEach(call -> paths.add(call.frame().path()));
     }
     return paths.contains(asked.path())

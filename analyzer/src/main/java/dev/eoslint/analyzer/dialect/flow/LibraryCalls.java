@@ -91,9 +91,11 @@ final class LibraryCalls {
   }
 
   /** Returns the call at {@code site} in each context. */
-  Stream<Call> all() { return calls.values().stream().flatMap(each -> each.values().stream()); }
+  Stream<Call> all() {
+    return calls.values().stream().flatMap(each -> each.values().stream());
+  }
 
- Stream<Call> at(Site site) {
+  Stream<Call> at(Site site) {
     return calls.getOrDefault(site, Map.of()).values().stream();
   }
 }

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.dialect.flow;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FlowFacts;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Framework;
@@ -51,7 +50,7 @@ record PollLoop(List<Event> polls, Optional<Site> site, List<CallStep> path) {
   }
 
   Event poll() {
-    
+
     return polls.get(0);
   }
 
@@ -76,7 +75,10 @@ record PollLoop(List<Event> polls, Optional<Site> site, List<CallStep> path) {
 
   /** Each round of an outer loop can create the consumer anew. */
   boolean hasSameConsumer(PollLoop other) {
-    return (consumer().isPresent() || poll().site().equals(other.poll().site()) || isOfConsumer(other.poll())) && consumer().map(ClientFact::creation).equals(other.consumer().map(ClientFact::creation))
+    return (consumer().isPresent()
+            || poll().site().equals(other.poll().site())
+            || isOfConsumer(other.poll()))
+        && consumer().map(ClientFact::creation).equals(other.consumer().map(ClientFact::creation))
         && consumer()
             .map(ClientFact::ownTopics)
             .equals(other.consumer().map(ClientFact::ownTopics));
@@ -116,7 +118,4 @@ record PollLoop(List<Event> polls, Optional<Site> site, List<CallStep> path) {
                     named.name(),
                     site.orElse(named.declaration())));
   }
-
-
-
 }

@@ -61,8 +61,7 @@ final class Programs {
 
   private static Optional<Described> loop(FlowCode code, PollLoop loop) {
     Event poll = loop.poll();
-    boolean autoCommit =
-        isSet(loop, "enable.auto.commit", "true", "true");
+    boolean autoCommit = isSet(loop, "enable.auto.commit", "true", "true");
     return loop.site()
         .flatMap(site -> threadOf(poll, code))
         .map(
@@ -77,7 +76,12 @@ final class Programs {
   }
 
   private static boolean isSet(PollLoop loop, String key, String byDefault, String value) {
-    return SettingValue.of(loop.consumer().map(ClientFact::configs).orElse(List.of()), key, byDefault, loop.poll().site()).is(value);
+    return SettingValue.of(
+            loop.consumer().map(ClientFact::configs).orElse(List.of()),
+            key,
+            byDefault,
+            loop.poll().site())
+        .is(value);
   }
 
   private static Optional<Described> sender(FlowCode code) {
@@ -240,7 +244,10 @@ final class Programs {
     FlowMarks marks = new FlowMarks(code, journal, role);
     Program program =
         new Program(
-            Lowering.lower(journal.trace().recording(), roots, marks), container, autoCommit, code.loop().filter(loop -> isSet(loop, "max.poll.records", "500", "1")).isPresent());
+            Lowering.lower(journal.trace().recording(), roots, marks),
+            container,
+            autoCommit,
+            code.loop().filter(loop -> isSet(loop, "max.poll.records", "500", "1")).isPresent());
     return new Described(program, marks.events(), role);
   }
 }

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.flow;
 
-import java.util.Map;
 import dev.eoslint.analyzer.checker.Checker;
 import dev.eoslint.analyzer.checker.Result;
 import dev.eoslint.analyzer.checker.Violation;
@@ -13,6 +12,7 @@ import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,8 +36,19 @@ final class Search {
 
     /** Only the pipeline's own program knows when offsets are committed and records redelivered. */
     Stream<Violation> violations() {
-      return result.violations().stream().filter(each -> isPipeline() || each.cause().loses())
-          .map(each -> blind.isEmpty() ? each : new Violation(each.cause(), each.step(), each.site(), each.other(), blind, each.counterexample()));
+      return result.violations().stream()
+          .filter(each -> isPipeline() || each.cause().loses())
+          .map(
+              each ->
+                  blind.isEmpty()
+                      ? each
+                      : new Violation(
+                          each.cause(),
+                          each.step(),
+                          each.site(),
+                          each.other(),
+                          blind,
+                          each.counterexample()));
     }
   }
 
@@ -45,8 +56,17 @@ final class Search {
     this.code = code;
     this.hazards = hazards;
     this.fits = fits;
-    Optional<Site> blind = code.events(event -> event.what() instanceof Event.Unseen unseen && unseen.risk() == Event.Risk.HOLDS_CLIENT).map(Event::site).findFirst();
-    this.parts = programs.stream().map(each -> new Part(each, Checker.check(each.program()), blind)).toList();
+    Optional<Site> blind =
+        code.events(
+                event ->
+                    event.what() instanceof Event.Unseen unseen
+                        && unseen.risk() == Event.Risk.HOLDS_CLIENT)
+            .map(Event::site)
+            .findFirst();
+    this.parts =
+        programs.stream()
+            .map(each -> new Part(each, Checker.check(each.program()), blind))
+            .toList();
   }
 
   static Search of(FlowCode code, Hazards hazards) {
@@ -79,10 +99,19 @@ final class Search {
 
   /** Returns the guard of an effect, unless some run repeats the effect for all that. */
   Optional<Site> guardOf(Event effect) {
-    boolean holds = violationsOf(effect).allMatch(each -> each.cause().loses() || (each.cause() == Violation.Cause.MARKED_LATE && each.doubt().isEmpty()));
-    return pipeline().filter(part -> holds && part.result().complete() && part.result().doubts().isEmpty()).stream()
+    boolean holds =
+        violationsOf(effect)
+            .allMatch(
+                each ->
+                    each.cause().loses()
+                        || (each.cause() == Violation.Cause.MARKED_LATE && each.doubt().isEmpty()));
+    return pipeline()
+        .filter(part -> holds && part.result().complete() && part.result().doubts().isEmpty())
+        .stream()
         .flatMap(part -> part.result().guards().entrySet().stream())
-        .filter(each -> isAt(each.getKey(), effect)).map(Map.Entry::getValue).findFirst();
+        .filter(each -> isAt(each.getKey(), effect))
+        .map(Map.Entry::getValue)
+        .findFirst();
   }
 
   boolean reaches(Event event) {
@@ -168,8 +197,13 @@ final class Search {
               site,
               "This call gets a function with work, and the sources do not show when it runs.",
               "Do the work on the thread that gets the record.");
-      case INSERTS_WHAT_IT_FOUND -> Grounds.open(Doubt.LOSS, site, "This row is only written if the check before it finds one, so new records may be skipped.", "Skip the record if the check finds a row, and do the work otherwise.");
- case OUT_OF_ORDER ->
+      case INSERTS_WHAT_IT_FOUND ->
+          Grounds.open(
+              Doubt.LOSS,
+              site,
+              "This row is only written if the check before it finds one, so new records may be skipped.",
+              "Skip the record if the check finds a row, and do the work otherwise.");
+      case OUT_OF_ORDER ->
           Grounds.open(
               Doubt.LOSS_AND_DUPLICATE,
               site,
@@ -180,13 +214,18 @@ final class Search {
 
   private Grounds grounds(Violation violation) {
     Site site = violation.site();
-    if (violation.cause() == Violation.Cause.MARKED_LATE && violation.doubt().isEmpty() && violation.step().action() instanceof Step.Access access && access.repetition() == Step.Repetition.UNDECIDED) {
-      return Grounds.broken(Harm.REPETITION, site, Causes.describe(violation), violation.counterexample());
+    if (violation.cause() == Violation.Cause.MARKED_LATE
+        && violation.doubt().isEmpty()
+        && violation.step().action() instanceof Step.Access access
+        && access.repetition() == Step.Repetition.UNDECIDED) {
+      return Grounds.broken(
+          Harm.REPETITION, site, Causes.describe(violation), violation.counterexample());
     } else if (violation.cause() == Violation.Cause.RETRIES_EXHAUSTED) {
       return Grounds.assumed(
           site,
           "No failure outlasts %s, after which the record is skipped.".formatted(retriesAt(site)));
-    } else if (violation.cause() == Violation.Cause.DROPPED || (!violation.cause().loses() && !isHarmfulToRepeat(violation.step()))) {
+    } else if (violation.cause() == Violation.Cause.DROPPED
+        || (!violation.cause().loses() && !isHarmfulToRepeat(violation.step()))) {
       // The dialect's claim on failures already says what its container drops.
       return Grounds.NONE;
     }

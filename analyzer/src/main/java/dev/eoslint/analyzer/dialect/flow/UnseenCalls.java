@@ -77,11 +77,14 @@ final class UnseenCalls {
             .filter(
                 type -> !type.name().startsWith("java.") && !type.is(KafkaTypes.CONSUMER_RECORDS))
             .isEmpty();
-    if (call.typeName().startsWith("java.util.function.") && call.receiver().filter(function -> function.references().isEmpty()).isPresent()
+    if (call.typeName().startsWith("java.util.function.")
+        && call.receiver().filter(function -> function.references().isEmpty()).isPresent()
         && call.arguments().stream().anyMatch(each -> isClient(each, call.state()))) {
       return Optional.of(new Event.Unseen("the function called here", Risk.HOLDS_CLIENT));
     }
-    return call.argument(0).filter(function ->
+    return call.argument(0)
+        .filter(
+            function ->
                 ofJdk && RUNS_FUNCTION.contains(call.method()) && function.references().isEmpty())
         .map(function -> new Event.Unseen("the function given to " + call.method(), Risk.EFFECT));
   }
@@ -142,7 +145,11 @@ final class UnseenCalls {
   }
 
   private static boolean isReport(UnfollowedCall call) {
-    return call.method().equals("printStackTrace") || (Reporting.isReport(call.method()) && call.type().filter(type -> !type.simpleName().toLowerCase(Locale.ROOT).contains("log")).isEmpty());
+    return call.method().equals("printStackTrace")
+        || (Reporting.isReport(call.method())
+            && call.type()
+                .filter(type -> !type.simpleName().toLowerCase(Locale.ROOT).contains("log"))
+                .isEmpty());
   }
 
   private boolean isBuilding(UnfollowedCall call) {

@@ -1,7 +1,5 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
-import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.dialect.kafka.consumer.StartupPolls;
 import dev.eoslint.analyzer.dialect.kafka.api.GroupMetadata;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.kafka.consumer.PipelineJoining;
@@ -9,6 +7,7 @@ import dev.eoslint.analyzer.dialect.kafka.consumer.PlainLoops;
 import dev.eoslint.analyzer.dialect.kafka.consumer.RebalanceCommits;
 import dev.eoslint.analyzer.dialect.kafka.consumer.RebalanceListeners;
 import dev.eoslint.analyzer.dialect.kafka.consumer.Rounds;
+import dev.eoslint.analyzer.dialect.kafka.consumer.StartupPolls;
 import dev.eoslint.analyzer.dialect.kafka.consumer.StaticMembers;
 import dev.eoslint.analyzer.dialect.kafka.consumer.Subscriptions;
 import dev.eoslint.analyzer.dialect.kafka.offsets.BatchEnds;
@@ -32,6 +31,7 @@ import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.ProducerCall;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
@@ -50,7 +50,7 @@ final class ConsumerSemantics {
   private final Subscriptions subscriptions;
   private final PlainLoops loops;
   private final RebalanceCommits rebalances;
- private final StartupPolls startupPolls;
+  private final StartupPolls startupPolls;
   private final RebalanceListeners listeners;
   private final ConsumerCommits commits;
 
@@ -61,7 +61,7 @@ final class ConsumerSemantics {
     this.rebalances = new RebalanceCommits(facts);
     this.listeners = new RebalanceListeners(facts, rebalances);
     this.commits = new ConsumerCommits(facts, loops, rebalances);
- this.startupPolls = new StartupPolls(facts);
+    this.startupPolls = new StartupPolls(facts);
   }
 
   /** Notes a call of any library. */
@@ -81,7 +81,7 @@ final class ConsumerSemantics {
         invocation.receiver().map(AbstractValue::references).orElseGet(List::of);
 
     startupPolls.called(invocation);
- consumers.forEach(consumer -> apply(consumer, invocation));
+    consumers.forEach(consumer -> apply(consumer, invocation));
     if (invocation.method().equals("poll")) {
       return Optional.of(records(consumers, invocation));
     }

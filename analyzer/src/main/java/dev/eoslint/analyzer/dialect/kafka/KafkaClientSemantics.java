@@ -208,7 +208,7 @@ public final class KafkaClientSemantics implements LibrarySemantics {
   @Override
   public void resultDropped(AbstractValue result, Site call, State state, Frame frame) {
     results.dropped(result, call, state, frame);
- consumers.resultDropped(result, call, state);
+    consumers.resultDropped(result, call, state);
   }
 
   @Override

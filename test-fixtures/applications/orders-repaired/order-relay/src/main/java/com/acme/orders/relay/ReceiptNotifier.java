@@ -51,7 +51,7 @@ final class ReceiptNotifier implements Runnable {
             .header("Idempotency-Key", payment.topic() + "-" + payment.partition() + "-" + payment.offset())
             .POST(BodyPublishers.ofString(payment.value()))
             .build();
-    http.send(message, BodyHandlers.discarding());
+    if (http.send(message, BodyHandlers.discarding()).statusCode() >= 300) throw new IOException("No receipt was sent.");
   }
 
   private static Properties settings() {

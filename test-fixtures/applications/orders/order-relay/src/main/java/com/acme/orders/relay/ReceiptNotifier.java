@@ -50,7 +50,7 @@ final class ReceiptNotifier implements Runnable {
             .header("Content-Type", "application/json")
             .POST(BodyPublishers.ofString(payment.value()))
             .build();
-    http.send(message, BodyHandlers.discarding()); // expect: external-effect-without-idempotency-key
+    if (http.send(message, BodyHandlers.discarding()).statusCode() >= 300) throw new IOException("No receipt was sent."); // expect: external-effect-without-idempotency-key
   }
 
   private static Properties settings() {

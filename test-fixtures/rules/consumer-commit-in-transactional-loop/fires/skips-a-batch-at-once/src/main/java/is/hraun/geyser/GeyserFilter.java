@@ -42,6 +42,7 @@ public final class GeyserFilter {
         producer.close();
         throw e;
       } catch (KafkaException e) {
+        // expect: abort-without-rewind
         producer.abortTransaction();
         skip();
       }

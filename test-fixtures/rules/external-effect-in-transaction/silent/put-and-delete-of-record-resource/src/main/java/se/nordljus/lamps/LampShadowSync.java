@@ -85,7 +85,7 @@ public class LampShadowSync {
     }
 
     private int call(Request request) throws IOException {
-        try (Response response = http.newCall(request).execute()) { // expect: failure-skipped-then-committed
+        try (Response response = http.newCall(request).execute()) {
             return response.code();
         }
     }

@@ -39,7 +39,7 @@ final class HiveWeights implements Runnable {
       for (ConsumerRecord<String, String> record : records) {
         try {
           store(record);
-        } catch (SQLException e) { // expect: failure-skipped-then-committed
+        } catch (SQLException e) {
           LOG.warn("Weight of {} failed", record.key(), e);
           failed.add(record);
         }
