@@ -45,7 +45,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- Test JVMs end before the optimizing compiler pays off. -->
-    <tests.jvm-options>-XX:TieredStopAtLevel=1</tests.jvm-options>
+    <tests.jvm-options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.jvm-options>
     <version.broker-proofs.kafka>4.4.0</version.broker-proofs.kafka>
     <version.error-prone>2.42.0</version.error-prone>
     <version.guava>33.8.0-jre</version.guava>

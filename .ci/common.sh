@@ -12,7 +12,7 @@ readonly release=$home/target/ci/release
 readonly output=$scratch/output
 readonly finding=auto-commit-in-transactional-loop
 # Every Java process here is too short for the optimizing compiler to pay off.
-export JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS:-} -XX:TieredStopAtLevel=1"
+export JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS:-} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m"
 
 fail() {
   printf 'FAILED: %s\n' "$1" >&2

@@ -88,9 +88,7 @@ final class ListenerVariants {
             "new at each start",
             replace("groupId = \"", "groupId = \"#{T(java.util.UUID).randomUUID()}")),
         new Variant(
-            "duplicate check against the last record",
-            UNKNOWN,
-            "kept in memory",
+            "duplicate check against the last record", AT_MOST_ONCE, "records that were not processed",
             before(SEND, "if (order.equals(last)) { return; } last = order;"),
             member("private String last;")),
         new Variant(
@@ -144,18 +142,14 @@ final class ListenerVariants {
             "skipped",
             replace(SEND, "try {" + SEND + "} catch (Exception e) { e.printStackTrace(); }")),
         new Variant(
-            "malformed record is skipped",
-            EXACTLY_ONCE,
-            "NumberFormatException",
+            "malformed record is skipped", EXACTLY_ONCE, "cannot be parsed",
             replace(
                 SEND,
                 "try { Long.parseLong(order);"
                     + SEND
                     + "} catch (NumberFormatException e) { e.printStackTrace(); }")),
         new Variant(
-            "failure before the send is logged",
-            UNKNOWN,
-            "what becomes of the record",
+            "failure before the send is logged", AT_MOST_ONCE, "swallowed",
             before(
                 SEND,
                 "try { jdbc.queryForObject(\"SELECT 1 FROM orders WHERE id = ?\", Long.class, order); } catch (Exception e) { return; }")),
@@ -177,9 +171,7 @@ final class ListenerVariants {
                 "DefaultErrorHandler handler(KafkaTemplate<Object, Object> t) { return new DefaultErrorHandler(new DeadLetterPublishingRecoverer(t)); }"),
             replace(SEND, SEND + "Long.parseLong(order);")),
         new Variant(
-            "retry topics",
-            AT_LEAST_ONCE,
-            "commits what a failed attempt",
+            "retry topics", UNKNOWN, "Retry topics",
             before(LISTENER, "@org.springframework.kafka.annotation.RetryableTopic")),
         new Variant(
             "immediate mode without an acknowledgment",
@@ -194,21 +186,15 @@ final class ListenerVariants {
             ACKNOWLEDGMENT,
             replace(SEND, SEND + "if (order.isEmpty()) { return; } ack.acknowledge();")),
         new Variant(
-            "nested transaction",
-            AT_LEAST_ONCE,
-            "not in the transaction of the offsets",
+            "nested transaction", AT_LEAST_ONCE, "without the offset of its record",
             replace(SEND, "template.executeInTransaction(t -> t.send(\"invoices\", order));")),
         new Variant(
-            "new transaction",
-            UNKNOWN,
-            "REQUIRES_NEW",
+            "new transaction", AT_LEAST_ONCE, "without the offset of its record",
             before(
                 LISTENER,
                 "@org.springframework.transaction.annotation.Transactional(propagation = Propagation.REQUIRES_NEW)")),
         new Variant(
-            "send on another thread",
-            NONE,
-            "the send throws",
+            "send on another thread", UNKNOWN, "not in a state",
             replace(
                 SEND,
                 "java.util.concurrent.CompletableFuture.runAsync(() -> template.send(\"invoices\", order));")),
@@ -266,9 +252,7 @@ final class ListenerVariants {
                     SEND,
                     "template.send(\"invoices\", order).whenComplete((r, e) -> System.out.println(e));")),
             new Variant(
-                "callback acknowledges",
-                AT_LEAST_ONCE,
-                "once the callback has seen",
+                "callback acknowledges", NONE, "Nothing waits",
                 immediate,
                 ACKNOWLEDGMENT,
                 replace(
@@ -281,9 +265,7 @@ final class ListenerVariants {
                 ACKNOWLEDGMENT,
                 replace(SEND, AWAITED + "ack.acknowledge();")),
             new Variant(
-                "acknowledgment first",
-                AT_MOST_ONCE,
-                "commits the offset before",
+                "acknowledgment first", NONE, "committed before the work",
                 immediate,
                 ACKNOWLEDGMENT,
                 replace(SEND, "ack.acknowledge();" + AWAITED)),
@@ -337,9 +319,7 @@ final class ListenerVariants {
                 IN_DATABASE_TRANSACTION,
                 replace(SEND, CLAIM + "bank.charge(order);")),
             new Variant(
-                "duplicate check in memory",
-                UNKNOWN,
-                "kept in memory",
+                "duplicate check in memory", AT_MOST_ONCE, "not one atomic step",
                 replace(SEND, "if (seen.add(order)) { bank.chargeOnce(order); }"),
                 member("private final Set<String> seen = new HashSet<>();")))
         .map(variant -> variant.after(NO_TRANSACTION))
@@ -373,7 +353,7 @@ final class ListenerVariants {
                 NO_TRANSACTION,
                 replace("void run", "Object run"),
                 replace(SEND, "return " + SEND)),
-            new Variant("fire and forget", AT_MOST_ONCE, "Nothing waits", NO_TRANSACTION),
+            new Variant("fire and forget", NONE, "Nothing waits", NO_TRANSACTION),
             new Variant(
                 "fire and forget without idempotence",
                 NONE,

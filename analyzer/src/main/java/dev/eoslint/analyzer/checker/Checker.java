@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.checker;
 
+import java.util.TreeSet;
 import dev.eoslint.analyzer.checker.Diagnosis.Blame;
 import dev.eoslint.analyzer.checker.Outcomes.Harm;
 import dev.eoslint.analyzer.checker.Violation.Cause;
@@ -47,7 +48,8 @@ public final class Checker {
   private final Map<Site, Result.Retries> retries = new TreeMap<>();
   private final Set<Step> reached = new LinkedHashSet<>();
   private final Map<Step, Site> guards = new LinkedHashMap<>();
-  private boolean commits;
+  private final Set<Site> skipsMalformed = new TreeSet<>();
+ private boolean commits;
   private boolean complete = true;
 
   private Checker(Program program) {
@@ -65,7 +67,7 @@ public final class Checker {
         checker.guards,
         checker.commits,
         checker.complete,
-        checker.retries);
+        checker.retries, checker.skipsMalformed);
   }
 
   private void search() {
@@ -182,6 +184,9 @@ public final class Checker {
   private void judge(Scenario scenario, Run run) {
     reached.addAll(run.reached());
     run.doubts().forEach(doubts::putIfAbsent);
+    if (scenario.faults().stream().anyMatch(fault -> fault.kind() == Fault.Kind.MALFORMED)) {
+      run.events().stream().filter(History.is(Event.Kind.HANDLED).and(History.with(Event.Detail.NONE))).map(Event::site).forEach(skipsMalformed::add);
+    }
     complete &= run.end() != Run.End.OUT_OF_BUDGET;
     for (Harm harm : new Outcomes(lives, scenario, run).find()) {
       Blame blame = refined(harm, scenario, run);
@@ -203,7 +208,9 @@ public final class Checker {
     Blame blame = harm.blame();
     Optional<Fault> outage =
         scenario.faults().stream().filter(fault -> fault.kind() == Fault.Kind.OUTAGE).findFirst();
-    long attempts = run.events().stream().filter(History.is(Event.Kind.FAILED)).count();
+    History history = new History(run.events());
+    int failed = Math.max(0, history.first(0, run.events().size(), History.is(Event.Kind.FAILED)));
+    long attempts = run.events().subList(failed, history.next(failed, History.is(Event.Kind.DELIVERED))).stream().filter(History.is(Event.Kind.FAILED)).count();
     if (outage.isPresent()
         && attempts > 1
         && blame.cause().loses()

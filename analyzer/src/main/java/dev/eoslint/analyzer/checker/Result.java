@@ -16,6 +16,7 @@ import java.util.Set;
  * @param commits whether a run without faults moves on past its records
  * @param complete whether the search ended within its bounds
  * @param retries what each {@link Violation.Cause#RETRIES_EXHAUSTED} has tried, by its site
+ * @param skipsMalformed the handlers that end the failure of a record that cannot be parsed
  */
 public record Result(
     List<Violation> violations,
@@ -24,7 +25,7 @@ public record Result(
     Map<Step, Site> guards,
     boolean commits,
     boolean complete,
-    Map<Site, Retries> retries) {
+    Map<Site, Retries> retries, Set<Site> skipsMalformed) {
   /** The attempts of a call, and the waits between them as far as they are known. */
   public record Retries(int attempts, long backOffMillis) {}
 }

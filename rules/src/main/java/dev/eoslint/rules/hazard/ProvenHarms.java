@@ -17,7 +17,7 @@ public final class ProvenHarms {
   private static final String KEEP =
       "Let the exception propagate so that the record is retried, or send the record to a dead-letter topic and wait for that send.";
   private static final String WAIT =
-      "Call get() or join() on the future of each send, and stop if it throws.";
+      "Wait for each send, with get() on its future or with producer.sync on its binding, and stop if it fails.";
   private static final String FAILS = "the call that can fail";
 
   private ProvenHarms() {}

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.checker.machine;
 
+import java.util.Optional;
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.library.Values;
 import dev.eoslint.analyzer.checker.program.Advice;
@@ -122,10 +123,11 @@ final class Sends {
       return null;
     }
     Strand strand = machine.strand;
-    return strand
-        .innermost(Advice.Resource.KAFKA, "")
-        .or(() -> strand.innermost(Advice.Resource.DATABASE, "").map(this::synchronizedWith))
-        .orElse(null);
+    Optional<Transaction> joined = strand.innermost(Advice.Resource.KAFKA, "").or(() -> strand.innermost(Advice.Resource.DATABASE, "").map(this::synchronizedWith));
+    if (joined.isEmpty()) {
+      machine.doubt(step.site(), Run.Doubt.OUT_OF_ORDER);
+    }
+    return joined.orElse(null);
   }
 
   /** A template's own transaction commits after that of the database. */

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.flow;
 
+import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.Step.Binding;
@@ -227,8 +228,11 @@ final class CallActions {
                     known.identities().isEmpty()
                         && known.configs().stream().allMatch(ClientConfig::complete))
             .isPresent();
-    boolean bound =
-        transactional || (!plain && !Transactions.around(event.frame()).kafka().isEmpty());
+    if (!code.isTransactional() && Transactions.around(event.frame()).kafka().stream().anyMatch(scope -> scope.kind() == TransactionScope.Kind.LIBRARY_CALL)) {
+      // The library commits when its caller subscribes, and fails unless the broker has the record.
+      return new Meaning(name, new Step.Send(topic, Binding.NONE, Completion.MANAGED), Optional.of(event));
+    }
+    boolean bound = transactional || (!plain && !Transactions.around(event.frame()).kafka().isEmpty());
     return new Meaning(
         name,
         new Step.Send(

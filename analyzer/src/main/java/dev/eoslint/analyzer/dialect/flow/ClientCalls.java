@@ -1,5 +1,8 @@
 package dev.eoslint.analyzer.dialect.flow;
 
+import dev.eoslint.analyzer.model.ProducerState;
+import dev.eoslint.analyzer.model.Grounds.Harm;
+import java.util.Comparator;
 import dev.eoslint.analyzer.dialect.flow.Event.Trait;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
@@ -44,7 +47,8 @@ record ClientCalls(FactCollector facts) {
     switch (call.method()) {
       case "beginTransaction" -> grounds = begunWrongly(client, call);
       case "initTransactions" -> grounds = initializedAgain(client, call);
-      case "send" -> {
+      case "commitTransaction" -> grounds = committedAfterFailure(client, call);
+ case "send" -> {
         if (open.isEmpty() && statuses(client, InTransaction.class, call).findAny().isPresent()) {
           traits.add(Trait.PERHAPS_IN_TRANSACTION);
         }
@@ -88,5 +92,28 @@ record ClientCalls(FactCollector facts) {
             "initTransactions() is called again, so it throws.",
             "Call it once after the producer is created.")
         : Grounds.NONE;
+  }
+
+  /**
+   * The search only fails calls that leave the process, so a swallowed failure of a computation is
+   * taken from the producer's typestate. A failed future fails the commit as well.
+   */
+  private static Grounds committedAfterFailure(int producer, Invocation commit) {
+    return Grounds.all(
+        statuses(producer, InTransaction.class, commit)
+            .flatMap(open -> open.caught().stream())
+            .filter(caught -> caught.onlyReports() || caught.leftOut().isPresent())
+            .filter(
+                caught ->
+                    !Failures.isOfFuture(caught.simpleName())
+                        && !Failures.isOfBadRecord(caught.simpleName()))
+            .sorted(Comparator.comparing(ProducerState.Caught::handler))
+            .map(
+                caught ->
+                    Grounds.broken(
+                        Harm.LOSS,
+                        caught.handler(),
+                        "%s is swallowed and the transaction is still committed."
+                            .formatted(caught.simpleName()))));
   }
 }

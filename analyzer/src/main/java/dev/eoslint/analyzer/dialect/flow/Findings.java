@@ -141,8 +141,7 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
                                       || event.site().equals(fault.other())));
     }
     return violation.cause() == Cause.UNCONFIRMED_SEND
-        && (isMeantToGoUnanswered(violation)
-            || code.flow().origin().kind() == Flow.Kind.TOPOLOGY
+        && (isMeantToGoUnanswered(violation) || code.has(event -> Search.isAt(violation.step(), event) && !Transactions.around(event.frame()).kafka().isEmpty()) || code.flow().origin().kind() == Flow.Kind.TOPOLOGY
             || facts.hazards().stream()
                 .anyMatch(
                     hazard ->
@@ -250,7 +249,7 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
                   violation.other(),
                   loop.poll().frame().path()));
     } else if (violation.cause() == Cause.EARLY_COMMIT && plain && commit.isPresent()) {
-      boolean between = search.violations().anyMatch(each -> !each.cause().loses());
+      boolean between = code.events(event -> event.site().equals(site)).anyMatch(event -> event.frame().iterations().size() > loop.poll().frame().iterations().size());
       fact.add(new ConsumerLoop.EarlyCommit(site, step.site(), between, step.path()));
     } else if (violation.cause() == Cause.SWALLOWED && plain && (automatic || commit.isPresent())) {
       fact.add(new ConsumerLoop.SkippedFailure(site, violation.other(), commit, step.path()));

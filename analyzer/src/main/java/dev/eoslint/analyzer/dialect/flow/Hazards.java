@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.dialect.flow;
 
+import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
@@ -12,11 +14,11 @@ import java.util.List;
 record Hazards(List<DeliveryHazard> all) {
 
   /** Returns what they say against one send or effect. */
-  Grounds ofStep(Event step) {
-    return Grounds.all(all.stream().map(hazard -> ofStep(hazard, step)));
+  Grounds ofStep(Event step, FlowCode code) {
+    return Grounds.all(all.stream().map(hazard -> ofStep(hazard, step, code)));
   }
 
-  private static Grounds ofStep(DeliveryHazard hazard, Event step) {
+  private static Grounds ofStep(DeliveryHazard hazard, Event step, FlowCode code) {
     Site site = hazard.site();
     if (hazard instanceof DeliveryHazard.SplitWrite split && step.isAt(site, split.path())) {
       return ofSplitWrite(split);
@@ -37,6 +39,11 @@ record Hazards(List<DeliveryHazard> all) {
           site, "The producer is transactional but no transaction is open, so the send throws.");
     } else if (hazard instanceof DeliveryHazard.StraySend stray && step.isAt(site, stray.path())) {
       return ofStraySend(stray);
+    } else if (hazard instanceof DeliveryHazard.EarlyAcknowledgment early
+        && early.processing().equals(step.site())
+        && code.has(event -> event.site().equals(site))) {
+      return Grounds.broken(
+          Harm.LOSS, site, "The record is acknowledged before its work is permanent.");
     }
     return Grounds.NONE;
   }
@@ -75,7 +82,9 @@ record Hazards(List<DeliveryHazard> all) {
   private static Grounds ofWhole(DeliveryHazard hazard, FlowCode code) {
     Site site = hazard.site();
     FlowFact flow = code.flow();
-    if (hazard instanceof DeliveryHazard.AcknowledgmentMismatch
+    if (hazard instanceof DeliveryHazard.SwallowedFailure swallowed && concerns(swallowed, code)) {
+      return ofSwallowedFailure(swallowed);
+    } else if (hazard instanceof DeliveryHazard.AcknowledgmentMismatch
         && flow.origin().declaration().contains(site)) {
       return neverWorks(site, "The listener and its container disagree on who commits the offset.");
     } else if (hazard instanceof DeliveryHazard.ManualModeWithAutoCommit manual
@@ -92,6 +101,34 @@ record Hazards(List<DeliveryHazard> all) {
           site, "The transaction manager of this method is ambiguous, so the call throws.");
     }
     return Grounds.NONE;
+  }
+
+  private static boolean concerns(DeliveryHazard.SwallowedFailure swallowed, FlowCode code) {
+    boolean ownHandler =
+        code.journal()
+            .trace()
+            .delivery()
+            .flatMap(Delivery::errorHandler)
+            .filter(handler -> handler.site().equals(swallowed.site()))
+            .isPresent();
+    return swallowed.means() != Means.CATCH
+        && (ownHandler || code.has(event -> event.site().equals(swallowed.site())))
+        && code.has(event -> event.site().equals(swallowed.processing()));
+  }
+
+  private static Grounds ofSwallowedFailure(DeliveryHazard.SwallowedFailure swallowed) {
+    Site site = swallowed.site();
+    if (swallowed.means() == Means.ACKNOWLEDGMENT) {
+      return Grounds.broken(
+          Harm.LOSS, site, "The record is acknowledged even if its processing fails.");
+    } else if (!swallowed.commitsOutput()) {
+      return Grounds.NONE;
+    }
+    String text =
+        "The error handler ends the failure, so the transaction commits what a failed attempt has sent.";
+    boolean runsAgain =
+        swallowed.means() == Means.RETRY_TOPIC || swallowed.means() == Means.RECOVERER;
+    return Grounds.broken(runsAgain ? Harm.DUPLICATE : Harm.LOSS, site, text);
   }
 
   private static Grounds neverWorks(Site site, String reason) {

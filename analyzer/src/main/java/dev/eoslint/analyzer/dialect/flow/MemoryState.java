@@ -62,12 +62,6 @@ record MemoryState(FlowCode code) {
           site,
           "The record is marked in a collection that is kept in memory, so a retry after a failure may be skipped.",
           "Mark it after the work, or in the store that the work changes.");
-    } else if (isFlushedLater(store.variable())) {
-      return Grounds.open(
-          Doubt.LOSS,
-          site,
-          "Records wait in a buffer while their offsets can be committed.",
-          "Only commit when the buffer has been written.");
     }
     return Grounds.assumed(
         site,
@@ -133,38 +127,7 @@ record MemoryState(FlowCode code) {
         .anyMatch(use -> !Syntax.startTogether(use.site(), store));
   }
 
-  /** Work that waits for the buffer to fill is not done by a commit that does not. */
-  private boolean isFlushedLater(String buffer) {
-    List<Event> commits =
-        code.events(
-                event ->
-                    event.calls("commitSync", "commitAsync")
-                        || event.is(Operation.Basic.ACKNOWLEDGE))
-            .toList();
-    return code.events(Event::isWork)
-        .anyMatch(
-            work ->
-                work.frame().conditions().stream()
-                    .filter(condition -> asksForSize(condition, buffer, work.frame()))
-                    .anyMatch(
-                        condition ->
-                            commits.isEmpty()
-                                || commits.stream()
-                                    .anyMatch(
-                                        commit ->
-                                            !commit.frame().conditions().contains(condition))));
-  }
 
-  private static boolean asksForSize(Site condition, String buffer, Frame frame) {
-    return Syntax.expressionsAround(condition, frame).stream()
-        .filter(each -> each.site().equals(condition) && !Syntax.asksForEmptiness(each))
-        .flatMap(each -> Syntax.partsOf(each).stream())
-        .anyMatch(
-            part ->
-                part instanceof Expression.Call call
-                    && call.name().equals("size")
-                    && call.scope().filter(scope -> Syntax.names(scope, buffer)).isPresent());
-  }
 
   /**
    * Returns a gap for each counter or running total that a send reads, itself or through a local.

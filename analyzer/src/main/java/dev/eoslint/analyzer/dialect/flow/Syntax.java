@@ -74,11 +74,6 @@ final class Syntax {
     return variableName(code).filter(variable::equals).isPresent();
   }
 
-  /** Returns whether the condition at {@code site} only asks if there is anything. */
-  static boolean asksForEmptiness(Site site, Frame frame) {
-    return expressionsAround(site, frame).stream()
-        .anyMatch(each -> each.site().equals(site) && asksForEmptiness(each));
-  }
 
   static List<Statement> statementsIn(Statement code) {
     List<Statement> found = new ArrayList<>();

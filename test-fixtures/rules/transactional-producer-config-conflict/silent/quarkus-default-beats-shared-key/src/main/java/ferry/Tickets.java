@@ -18,7 +18,7 @@ public class Tickets {
   public Uni<Void> issue(List<String> bookings) {
     return tickets.withTransaction(
         emitter -> {
-          bookings.forEach(emitter::send); // expect: unchecked-send
+          bookings.forEach(emitter::send);
           return Uni.createFrom().voidItem();
         });
   }

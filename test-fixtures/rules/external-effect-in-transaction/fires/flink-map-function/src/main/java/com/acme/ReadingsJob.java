@@ -58,7 +58,11 @@ public class ReadingsJob {
           HttpRequest.newBuilder(URI.create("https://billing.acme.com/charges"))
               .POST(HttpRequest.BodyPublishers.ofString(reading))
               .build();
-      return http.send(request, HttpResponse.BodyHandlers.ofString()).body(); // expect: external-effect-in-transaction, failure-skipped-then-committed
+      HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString()); // expect: external-effect-in-transaction
+      if (answer.statusCode() >= 300) {
+        throw new IllegalStateException("Refused");
+      }
+      return answer.body();
     }
   }
 }

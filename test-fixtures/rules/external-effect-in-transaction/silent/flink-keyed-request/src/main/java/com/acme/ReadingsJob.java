@@ -59,7 +59,11 @@ public class ReadingsJob {
               .header("Idempotency-Key", reading)
               .POST(HttpRequest.BodyPublishers.ofString(reading))
               .build();
-      return http.send(request, HttpResponse.BodyHandlers.ofString()).body(); // expect: failure-skipped-then-committed
+      HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
+      if (answer.statusCode() >= 300) {
+        throw new IllegalStateException("Refused");
+      }
+      return answer.body();
     }
   }
 }

@@ -15,6 +15,6 @@ public class Returns {
 
   @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
   public void onClosed(String id) {
-    kafka.send("loans-closed", id); // expect: unchecked-send
+    kafka.send("loans-closed", id);
   }
 }

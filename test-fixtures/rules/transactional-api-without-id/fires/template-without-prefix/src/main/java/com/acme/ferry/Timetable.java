@@ -11,6 +11,6 @@ class Timetable {
 
   @Scheduled(fixedRate = 60_000)
   public void publish() {
-    kafka.executeInTransaction(template -> template.send("departures", "next")); // expect: transactional-api-without-id, unchecked-send
+    kafka.executeInTransaction(template -> template.send("departures", "next")); // expect: transactional-api-without-id
   }
 }
