@@ -88,7 +88,9 @@ final class ListenerVariants {
             "new at each start",
             replace("groupId = \"", "groupId = \"#{T(java.util.UUID).randomUUID()}")),
         new Variant(
-            "duplicate check against the last record", AT_MOST_ONCE, "records that were not processed",
+            "duplicate check against the last record",
+            AT_MOST_ONCE,
+            "records that were not processed",
             before(SEND, "if (order.equals(last)) { return; } last = order;"),
             member("private String last;")),
         new Variant(
@@ -142,14 +144,18 @@ final class ListenerVariants {
             "skipped",
             replace(SEND, "try {" + SEND + "} catch (Exception e) { e.printStackTrace(); }")),
         new Variant(
-            "malformed record is skipped", EXACTLY_ONCE, "cannot be parsed",
+            "malformed record is skipped",
+            EXACTLY_ONCE,
+            "cannot be parsed",
             replace(
                 SEND,
                 "try { Long.parseLong(order);"
                     + SEND
                     + "} catch (NumberFormatException e) { e.printStackTrace(); }")),
         new Variant(
-            "failure before the send is logged", AT_MOST_ONCE, "swallowed",
+            "failure before the send is logged",
+            AT_MOST_ONCE,
+            "swallowed",
             before(
                 SEND,
                 "try { jdbc.queryForObject(\"SELECT 1 FROM orders WHERE id = ?\", Long.class, order); } catch (Exception e) { return; }")),
@@ -171,7 +177,9 @@ final class ListenerVariants {
                 "DefaultErrorHandler handler(KafkaTemplate<Object, Object> t) { return new DefaultErrorHandler(new DeadLetterPublishingRecoverer(t)); }"),
             replace(SEND, SEND + "Long.parseLong(order);")),
         new Variant(
-            "retry topics", UNKNOWN, "Retry topics",
+            "retry topics",
+            UNKNOWN,
+            "Retry topics",
             before(LISTENER, "@org.springframework.kafka.annotation.RetryableTopic")),
         new Variant(
             "immediate mode without an acknowledgment",
@@ -186,15 +194,21 @@ final class ListenerVariants {
             ACKNOWLEDGMENT,
             replace(SEND, SEND + "if (order.isEmpty()) { return; } ack.acknowledge();")),
         new Variant(
-            "nested transaction", AT_LEAST_ONCE, "without the offset of its record",
+            "nested transaction",
+            AT_LEAST_ONCE,
+            "without the offset of its record",
             replace(SEND, "template.executeInTransaction(t -> t.send(\"invoices\", order));")),
         new Variant(
-            "new transaction", AT_LEAST_ONCE, "without the offset of its record",
+            "new transaction",
+            AT_LEAST_ONCE,
+            "without the offset of its record",
             before(
                 LISTENER,
                 "@org.springframework.transaction.annotation.Transactional(propagation = Propagation.REQUIRES_NEW)")),
         new Variant(
-            "send on another thread", UNKNOWN, "not in a state",
+            "send on another thread",
+            UNKNOWN,
+            "not in a state",
             replace(
                 SEND,
                 "java.util.concurrent.CompletableFuture.runAsync(() -> template.send(\"invoices\", order));")),
@@ -252,7 +266,9 @@ final class ListenerVariants {
                     SEND,
                     "template.send(\"invoices\", order).whenComplete((r, e) -> System.out.println(e));")),
             new Variant(
-                "callback acknowledges", NONE, "Nothing waits",
+                "callback acknowledges",
+                NONE,
+                "Nothing waits",
                 immediate,
                 ACKNOWLEDGMENT,
                 replace(
@@ -265,7 +281,9 @@ final class ListenerVariants {
                 ACKNOWLEDGMENT,
                 replace(SEND, AWAITED + "ack.acknowledge();")),
             new Variant(
-                "acknowledgment first", NONE, "committed before the work",
+                "acknowledgment first",
+                NONE,
+                "committed before the work",
                 immediate,
                 ACKNOWLEDGMENT,
                 replace(SEND, "ack.acknowledge();" + AWAITED)),
@@ -319,7 +337,9 @@ final class ListenerVariants {
                 IN_DATABASE_TRANSACTION,
                 replace(SEND, CLAIM + "bank.charge(order);")),
             new Variant(
-                "duplicate check in memory", AT_MOST_ONCE, "not one atomic step",
+                "duplicate check in memory",
+                AT_MOST_ONCE,
+                "not one atomic step",
                 replace(SEND, "if (seen.add(order)) { bank.chargeOnce(order); }"),
                 member("private final Set<String> seen = new HashSet<>();")))
         .map(variant -> variant.after(NO_TRANSACTION))

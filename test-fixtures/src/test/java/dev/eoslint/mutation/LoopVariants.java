@@ -49,28 +49,42 @@ final class LoopVariants {
             notStatic,
             replace(next, position)),
         new Variant(
-            "position plus one", AT_MOST_ONCE, "committed before the work",
+            "position plus one",
+            AT_MOST_ONCE,
+            "committed before the work",
             notStatic,
             replace(next, position + " + 1")),
         new Variant(
-            "offset of the first record", AT_LEAST_ONCE, "without the offset of its record",
+            "offset of the first record",
+            AT_LEAST_ONCE,
+            "without the offset of its record",
             replace(
                 next,
                 "polled.records(new TopicPartition(each.topic(), each.partition())).get(0).offset() + 1")),
         new Variant(
-            "first offset is kept", AT_LEAST_ONCE, "without the offset of its record",
+            "first offset is kept",
+            AT_LEAST_ONCE,
+            "without the offset of its record",
             replace("offsets.put(", "offsets.putIfAbsent(")),
         new Variant(
-            "offset for a fixed partition", AT_LEAST_ONCE, "without the offset of its record",
+            "offset for a fixed partition",
+            AT_LEAST_ONCE,
+            "without the offset of its record",
             replace("each.topic(), each.partition()", "each.topic(), 0")),
         new Variant(
-            "rewind past the committed offset", AT_MOST_ONCE, "without seeking back",
+            "rewind past the committed offset",
+            AT_MOST_ONCE,
+            "without seeking back",
             replace(committed, committed + ".offset() + 1")),
         new Variant(
-            "rewind to the position", AT_MOST_ONCE, "without seeking back",
+            "rewind to the position",
+            AT_MOST_ONCE,
+            "without seeking back",
             replace(committed, "consumer.position(partition)")),
         new Variant(
-            "break among the records", AT_MOST_ONCE, "records that were not processed",
+            "break among the records",
+            AT_MOST_ONCE,
+            "records that were not processed",
             before(SEND, "if (order.value() == null) { break; }")),
         new Variant(
             "break of a switch",
@@ -101,7 +115,9 @@ final class LoopVariants {
             replace("rewind();\n      }", "throw failure;\n      }")),
         new Variant("no offsets", UNKNOWN, "commits no offsets", replace(OFFSETS, "")),
         new Variant(
-            "commit by the consumer instead", AT_LEAST_ONCE, "without the offset of its record",
+            "commit by the consumer instead",
+            AT_LEAST_ONCE,
+            "without the offset of its record",
             replace(OFFSETS, ""),
             replace("producer.commitTransaction();", "producer.commitTransaction();" + COMMIT)),
         new Variant(
@@ -112,20 +128,28 @@ final class LoopVariants {
             replace("producer.commitTransaction();", "producer.commitTransaction();" + COMMIT),
             replace("rewind();\n      }", "}")),
         new Variant(
-            "commit by the consumer in the transaction", AT_MOST_ONCE, "committed before the work",
+            "commit by the consumer in the transaction",
+            AT_MOST_ONCE,
+            "committed before the work",
             before(OFFSETS, COMMIT)),
         new Variant(
-            "offsets of large polls only", AT_LEAST_ONCE, "without the offset of its record",
+            "offsets of large polls only",
+            AT_LEAST_ONCE,
+            "without the offset of its record",
             replace(OFFSETS, "if (orders.count() > 9) {" + OFFSETS + "}")),
         new Variant(
-            "helper that can return before the offsets", AT_LEAST_ONCE, "without the offset of its record",
+            "helper that can return before the offsets",
+            AT_LEAST_ONCE,
+            "without the offset of its record",
             replace(OFFSETS, "save(orders);"),
             member(
                 "void save(ConsumerRecords<String, String> orders) { if (orders.count() < 9) { return; }"
                     + OFFSETS
                     + "}")),
         new Variant(
-            "failure of the offsets is swallowed", UNKNOWN, "without the offset of its record",
+            "failure of the offsets is swallowed",
+            UNKNOWN,
+            "without the offset of its record",
             replace(
                 OFFSETS,
                 "try {" + OFFSETS + "} catch (RuntimeException e) { e.printStackTrace(); }")),
@@ -135,39 +159,57 @@ final class LoopVariants {
             "is read again",
             replace("each.offset() + 1", "each.offset()")),
         new Variant(
-            "offset of one partition", UNKNOWN, "not seen to come from",
+            "offset of one partition",
+            UNKNOWN,
+            "not seen to come from",
             replace(
                 "offsetsOf(orders),",
                 "Map.of(new TopicPartition(\"orders\", 0), new OffsetAndMetadata(orders.iterator().next().offset() + 1)),")),
         new Variant(
-            "offsets from elsewhere", AT_LEAST_ONCE, "without the offset of its record",
+            "offsets from elsewhere",
+            AT_LEAST_ONCE,
+            "without the offset of its record",
             replace("offsetsOf(orders),", "Map.of(),")),
         new Variant(
-            "transaction per record with the offsets of the poll", AT_MOST_ONCE, "committed before the work",
+            "transaction per record with the offsets of the poll",
+            AT_MOST_ONCE,
+            "committed before the work",
             replace("producer.beginTransaction();", ""),
             replace(SEND + ";\n        }", "producer.beginTransaction();" + SEND + ";"),
             replace("producer.commitTransaction();", "producer.commitTransaction(); }")),
         new Variant(
-            "commit in finally", AT_LEAST_ONCE, "without the offset of its record",
+            "commit in finally",
+            AT_LEAST_ONCE,
+            "without the offset of its record",
             replace("producer.commitTransaction();", ""),
             replace("rewind();\n      }", "rewind(); } finally { producer.commitTransaction(); }")),
         new Variant(
             "no rewind", AT_MOST_ONCE, "without seeking back", replace("rewind();\n      }", "}")),
         new Variant(
-            "rewind under a condition", AT_MOST_ONCE, "without seeking back",
+            "rewind under a condition",
+            AT_MOST_ONCE,
+            "without seeking back",
             replace("rewind();\n      }", "if (failure.getCause() != null) { rewind(); } }")),
         new Variant(
-            "rewind of one partition", AT_MOST_ONCE, "without seeking back",
+            "rewind of one partition",
+            AT_MOST_ONCE,
+            "without seeking back",
             replace(
                 "rewind();\n      }", "consumer.seek(new TopicPartition(\"orders\", 0), 0); }")),
         new Variant(
-            "rewind to the beginning", UNKNOWN, "where this seek goes",
+            "rewind to the beginning",
+            UNKNOWN,
+            "where this seek goes",
             replace("rewind();\n      }", "consumer.seekToBeginning(consumer.assignment()); }")),
         new Variant(
-            "seek to the end", UNKNOWN, "where this seek goes",
+            "seek to the end",
+            UNKNOWN,
+            "where this seek goes",
             replace("rewind();\n      }", "consumer.seekToEnd(consumer.assignment()); }")),
         new Variant(
-            "no abort", UNKNOWN, "in an open transaction",
+            "no abort",
+            UNKNOWN,
+            "in an open transaction",
             replace("producer.abortTransaction();\n        rewind();", "")),
         new Variant(
             "failed record is left out",
@@ -182,7 +224,9 @@ final class LoopVariants {
             replace(SEND + ";", "if (order.value() == null) { break; }" + SEND + ";"),
             replace("offsetsOf(orders),", "orders.nextOffsets(),")),
         new Variant(
-            "send on another thread", UNKNOWN, "not in a state",
+            "send on another thread",
+            UNKNOWN,
+            "not in a state",
             replace(SEND + ";", "new Thread(() -> " + SEND + ").start();")),
         new Variant(
             "call without a key",
@@ -195,15 +239,21 @@ final class LoopVariants {
             "honors it",
             before(SEND, "bank.chargeOnce(order.key());")),
         new Variant(
-            "duplicate check in memory", NONE, "not one atomic step",
+            "duplicate check in memory",
+            NONE,
+            "not one atomic step",
             before(SEND, "if (!seen.add(order.key())) { continue; }"),
             member("private final Set<String> seen = new HashSet<>();")),
         new Variant(
-            "duplicate check in a local set", NONE, "not one atomic step",
+            "duplicate check in a local set",
+            NONE,
+            "not one atomic step",
             before(SEND, "if (!seen.add(order.key())) { continue; }"),
             before("while (true)", "Set<String> seen = new HashSet<>();")),
         new Variant(
-            "duplicate check against the last offset", AT_MOST_ONCE, "records that were not processed",
+            "duplicate check against the last offset",
+            AT_MOST_ONCE,
+            "records that were not processed",
             before(SEND, "if (order.offset() <= last) { continue; } last = order.offset();"),
             before("while (true)", "long last = -1;")),
         new Variant(
@@ -357,7 +407,9 @@ final class LoopVariants {
             before(COMMIT, "for (var each : sent) { each.get(); }")),
         new Variant("send is not awaited", NONE, "Nothing waits", replace(SEND + ".get()", SEND)),
         new Variant(
-            "send is only flushed", NONE, "Nothing waits",
+            "send is only flushed",
+            NONE,
+            "Nothing waits",
             replace(SEND + ".get()", SEND),
             before(COMMIT, "producer.flush();")),
         new Variant(
@@ -379,14 +431,18 @@ final class LoopVariants {
             noCommit,
             replace(SEND + ".get();", SEND + ".get();" + COMMIT)),
         new Variant(
-            "commit of each record's offset", AT_LEAST_ONCE, "sends it again",
+            "commit of each record's offset",
+            AT_LEAST_ONCE,
+            "sends it again",
             noCommit,
             replace(
                 SEND + ".get();",
                 SEND
                     + ".get(); consumer.commitSync(Map.of(new TopicPartition(order.topic(), order.partition()), new OffsetAndMetadata(order.offset() + 1)));")),
         new Variant(
-            "commit in finally", NONE, "even if its processing fails",
+            "commit in finally",
+            NONE,
+            "even if its processing fails",
             before("consumer.close();", COMMIT)),
         new Variant(
             "auto-commit and close", NONE, "even if its processing fails", AUTO_COMMIT, noCommit),
@@ -405,7 +461,9 @@ final class LoopVariants {
                 SEND + ".get();",
                 "try {" + SEND + ".get(); } catch (Exception e) { e.printStackTrace(); }")),
         new Variant(
-            "failure is counted", NONE, "not kept",
+            "failure is counted",
+            NONE,
+            "not kept",
             replace(
                 SEND + ".get();",
                 "try {" + SEND + ".get(); } catch (Exception e) { failed = true; }"),
@@ -419,12 +477,16 @@ final class LoopVariants {
             member(
                 "final java.util.concurrent.ExecutorService pool = java.util.concurrent.Executors.newCachedThreadPool();")),
         new Variant(
-            "records go to a queue", NONE, "buffer in memory",
+            "records go to a queue",
+            NONE,
+            "buffer in memory",
             replace(SEND + ".get();", "queue.put(order.value());"),
             member(
                 "final java.util.concurrent.BlockingQueue<String> queue = new java.util.concurrent.LinkedBlockingQueue<>();")),
         new Variant(
-            "records are buffered across commits", AT_MOST_ONCE, "buffer in memory",
+            "records are buffered across commits",
+            AT_MOST_ONCE,
+            "buffer in memory",
             before("while (true)", "List<String> buffer = new ArrayList<>();"),
             replace(SEND + ".get();", "buffer.add(order.key());"),
             before(

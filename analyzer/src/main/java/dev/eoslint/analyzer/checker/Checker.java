@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.checker;
 
-import java.util.TreeSet;
 import dev.eoslint.analyzer.checker.Diagnosis.Blame;
 import dev.eoslint.analyzer.checker.Outcomes.Harm;
 import dev.eoslint.analyzer.checker.Violation.Cause;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,7 +49,7 @@ public final class Checker {
   private final Set<Step> reached = new LinkedHashSet<>();
   private final Map<Step, Site> guards = new LinkedHashMap<>();
   private final Set<Site> skipsMalformed = new TreeSet<>();
- private boolean commits;
+  private boolean commits;
   private boolean complete = true;
 
   private Checker(Program program) {
@@ -67,7 +67,8 @@ public final class Checker {
         checker.guards,
         checker.commits,
         checker.complete,
-        checker.retries, checker.skipsMalformed);
+        checker.retries,
+        checker.skipsMalformed);
   }
 
   private void search() {
@@ -185,7 +186,10 @@ public final class Checker {
     reached.addAll(run.reached());
     run.doubts().forEach(doubts::putIfAbsent);
     if (scenario.faults().stream().anyMatch(fault -> fault.kind() == Fault.Kind.MALFORMED)) {
-      run.events().stream().filter(History.is(Event.Kind.HANDLED).and(History.with(Event.Detail.NONE))).map(Event::site).forEach(skipsMalformed::add);
+      run.events().stream()
+          .filter(History.is(Event.Kind.HANDLED).and(History.with(Event.Detail.NONE)))
+          .map(Event::site)
+          .forEach(skipsMalformed::add);
     }
     complete &= run.end() != Run.End.OUT_OF_BUDGET;
     for (Harm harm : new Outcomes(lives, scenario, run).find()) {
@@ -210,7 +214,13 @@ public final class Checker {
         scenario.faults().stream().filter(fault -> fault.kind() == Fault.Kind.OUTAGE).findFirst();
     History history = new History(run.events());
     int failed = Math.max(0, history.first(0, run.events().size(), History.is(Event.Kind.FAILED)));
-    long attempts = run.events().subList(failed, history.next(failed, History.is(Event.Kind.DELIVERED))).stream().filter(History.is(Event.Kind.FAILED)).count();
+    long attempts =
+        run
+            .events()
+            .subList(failed, history.next(failed, History.is(Event.Kind.DELIVERED)))
+            .stream()
+            .filter(History.is(Event.Kind.FAILED))
+            .count();
     if (outage.isPresent()
         && attempts > 1
         && blame.cause().loses()
@@ -291,7 +301,10 @@ public final class Checker {
 
   private boolean avoids(Harm harm, Scenario other) {
     Run run = lives.run(other);
-    return lives.expect(other.route()).counts().containsKey(harm.step())
+    // Code that aborts expects failures that are not fatal, whichever those are.
+    boolean fatal = harm.blame().cause() == Cause.NOT_REWOUND && run.end() == Run.End.THREW;
+    return !fatal
+        && lives.expect(other.route()).counts().containsKey(harm.step())
         && run.struck().size() == other.faults().size()
         && new Outcomes(lives, other, run)
             .find().stream()

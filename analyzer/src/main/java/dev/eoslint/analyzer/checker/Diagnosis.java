@@ -65,8 +65,8 @@ record Diagnosis(History history, Step step, int record) {
                 end,
                 is(Kind.FAILED).or(is(Kind.ABORTED, record).and(with(Detail.IN_KAFKA_TRANSACTION))))
             >= 0
-        || history.first(delivered, end, is(Kind.CAUGHT)) >= 0
-            && history.first(delivered, end, is(Kind.ABORTED, record)) >= 0) {
+        || (history.first(delivered, end, is(Kind.CAUGHT)) >= 0
+            && history.first(delivered, end, is(Kind.ABORTED, record)) >= 0)) {
       return Optional.empty();
     }
     int started = history.last(delivered, end, is(Kind.STARTED, record, step));
@@ -112,7 +112,10 @@ record Diagnosis(History history, Step step, int record) {
     int next = history.first(aborted, history.next(aborted, is(Kind.CRASHED)), is(Kind.DELIVERED));
     if (caught >= 0 && history.at(caught).detail() == Detail.BY_CONTAINER) {
       return Optional.of(blame(Cause.DROPPED, caught, failed));
-    } else if (aborted >= 0 && (!committedByConsumer || (next >= 0 && (next < end || history.first(aborted, end, is(Kind.SOUGHT, record)) < 0)))) {
+    } else if (aborted >= 0
+        && (!committedByConsumer
+            || (next >= 0
+                && (next < end || history.first(aborted, end, is(Kind.SOUGHT, record)) < 0)))) {
       return Optional.of(blame(Cause.NOT_REWOUND, aborted, next < 0 ? delivered : next));
     } else if (failed < 0 && caught < 0) {
       return aborted < 0

@@ -140,7 +140,10 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
           }
         });
     for (Step step : expected.required()) {
-      if (passed && !counts.containsKey(step) && !isKept(step, record, expected, history) && !isFailureRecorded(record, history)) {
+      if (passed
+          && !counts.containsKey(step)
+          && !isKept(step, record, expected, history)
+          && !isFailureRecorded(record, history)) {
         harms.add(new Harm(blameForLoss(step, record, history), step, record, history));
       }
     }
@@ -232,18 +235,40 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
   /** The code may take a failure for an answer, and send or store that in place of the success. */
   private boolean isFailureRecorded(int record, History history) {
     int size = history.events().size();
-    int failed = history.first(0, size, History.is(Kind.FAILED, record).and(event -> event.step() != null && event.step().action() instanceof Step.Access));
+    int failed =
+        history.first(
+            0,
+            size,
+            History.is(Kind.FAILED, record)
+                .and(
+                    event -> event.step() != null && event.step().action() instanceof Step.Access));
     Run faultless = lives.run(lives.scenario(scenario.route()));
-    return failed >= 0 && history.first(failed, history.next(failed, History.is(Kind.DELIVERED, record)), History.is(Kind.DONE, record).and(event -> event.step() != null && !releases(event.step()) && event.records() == record && run.differsFrom(faultless, event.step(), record))) >= 0;
+    if (run.answersOtherwise(faultless, record) && history.first(0, size, History.is(Kind.HANDLED, record)) >= 0) {
+ return true;
+ }
+ return failed >= 0 && history.first(
+                failed,
+                history.next(failed, History.is(Kind.DELIVERED, record)),
+                History.is(Kind.DONE, record)
+                    .and(
+                        event ->
+                            event.step() != null
+                                && !releases(event.step())
+                                && event.records() == record
+                                && run.differsFrom(faultless, event.step(), record)))
+            >= 0;
   }
 
   private static boolean releases(Step step) {
-    return step.action() instanceof Step.Access access && access.write() != null && access.write().change() == Step.Change.DELETE;
+    return step.action() instanceof Step.Access access
+        && access.write() != null
+        && access.write().change() == Step.Change.DELETE;
   }
 
   private static boolean replaces(Step other, Step missing, Event done) {
-    
-    return !releases(other) && (done.detail() == Detail.IN_HANDLER
+
+    return !releases(other)
+        && (done.detail() == Detail.IN_HANDLER
             || (missing.action() instanceof Step.Send send
                 ? other.action() instanceof Step.Send instead
                     && instead.topic().equals(send.topic())

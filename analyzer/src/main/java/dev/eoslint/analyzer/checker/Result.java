@@ -25,7 +25,8 @@ public record Result(
     Map<Step, Site> guards,
     boolean commits,
     boolean complete,
-    Map<Site, Retries> retries, Set<Site> skipsMalformed) {
+    Map<Site, Retries> retries,
+    Set<Site> skipsMalformed) {
   /** The attempts of a call, and the waits between them as far as they are known. */
   public record Retries(int attempts, long backOffMillis) {}
 }

@@ -41,10 +41,13 @@ final class EffectEvidence {
       return voided
           ? Grounds.NONE
           : again.and(Grounds.all(guards.stream().map(guard -> ofGuard(guard, effect))));
-    } else if (effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT) { return known.shows(Harm.DUPLICATE) ? Grounds.NONE : Grounds.broken(
-          Harm.DUPLICATE,
-          site,
-          "'%s' has no idempotency key: %s.".formatted(call, effect.reason()));
+    } else if (effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT) {
+      return known.shows(Harm.DUPLICATE)
+          ? Grounds.NONE
+          : Grounds.broken(
+              Harm.DUPLICATE,
+              site,
+              "'%s' has no idempotency key: %s.".formatted(call, effect.reason()));
     }
     return Grounds.broken(Harm.REPETITION, site, "A retry runs '%s' again.".formatted(call))
         .and(

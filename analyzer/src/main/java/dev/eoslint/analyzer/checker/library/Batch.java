@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code ConsumerRecords} of a poll. */
-final class Batch implements Aggregate, Model {
+final class Batch implements Aggregate, Model, Val.Composite {
   private final List<Rec> records;
 
   Batch(List<Rec> records) {

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An atomic variable. */
-public final class Cell implements Model {
+public final class Cell implements Model, Val.Composite {
   private Val value;
 
   private Cell(Val value) {

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An iterator. */
-final class Cursor implements Aggregate, Model {
+final class Cursor implements Aggregate, Model, Val.Composite {
   private final Sequence source;
   private int next;
 

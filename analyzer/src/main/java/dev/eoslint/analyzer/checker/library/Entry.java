@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owner the map that {@code setValue} changes
  */
-record Entry(Val key, Val value, @Nullable Table owner) implements Model {
+record Entry(Val key, Val value, @Nullable Table owner) implements Model, Val.Composite {
   @Override
   public Iterable<Val> parts() {
     return List.of(key, value);

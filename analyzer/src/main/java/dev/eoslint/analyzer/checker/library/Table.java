@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The content of a map. Its elements are its entries. */
-final class Table implements Aggregate, Model {
+final class Table implements Aggregate, Model, Val.Composite {
   private final Map<Val, Entry> content = new LinkedHashMap<>();
   private final boolean sorted;
   private @Nullable Table parent;

@@ -48,8 +48,7 @@ final class Calls {
               onNext.accept(perform(step, new LibraryCall(op, receiver, List.of(), machine.host)));
       return Library.call(new LibraryCall(op, request, call.arguments(), machine.host))
           .orElse(Val.NULL);
-    } else if (step != null
-        && !(step.action() instanceof Step.Unseen && op.type().equals("java.lang.Thread"))) {
+    } else if (step != null && !isModelled(step, call)) {
       return step.lazy()
           ? (Publisher) onNext -> onNext.accept(subscribed(step, call))
           : perform(step, call);
@@ -76,6 +75,14 @@ final class Calls {
     return result;
   }
 
+  /** The interpreter may not see what a call of the JDK runs where the search knows it. */
+  private boolean isModelled(Step step, LibraryCall call) {
+    return step.action() instanceof Step.Unseen
+        && (call.type().equals("Thread")
+            || (!(call.receiver() instanceof Data)
+                && call.arguments().stream().anyMatch(machine.host::isFunction)));
+  }
+
   private static boolean isSetter(String method) {
     return method.startsWith("add") || method.startsWith("put") || method.startsWith("append");
   }
@@ -98,7 +105,7 @@ final class Calls {
       return machine.consumer.call(client, step, call);
     } else if (action instanceof Step.Send send) {
       machine.run.operands.put(List.of(step, records), call.derived().symbol());
- return machine.sends.send(send, step, records, call);
+      return machine.sends.send(send, step, records, call);
     } else if (action instanceof Step.Access access) {
       return call.method().endsWith("Async")
           ? machine.scheduler.spawn(

@@ -89,7 +89,8 @@ final class ConsumerModel {
 
   Val call(Step.Client client, Step step, LibraryCall call) {
     Val first = call.argument(0);
-    if (client == Step.Client.SEEK_TO_END || (client == Step.Client.SEEK_TO_BEGINNING && !machine.run.struck.isEmpty())) {
+    if (client == Step.Client.SEEK_TO_END
+        || (client == Step.Client.SEEK_TO_BEGINNING && !machine.run.struck.isEmpty())) {
       // A real log has records before and after those of the search.
       machine.doubt(step.site(), Run.Doubt.UNKNOWN_SEEK);
     }

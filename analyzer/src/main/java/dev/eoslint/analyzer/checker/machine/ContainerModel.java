@@ -98,7 +98,8 @@ final class ContainerModel {
               listener,
               Data.named("this"),
               Collections.nCopies(listener.parameters().size(), argument));
-      if (container.awaitsResult()) {
+      machine.run.results.put(set, Data.of("result", result));
+ if (container.awaitsResult()) {
         Values.await(result, machine.host);
       }
       if (rejected) {

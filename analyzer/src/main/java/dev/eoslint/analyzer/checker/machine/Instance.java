@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** An object that the program has created. */
-final class Instance implements Val {
+final class Instance implements Val.Composite {
   final List<String> types;
   final Val outer;
   final Map<String, Val> captured;

@@ -25,7 +25,7 @@ final class Jdbc {
   }
 
   /** A statement with the parameters that it has been given. */
-  static final class Statement implements Val {
+  static final class Statement implements Val.Composite {
     final Connection connection;
     final Map<Val, Val> parameters = new LinkedHashMap<>();
     final List<List<Val>> batch = new ArrayList<>();

@@ -90,7 +90,8 @@ final class Operators {
       return Data.named(site.toString()).with(Data.LOAD);
     } else if (operator.equals("==") && (isSuccess(left, right) || isSuccess(right, left))) {
       return Val.TRUE;
-    } else if (isNumber(left) && isNumber(right)) { return ordered(operator, Long.compare(number(left), number(right)));
+    } else if (isNumber(left) && isNumber(right)) {
+      return ordered(operator, Long.compare(number(left), number(right)));
     } else if (left instanceof Num && isSetting(right) && !operator.equals("==")) {
       return compare(operator, left, CONFIGURED_LIMIT, site);
     } else if (is(right, Origin.COUNTER) && isSetting(left)) {
@@ -128,7 +129,10 @@ final class Operators {
         && (limit instanceof Data || (is(limit, Origin.CONSTANT) && number(limit) > 1));
   }
 
-  private static boolean isSuccess(Val status, Val expected) { return is(status, Origin.SUCCESS) && (expected instanceof Num code ? code.value() / 100 == 2 : isSetting(expected)); }
+  private static boolean isSuccess(Val status, Val expected) {
+    return is(status, Origin.SUCCESS)
+        && (expected instanceof Num code ? code.value() / 100 == 2 : isSetting(expected));
+  }
 
   private static boolean isSetting(Val value) {
     return value instanceof Data data && data.records() == 0 && data.traits() == 0;

@@ -99,7 +99,11 @@ record Proxies(Machine machine) {
     List<Transaction> outside = strand.transactions;
     Optional<Transaction> open = strand.innermost(advice.resource(), advice.manager());
     if (open.isPresent() && advice.propagation() == Advice.Propagation.JOIN) {
-      try { Val result = code.get(); return result instanceof Publisher ? Values.await(result, machine.host) : result; } catch (Thrown thrown) { open.get().doomed |= rollsBack(advice, thrown.failure());
+      try {
+        Val result = code.get();
+        return result instanceof Publisher ? Values.await(result, machine.host) : result;
+      } catch (Thrown thrown) {
+        open.get().doomed |= rollsBack(advice, thrown.failure());
         throw thrown;
       }
     }

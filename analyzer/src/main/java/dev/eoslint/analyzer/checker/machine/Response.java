@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.checker.value.Val;
 import java.util.List;
 
 /** The answer to an HTTP request whose status the caller has to look at. */
-record Response(boolean successful, Data body) implements Val {
+record Response(boolean successful, Data body) implements Val.Composite {
   Val answer(String method) {
     return switch (method) {
       case "statusCode", "code", "getCode", "getStatusCode", "getStatus" ->

@@ -1,11 +1,12 @@
 package dev.eoslint.analyzer.checker.machine;
 
-import java.util.HashMap;
+import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 /** The history of one life of the process. */
 public final class Run {
   final Map<List<Object>, Long> operands = new HashMap<>();
+ final Map<Integer, Data> results = new HashMap<>();
 
   final List<Event> events = new ArrayList<>();
   final List<Snapshot> snapshots = new ArrayList<>();
@@ -116,6 +118,12 @@ public final class Run {
   /** Returns the number of nodes that it evaluated. */
   public int work() {
     return work;
+  }
+
+  /** Returns whether the code has returned other data of these records than in {@code other}. */
+  public boolean answersOtherwise(Run other, int records) {
+    Data result = results.get(records);
+    return result != null && result.records() != 0 && !result.equals(other.results.get(records));
   }
 
   /** Returns whether a step was given other data for these records than in {@code other}. */

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.checker.machine;
 
-import java.util.Optional;
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.library.Values;
 import dev.eoslint.analyzer.checker.program.Advice;
@@ -12,6 +11,7 @@ import dev.eoslint.analyzer.checker.value.Promise;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,7 +123,10 @@ final class Sends {
       return null;
     }
     Strand strand = machine.strand;
-    Optional<Transaction> joined = strand.innermost(Advice.Resource.KAFKA, "").or(() -> strand.innermost(Advice.Resource.DATABASE, "").map(this::synchronizedWith));
+    Optional<Transaction> joined =
+        strand
+            .innermost(Advice.Resource.KAFKA, "")
+            .or(() -> strand.innermost(Advice.Resource.DATABASE, "").map(this::synchronizedWith));
     if (joined.isEmpty()) {
       machine.doubt(step.site(), Run.Doubt.OUT_OF_ORDER);
     }

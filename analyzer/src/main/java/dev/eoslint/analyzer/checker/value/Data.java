@@ -95,7 +95,7 @@ public record Data(int records, long fields, int traits, long symbol) implements
     }
     Data result = this;
     if (depth > 0) {
-      for (Val part : operand.parts()) {
+      for (Val part : Val.partsOf(operand)) {
         result = result.and(part, depth - 1);
       }
     }

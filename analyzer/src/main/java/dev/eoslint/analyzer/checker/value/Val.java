@@ -14,9 +14,10 @@ public interface Val {
   }
 
   /** Returns the values that it holds, whose data flows into whatever is made of it. */
-  default Iterable<Val> parts() {
-    return List.of();
-  }
+  static Iterable<Val> partsOf(Val value) { return value instanceof Composite whole ? whole.parts() : List.of(); }
+
+  /** A value that holds others. A default method in {@link Val} could deadlock class loading. */
+  interface Composite extends Val { Iterable<Val> parts(); }
 
   /** {@code null}, a boolean, or a string or enum constant by its text. */
   record Literal(@Nullable Object value) implements Val {}
@@ -37,8 +38,8 @@ public interface Val {
     CONSTANT,
     /** An index or a number of attempts. */
     COUNTER,
- /** The status of a successful response, which is whichever of them the code expects. */
- SUCCESS,
+    /** The status of a successful response, which is whichever of them the code expects. */
+    SUCCESS,
     /** A number of records, which stands for larger ones too: it may or may not reach a limit. */
     SIZE
   }

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.flow;
 
-import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.Step.Binding;
@@ -18,6 +17,7 @@ import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Map;
@@ -228,11 +228,15 @@ final class CallActions {
                     known.identities().isEmpty()
                         && known.configs().stream().allMatch(ClientConfig::complete))
             .isPresent();
-    if (!code.isTransactional() && Transactions.around(event.frame()).kafka().stream().anyMatch(scope -> scope.kind() == TransactionScope.Kind.LIBRARY_CALL)) {
+    if (!code.isTransactional()
+        && Transactions.around(event.frame()).kafka().stream()
+            .anyMatch(scope -> scope.kind() == TransactionScope.Kind.LIBRARY_CALL)) {
       // The library commits when its caller subscribes, and fails unless the broker has the record.
-      return new Meaning(name, new Step.Send(topic, Binding.NONE, Completion.MANAGED), Optional.of(event));
+      return new Meaning(
+          name, new Step.Send(topic, Binding.NONE, Completion.MANAGED), Optional.of(event));
     }
-    boolean bound = transactional || (!plain && !Transactions.around(event.frame()).kafka().isEmpty());
+    boolean bound =
+        transactional || (!plain && !Transactions.around(event.frame()).kafka().isEmpty());
     return new Meaning(
         name,
         new Step.Send(

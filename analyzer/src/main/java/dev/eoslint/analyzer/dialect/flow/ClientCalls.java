@@ -1,8 +1,5 @@
 package dev.eoslint.analyzer.dialect.flow;
 
-import dev.eoslint.analyzer.model.ProducerState;
-import dev.eoslint.analyzer.model.Grounds.Harm;
-import java.util.Comparator;
 import dev.eoslint.analyzer.dialect.flow.Event.Trait;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
@@ -15,6 +12,9 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
+import dev.eoslint.analyzer.model.Grounds.Harm;
+import dev.eoslint.analyzer.model.ProducerState;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ record ClientCalls(FactCollector facts) {
       case "beginTransaction" -> grounds = begunWrongly(client, call);
       case "initTransactions" -> grounds = initializedAgain(client, call);
       case "commitTransaction" -> grounds = committedAfterFailure(client, call);
- case "send" -> {
+      case "send" -> {
         if (open.isEmpty() && statuses(client, InTransaction.class, call).findAny().isPresent()) {
           traits.add(Trait.PERHAPS_IN_TRANSACTION);
         }

@@ -40,7 +40,7 @@ final class Containers {
         commit,
         transactional,
         handling.batch() || delivery.batchElement().isPresent(),
-        handling.awaitsResult() || delivery.awaitsResult() || (transactional && !delivery.transactional()),
+        handling.awaitsResult() || delivery.awaitsResult() || transactional,
         delivery.ordersAcknowledgments(),
         failure(flow, delivery, handling));
   }

@@ -65,6 +65,14 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
     return violation.step().action() instanceof Step.Send;
   }
 
+  /** Unseen code may only compute, unless its result is dropped or it is all that a loop does. */
+  private boolean isWork(Step.Unseen unseen, Violation violation) {
+    boolean called = !unseen.failures().isEmpty();
+    return unseen.command()
+        ? !called || (violation.cause() != Cause.BUFFERED && violation.cause() != Cause.UNPROCESSED)
+        : violation.cause() == Cause.EARLY_COMMIT && code.loop().isPresent();
+  }
+
   private boolean isWorthReporting(Violation violation) {
     Step.Action action = violation.step().action();
     // The finding on an unconfirmed send already asks for its exception to reach the container.
@@ -80,9 +88,7 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
     return violation.doubt().isEmpty()
         && !covered
         && action != Step.Marker.OBSERVE
-        && !(action instanceof Step.Unseen unseen
-            && !unseen.command()
-            && violation.cause() != Cause.EARLY_COMMIT)
+        && !(action instanceof Step.Unseen unseen && !isWork(unseen, violation))
         && (violation.cause().loses() || isSend(violation) || defeatsGuard(violation));
   }
 
@@ -116,7 +122,8 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
                                 || event.site().equals(ahead.other())))) {
       return true;
     } else if (AT_COMMIT.contains(violation.cause())
-        || violation.cause() == Cause.COMMIT_IN_DATABASE_TRANSACTION || violation.cause() == Cause.SWALLOWED) {
+        || violation.cause() == Cause.COMMIT_IN_DATABASE_TRANSACTION
+        || violation.cause() == Cause.SWALLOWED) {
       return code.has(event -> event.calls("beginTransaction"))
           && search
               .pipeline()
@@ -141,7 +148,12 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
                                       || event.site().equals(fault.other())));
     }
     return violation.cause() == Cause.UNCONFIRMED_SEND
-        && (isMeantToGoUnanswered(violation) || code.has(event -> Search.isAt(violation.step(), event) && !Transactions.around(event.frame()).kafka().isEmpty()) || code.flow().origin().kind() == Flow.Kind.TOPOLOGY
+        && (isMeantToGoUnanswered(violation)
+            || code.has(
+                event ->
+                    Search.isAt(violation.step(), event)
+                        && !Transactions.around(event.frame()).kafka().isEmpty())
+            || code.flow().origin().kind() == Flow.Kind.TOPOLOGY
             || facts.hazards().stream()
                 .anyMatch(
                     hazard ->
@@ -249,7 +261,11 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
                   violation.other(),
                   loop.poll().frame().path()));
     } else if (violation.cause() == Cause.EARLY_COMMIT && plain && commit.isPresent()) {
-      boolean between = code.events(event -> event.site().equals(site)).anyMatch(event -> event.frame().iterations().size() > loop.poll().frame().iterations().size());
+      boolean between =
+          code.events(event -> event.site().equals(site))
+              .anyMatch(
+                  event ->
+                      event.frame().iterations().size() > loop.poll().frame().iterations().size());
       fact.add(new ConsumerLoop.EarlyCommit(site, step.site(), between, step.path()));
     } else if (violation.cause() == Cause.SWALLOWED && plain && (automatic || commit.isPresent())) {
       fact.add(new ConsumerLoop.SkippedFailure(site, violation.other(), commit, step.path()));

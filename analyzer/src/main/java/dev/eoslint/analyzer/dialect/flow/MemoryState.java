@@ -1,8 +1,6 @@
 package dev.eoslint.analyzer.dialect.flow;
 
-import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.facts.FlowFact;
-import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.Variable;
@@ -126,8 +124,6 @@ record MemoryState(FlowCode code) {
         .filter(each -> Syntax.names(each, variable))
         .anyMatch(use -> !Syntax.startTogether(use.site(), store));
   }
-
-
 
   /**
    * Returns a gap for each counter or running total that a send reads, itself or through a local.

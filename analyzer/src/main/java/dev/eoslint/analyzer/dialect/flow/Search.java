@@ -1,11 +1,5 @@
 package dev.eoslint.analyzer.dialect.flow;
 
-import dev.eoslint.analyzer.model.Effect;
-import dev.eoslint.analyzer.facts.Operation;
-import java.util.function.Predicate;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.Set;
 import dev.eoslint.analyzer.checker.Checker;
 import dev.eoslint.analyzer.checker.Result;
 import dev.eoslint.analyzer.checker.Violation;
@@ -13,14 +7,20 @@ import dev.eoslint.analyzer.checker.machine.Run;
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.engine.lowering.Lowering;
+import dev.eoslint.analyzer.facts.Operation;
+import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.Site;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What the checker has found in the programs of one flow, as grounds for its verdicts. */
@@ -31,7 +31,11 @@ final class Search {
   private final boolean fits;
 
   /** A program, what its search has found, and any call that may use its clients unseen. */
-  record Part(Programs.Described described, Result result, Optional<Site> blind, boolean confirmsInCallback) {
+  record Part(
+      Programs.Described described,
+      Result result,
+      Optional<Site> blind,
+      boolean confirmsInCallback) {
     Optional<Container> container() {
       return described.program().container();
     }
@@ -43,7 +47,8 @@ final class Search {
     /** Only the pipeline's own program knows when offsets are committed and records redelivered. */
     Stream<Violation> violations() {
       return result.violations().stream()
-          .filter(each -> isPipeline() || each.cause().loses()).filter(each -> !confirmsInCallback || each.cause() != Violation.Cause.UNCONFIRMED_SEND)
+          .filter(each -> isPipeline() || each.cause().loses())
+          .filter(each -> !confirmsInCallback || each.cause() != Violation.Cause.UNCONFIRMED_SEND)
           .map(
               each ->
                   blind.isEmpty()
@@ -71,7 +76,10 @@ final class Search {
             .findFirst();
     this.parts =
         programs.stream()
-            .map(each -> new Part(each, Checker.check(each.program()), blind, confirmsInCallback(code, each)))
+            .map(
+                each ->
+                    new Part(
+                        each, Checker.check(each.program()), blind, confirmsInCallback(code, each)))
             .toList();
   }
 
@@ -85,8 +93,19 @@ final class Search {
 
   /** A sender that stores the outcome of a send need not tell it to its caller. */
   private static boolean confirmsInCallback(FlowCode code, Programs.Described described) {
-    return described.program().container().filter(it -> it.commit() == Container.Commit.CALLER).isPresent()
-        && code.events(Event::isSend).anyMatch(send -> code.has(write -> write.is(Operation.Basic.DATABASE_WRITE) && write.order() > send.order() && write.frame().detachments() > send.frame().detachments()));
+    return described
+            .program()
+            .container()
+            .filter(it -> it.commit() == Container.Commit.CALLER)
+            .isPresent()
+        && code.events(Event::isSend)
+            .anyMatch(
+                send ->
+                    code.has(
+                        write ->
+                            write.is(Operation.Basic.DATABASE_WRITE)
+                                && write.order() > send.order()
+                                && write.frame().detachments() > send.frame().detachments()));
   }
 
   List<Part> parts() {
@@ -134,9 +153,18 @@ final class Search {
 
   /** Returns what bears on one send, effect or unseen call. */
   Grounds of(Event event) {
-    Grounds found = Grounds.all(violationsOf(event).sorted(Comparator.comparing(Violation::cause)).filter(oncePerCause()).map(this::grounds)).and(hazards.ofStep(event, code));
+    Grounds found =
+        Grounds.all(
+                violationsOf(event)
+                    .sorted(Comparator.comparing(Violation::cause))
+                    .filter(oncePerCause())
+                    .map(this::grounds))
+            .and(hazards.ofStep(event, code));
     // A dialect vouches for what its framework sends, such as the result of a listener.
- return !event.frame().handlesException() && !code.isStated(event.site()) && !reaches(event) && pipeline().isPresent()
+    return !event.frame().handlesException()
+            && !code.isStated(event.site())
+            && !reaches(event)
+            && pipeline().isPresent()
         ? found.and(
             Grounds.open(
                 Doubt.LOSS,
@@ -163,15 +191,30 @@ final class Search {
                                                         && (event.isWork()
                                                             || event.what()
                                                                 instanceof Event.Judged))
-                                            .findAny().isEmpty())).filter(oncePerCause()).map(this::grounds));
+                                            .findAny()
+                                            .isEmpty()))
+                        .filter(oncePerCause())
+                        .map(this::grounds));
     Stream<Grounds> doubts =
         parts.stream()
             .flatMap(part -> part.result().doubts().entrySet().stream())
             .filter(each -> !code.onlyProduces() || each.getValue() != Run.Doubt.OUT_OF_ORDER)
             .map(each -> ofDoubt(each.getKey(), each.getValue()));
-    Stream<Grounds> malformed = parts.stream().flatMap(part -> part.result().skipsMalformed().stream()).map(handler -> Grounds.assumed(handler, "A record that cannot be parsed may be skipped."));
- Stream<Grounds> callbacks = parts.stream().filter(Part::confirmsInCallback).map(part -> Grounds.assumed(code.flow().entry(), "A send is made again unless its callback has stored that it succeeded."));
- Stream<Grounds> bounds =
+    Stream<Grounds> malformed =
+        parts.stream()
+            .flatMap(part -> part.result().skipsMalformed().stream())
+            .map(
+                handler ->
+                    Grounds.assumed(handler, "A record that cannot be parsed may be skipped."));
+    Stream<Grounds> callbacks =
+        parts.stream()
+            .filter(Part::confirmsInCallback)
+            .map(
+                part ->
+                    Grounds.assumed(
+                        code.flow().entry(),
+                        "A send is made again unless its callback has stored that it succeeded."));
+    Stream<Grounds> bounds =
         Stream.of(fits && parts.stream().allMatch(part -> part.result().complete()))
             .filter(complete -> !complete)
             .map(
@@ -181,13 +224,21 @@ final class Search {
                         code.flow().entry(),
                         "The search for failures did not get through this pipeline within its bounds.",
                         "Move the processing of records into smaller methods."));
-    return Grounds.all(Stream.of(ofSteps, doubts, bounds, malformed, callbacks).flatMap(each -> each));
+    return Grounds.all(
+        Stream.of(ofSteps, doubts, bounds, malformed, callbacks).flatMap(each -> each));
   }
 
   /** One commit or handler can lose a record in several ways, of which the first says enough. */
   private static Predicate<Violation> oncePerCause() {
     Set<List<Object>> seen = new HashSet<>();
-    return each -> seen.add(List.of(each.site(), each.cause().loses(), each.doubt().isPresent(), each.cause() == Violation.Cause.RETRIES_EXHAUSTED || each.cause() == Violation.Cause.DROPPED));
+    return each ->
+        seen.add(
+            List.of(
+                each.site(),
+                each.cause().loses(),
+                each.doubt().isPresent(),
+                each.cause() == Violation.Cause.RETRIES_EXHAUSTED
+                    || each.cause() == Violation.Cause.DROPPED));
   }
 
   private static Grounds ofDoubt(Site site, Run.Doubt doubt) {
@@ -249,8 +300,18 @@ final class Search {
       return Grounds.NONE;
     }
     boolean loses = violation.cause().loses();
-    String text = code.events(event -> violation.cause() == Violation.Cause.REDELIVERED && isAt(violation.step(), event)).flatMap(event -> Accesses.effectOf(event).stream()).filter(Effect::isUnguarded)
-        .findFirst().map(effect -> "'%s' has no idempotency key: %s.".formatted(effect.call(), effect.reason())).orElseGet(() -> Causes.describe(violation));
+    String text =
+        code.events(
+                event ->
+                    violation.cause() == Violation.Cause.REDELIVERED
+                        && isAt(violation.step(), event))
+            .flatMap(event -> Accesses.effectOf(event).stream())
+            .filter(Effect::isUnguarded)
+            .findFirst()
+            .map(
+                effect ->
+                    "'%s' has no idempotency key: %s.".formatted(effect.call(), effect.reason()))
+            .orElseGet(() -> Causes.describe(violation));
     return violation
         .doubt()
         .map(

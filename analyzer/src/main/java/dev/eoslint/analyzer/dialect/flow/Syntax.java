@@ -74,7 +74,6 @@ final class Syntax {
     return variableName(code).filter(variable::equals).isPresent();
   }
 
-
   static List<Statement> statementsIn(Statement code) {
     List<Statement> found = new ArrayList<>();
     new TreeWalk(found::add, expression -> {}).visit(code);
