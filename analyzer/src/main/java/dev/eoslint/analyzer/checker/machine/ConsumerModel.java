@@ -219,7 +219,7 @@ final class ConsumerModel {
 
   /** It gets records unless it does not wait. A record on its own comes later, to show its work. */
   private List<Rec> strayPoll(Step step, LibraryCall call) {
-    if (input != Input.SINGLE && !isZero(call.op().arguments().get(0))) {
+    if (!input.equals(Input.SINGLE) && !isZero(call.op().arguments().get(0))) {
       return poll(step);
     }
     join();

@@ -22,7 +22,7 @@ final class Heap {
   private final Machine machine;
   private final Map<Slot, Val> ambient = new HashMap<>();
   private final Set<Val> drained = Collections.newSetFromMap(new IdentityHashMap<>());
-  private final Map<Val, Slot> signals = new IdentityHashMap<>();
+  private final IdentityHashMap<Val, Slot> signals = new IdentityHashMap<>();
 
   Heap(Machine machine) {
     this.machine = machine;

@@ -116,8 +116,7 @@ final class Operators {
     } else if (operator.equals("==")
         && !(left instanceof Val.Rec && right instanceof Val.Literal && !right.equals(Val.NULL))) {
       return Val.of(
-          left instanceof Val.Partition partition && right instanceof Num number
-              ? partition.number() == number.value()
+          (left instanceof Val.Partition partition && right instanceof Num number) ? partition.number() == number.value()
               : left.equals(right));
     }
     return Data.of(operator, left, right);

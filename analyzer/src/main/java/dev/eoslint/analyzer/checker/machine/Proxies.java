@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.checker.machine;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.checker.library.Values;
 import dev.eoslint.analyzer.checker.program.Advice;
 import dev.eoslint.analyzer.checker.program.Exceptions;
@@ -43,13 +44,10 @@ record Proxies(Machine machine) {
     return Val.NULL;
   }
 
-  private void logging(Site site, Supplier<Val> code) {
-    try {
-      code.get();
-    } catch (Thrown thrown) {
+  @CanIgnoreReturnValue
+ private Val logging(Site site, Supplier<Val> code) { try { return code.get(); } catch (Thrown thrown) {
       machine.log(Event.Kind.CAUGHT, site, machine.strand.records);
-      machine.log(Event.Kind.HANDLED, site, machine.strand.records);
-    }
+      machine.log(Event.Kind.HANDLED, site, machine.strand.records); return Val.NULL; }
   }
 
   private Val recover(Advice.Retry retry, Failure failure, Val self, List<Val> arguments) {

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.library.LibraryCall;
-import dev.eoslint.analyzer.checker.machine.Durable.Key;
 import dev.eoslint.analyzer.checker.machine.Durable.Row;
 import dev.eoslint.analyzer.checker.program.Advice;
 import dev.eoslint.analyzer.checker.program.Exceptions;
@@ -29,7 +28,7 @@ final class Stores {
   private final Map<Long, String> loaded = new HashMap<>();
 
   /** The columns of the loaded entities, as the code has set them. */
-  private final Map<Key, Map<String, Val>> entities = new HashMap<>();
+  private final Map<Durable.Key, Map<String, Val>> entities = new HashMap<>();
 
   /** The last check of each store that has found no row of the search's own, by its symbol. */
   private final Map<String, Long> unanswered = new HashMap<>();
@@ -177,7 +176,7 @@ final class Stores {
     List<Rec> own = machine.scenario.input().among(key.records());
     for (Rec other : machine.scenario.input().records()) {
       boolean same = own.contains(other);
-      Row row = state.rows().get(new Key(store, other.index()));
+      Row row = state.rows().get(new Durable.Key(store, other.index()));
       if (row != null
           && (same
               || (key.fields() == Data.OFFSET
@@ -206,8 +205,8 @@ final class Stores {
         || key.fields() == row.fields();
   }
 
-  private static Key keyOf(String store, Data data) {
-    return new Key(store, Integer.numberOfTrailingZeros(data.records()));
+  private static Durable.Key keyOf(String store, Data data) {
+    return new Durable.Key(store, Integer.numberOfTrailingZeros(data.records()));
   }
 
   private void write(
@@ -265,13 +264,13 @@ final class Stores {
 
   /** An offset is the same in each partition, and the id of a record for each of its elements. */
   private boolean isShared(Data key, Data operands) {
-    return (key.fields() == Data.OFFSET && machine.scenario.input() == Input.FULL)
+    return (key.fields() == Data.OFFSET && machine.scenario.input().equals(Input.FULL))
         || (key.records() != 0 && (operands.fields() & ~key.fields() & Data.ELEMENT) != 0);
   }
 
   private UnaryOperator<Durable> rowOf(
       Step.Write write, Step step, Rec record, Data operands, List<List<Val>> rows, Durable state) {
-    Key key = new Key(write.store(), record.index());
+    Durable.Key key = new Durable.Key(write.store(), record.index());
     Row before = state.rows().get(key);
     if (write.change() == Change.INSERT_UNIQUE
         && find(write.store(), operands.withRecords(1 << record.index()), step, state)
@@ -293,11 +292,10 @@ final class Stores {
                     || value instanceof Val.Literal
                     || value instanceof Val.Num
                     || value instanceof Val.Offset));
-    boolean kept =
-        before != null && before.change() != Change.DELETE && write.change() == Change.UPDATE;
+    Change change = before != null && before.change() != Change.DELETE && write.change() == Change.UPDATE ? before.change() : write.change();
     Row row =
         new Row(
-            kept ? before.change() : write.change(),
+            change,
             operands.fields() | (before == null ? 0 : before.fields()),
             columns,
             step.site());
