@@ -64,7 +64,7 @@ final class TransactionProofTest {
     try (BootApplication app =
         new BootProject(broker, SendInSecondTransaction.class, DeadLettersAfterRollback.class)
             .transactional()
-            .start("foreign-producer-in-transaction")) {
+            .start("foreign-producer-in-transaction", "application-level-resend")) {
       app.consume("bad", "good");
       assertThat(app.output()).containsExactly("bad", "bad", "good");
     }

@@ -55,6 +55,7 @@ final class CloudStreamProofTest {
         .containsExactlyInAnyOrder(
             "unchecked-send",
             "unchecked-send",
+            "unchecked-send",
             "acks-not-all",
             "ignored-guarantee-setting",
             "ignored-guarantee-setting",

@@ -21,7 +21,8 @@ public class AckThenForwardInSteps {
     steps.reach("received", id);
     ack.acknowledge();
     steps.reach("acknowledged", id);
-    kafka.sendDefault(id).join();
+    // A failed send may have been written, so the error handler must not get to repeat it.
+    kafka.sendDefault(id).exceptionally(failure -> null).join();
     steps.reach("sent", id);
   }
 }
