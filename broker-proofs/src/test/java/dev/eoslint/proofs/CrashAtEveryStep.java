@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -14,7 +16,11 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 /** Crashes a program at step n of record n, and restarts it, so that every step fails once. */
 final class CrashAtEveryStep {
 
-  /** A program that passes the current value to {@code step} between any two of its steps. */
+  /**
+   * A program that passes the current value to {@code step} between any two of its steps. The last
+   * step, after the commit, is its question to {@code running}: a call with the value at that point
+   * would be work that a crash loses.
+   */
   @FunctionalInterface
   interface Program {
     void run(
@@ -44,20 +50,31 @@ final class CrashAtEveryStep {
   List<String> run(Broker broker, String name, Program program) {
     stepsTaken.clear();
     Stage stage = Stage.of(broker, name, records.toArray(String[]::new));
-    ThrowingCallable start =
-        () ->
-            program.run(
-                stage.brokers(),
-                stage.group().name(),
-                stage.input().name(),
-                stage.output().name(),
-                this::step,
-                stage.before(records.size()));
+    ThrowingCallable start = () -> start(program, stage);
     for (String record : records) {
       assertThatThrownBy(start).hasMessage(CRASH + " at " + record);
     }
     assertThatCode(start).doesNotThrowAnyException();
     return stage.output().committed();
+  }
+
+  private void start(Program program, Stage stage) throws Exception {
+    BooleanSupplier running = stage.before(records.size());
+    Set<String> batch = new LinkedHashSet<>();
+    program.run(
+        stage.brokers(),
+        stage.group().name(),
+        stage.input().name(),
+        stage.output().name(),
+        record -> {
+          batch.add(record);
+          step(record);
+        },
+        () -> {
+          batch.forEach(this::step);
+          batch.clear();
+          return running.getAsBoolean();
+        });
   }
 
   private void step(String record) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.eoslint.proofs.programs.deliverytimeouttoosmall.Repaired;
 import dev.eoslint.proofs.programs.deliverytimeouttoosmall.Wrong;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class DeliveryTimeoutTooSmallTest {
 
   @Test
-  void theProducerIsNotMade(Broker broker) {
+  void theProducerIsNotMade(Broker broker) throws ExecutionException, InterruptedException {
     Topic topic = broker.createTopic("delivery-timeout-too-small");
     Throwable refusal =
         catchThrowable(() -> Wrong.write(broker.bootstrapServers(), topic.name(), "v1"));

@@ -31,7 +31,9 @@ final class DuplicateCheckSkipsSendTest {
       assertThat(wrong.query("select fares from till")).containsExactly("6");
       assertThat(complete).isEqualTo(crashes.records());
       assertThat(repaired.query("select fares from till")).containsExactly("6");
+      // The check also skips the calls of the program to its steps.
       new Proof("duplicate-check-skips-send", Wrong.class, Repaired.class)
+          .alsoReportedBy("failure-skipped-then-committed")
           .observed(
               "six records each met a crash at a different step; all were booked once, but the"
                   + " output held only "

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.proofs.programs.externaleffectintransaction.Repaired;
 import dev.eoslint.proofs.programs.externaleffectintransaction.Wrong;
-import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class ExternalEffectInTransactionTest {
 
   @Test
-  void theCallIsMadeAgain(Broker broker) throws IOException, InterruptedException {
+  void theCallIsMadeAgain(Broker broker) throws InterruptedException {
     try (Gateway gateway = Gateway.start()) {
       Stage wrong = Stage.of(broker, "external-effect-in-transaction.wrong", "o1", "o2");
       try (Wrong program = new Wrong(wrong.brokers(), wrong.group().name(), gateway.address())) {

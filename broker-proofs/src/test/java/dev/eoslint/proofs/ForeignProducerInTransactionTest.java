@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.eoslint.proofs.programs.foreignproducerintransaction.Repaired;
 import dev.eoslint.proofs.programs.foreignproducerintransaction.Wrong;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class ForeignProducerInTransactionTest {
 
   @Test
-  void theRecordStaysWhenTheTransactionAborts(Broker broker) {
+  void theRecordStaysWhenTheTransactionAborts(Broker broker)
+      throws ExecutionException, InterruptedException {
     List<String> order = List.of("i1", "i2");
     Topic items = broker.createTopic("foreign-producer-in-transaction.wrong");
     Topic notices = broker.createTopic("foreign-producer-in-transaction.wrong.notices");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.eoslint.proofs.programs.idempotenceconfigconflict.Repaired;
 import dev.eoslint.proofs.programs.idempotenceconfigconflict.Wrong;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class IdempotenceConfigConflictTest {
 
   @Test
-  void theProducerIsNotMade(Broker broker) {
+  void theProducerIsNotMade(Broker broker) throws ExecutionException, InterruptedException {
     Topic topic = broker.createTopic("idempotence-config-conflict");
     Throwable refusal =
         catchThrowable(() -> Wrong.write(broker.bootstrapServers(), topic.name(), "v1"));

@@ -27,7 +27,9 @@ final class ProducerNotClosedTest {
     assertThat(empty.values(IsolationLevel.READ_UNCOMMITTED)).isEmpty();
     assertThat(endOfRepaired).isZero();
     assertThat(full.committed()).containsExactly("t1", "t2", "t3");
+    // Without the close, nothing waits for the sends either.
     new Proof("producer-not-closed", Wrong.class, Repaired.class)
+        .alsoReportedBy("unchecked-send")
         .observed(
             "a program sent t1, t2 and t3 and ended without an error, and the topic held %d records"
                 .formatted(empty.end()),

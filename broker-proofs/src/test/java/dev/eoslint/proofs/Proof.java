@@ -28,14 +28,15 @@ import java.util.stream.Stream;
  * @param rule the name of the rule
  * @param wrong the sources of the programs that do what the rule forbids
  * @param repaired the sources of the programs that do what the page of the rule recommends
+ * @param consequences the other rules that report the mistake of the wrong programs
  */
-record Proof(String rule, List<Path> wrong, List<Path> repaired) {
+record Proof(String rule, List<Path> wrong, List<Path> repaired, List<String> consequences) {
 
   private static final String WRONG = "wrong";
   private static final String REPAIRED = "repaired";
 
   Proof(String rule, Path wrong, Path repaired) {
-    this(rule, List.of(wrong), List.of(repaired));
+    this(rule, List.of(wrong), List.of(repaired), List.of());
   }
 
   Proof(String rule, Class<?> wrong, Class<?> repaired) {
@@ -44,7 +45,13 @@ record Proof(String rule, List<Path> wrong, List<Path> repaired) {
 
   /** Returns a proof whose rule looks at several programs together. */
   static Proof of(String rule, List<Class<?>> wrong, List<Class<?>> repaired) {
-    return new Proof(rule, sourcesOf(wrong), sourcesOf(repaired));
+    return new Proof(rule, sourcesOf(wrong), sourcesOf(repaired), List.of());
+  }
+
+  /** Returns this proof for a mistake that has a second consequence, which another rule reports. */
+  Proof alsoReportedBy(String other) {
+    return new Proof(
+        rule, wrong, repaired, Stream.concat(consequences.stream(), Stream.of(other)).toList());
   }
 
   private static List<Path> sourcesOf(List<Class<?>> programs) {
@@ -77,7 +84,7 @@ record Proof(String rule, List<Path> wrong, List<Path> repaired) {
     assertThat(lint(wrong, WRONG).findings())
         .as("%s", wrong)
         .extracting(Finding::rule)
-        .containsOnly(rule);
+        .hasSameElementsAs(Stream.concat(Stream.of(rule), consequences.stream()).toList());
     assertThat(lint(repaired, REPAIRED).findings()).as("%s", repaired).isEmpty();
     Observations.ofRepository().confirm(observation);
   }

@@ -66,7 +66,6 @@ public final class Repaired {
         producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
         records.forEach(record -> step.accept(record.value()));
         producer.commitTransaction();
-        records.forEach(record -> step.accept(record.value()));
       }
     } finally {
       // Without a timeout, closing stalls if the open transaction is still empty.

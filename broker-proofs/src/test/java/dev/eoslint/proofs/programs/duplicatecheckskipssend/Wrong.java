@@ -68,7 +68,6 @@ public final class Wrong {
         producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
         records.forEach(record -> step.accept(record.value()));
         producer.commitTransaction();
-        records.forEach(record -> step.accept(record.value()));
       }
     } finally {
       // Without a timeout, closing stalls if the open transaction is still empty.

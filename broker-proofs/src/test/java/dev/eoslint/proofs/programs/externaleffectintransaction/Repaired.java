@@ -69,7 +69,6 @@ public final class Repaired {
         producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
         records.forEach(record -> step.accept(record.value()));
         producer.commitTransaction();
-        records.forEach(record -> step.accept(record.value()));
       }
     } finally {
       // Without a timeout, closing stalls if the open transaction is still empty.
@@ -85,6 +84,9 @@ public final class Repaired {
                 "Idempotency-Key", order.topic() + "-" + order.partition() + "-" + order.offset())
             .POST(HttpRequest.BodyPublishers.ofString(order.value()))
             .build();
-    http.send(request, HttpResponse.BodyHandlers.discarding());
+    HttpResponse<Void> response = http.send(request, HttpResponse.BodyHandlers.discarding());
+    if (response.statusCode() != 200) {
+      throw new IOException("The gateway answers " + response.statusCode());
+    }
   }
 }

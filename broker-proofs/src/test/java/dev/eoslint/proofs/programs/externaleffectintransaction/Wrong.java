@@ -49,7 +49,7 @@ public final class Wrong implements AutoCloseable {
 
   public void relay(
       String from, String to, UnaryOperator<String> conversion, BooleanSupplier running)
-      throws IOException, InterruptedException {
+      throws InterruptedException {
     producer.initTransactions();
     consumer.subscribe(List.of(from));
     while (running.getAsBoolean()) {
@@ -64,7 +64,7 @@ public final class Wrong implements AutoCloseable {
           charge(order);
           producer.send(new ProducerRecord<>(to, record.key(), order));
         }
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException | IOException e) {
         producer.abortTransaction();
         rewind(records);
         continue;
@@ -85,7 +85,10 @@ public final class Wrong implements AutoCloseable {
   private void charge(String order) throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(gateway).POST(HttpRequest.BodyPublishers.ofString(order)).build();
-    http.send(request, HttpResponse.BodyHandlers.discarding());
+    HttpResponse<Void> response = http.send(request, HttpResponse.BodyHandlers.discarding());
+    if (response.statusCode() != 200) {
+      throw new IOException("The gateway answers " + response.statusCode());
+    }
   }
 
   @Override

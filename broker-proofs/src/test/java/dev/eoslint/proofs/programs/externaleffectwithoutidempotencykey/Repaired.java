@@ -59,7 +59,6 @@ public final class Repaired {
           step.accept(parcel.value());
         }
         consumer.commitSync();
-        parcels.forEach(parcel -> step.accept(parcel.value()));
       }
     }
   }

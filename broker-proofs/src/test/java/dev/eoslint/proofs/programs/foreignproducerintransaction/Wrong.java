@@ -2,6 +2,7 @@ package dev.eoslint.proofs.programs.foreignproducerintransaction;
 
 import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.ExecutionException;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
@@ -27,20 +28,15 @@ public final class Wrong implements AutoCloseable {
     mail = new KafkaProducer<>(plain, new StringSerializer(), new StringSerializer());
   }
 
-  public void write(String items, String notices, List<String> order, UnaryOperator<String> check) {
+  public void write(String items, String notices, List<String> order, UnaryOperator<String> check)
+      throws ExecutionException, InterruptedException {
     orders.beginTransaction();
     try {
       for (String item : order) {
-        mail.send(
-            new ProducerRecord<>(notices, item, "ordered " + item),
-            (metadata, exception) -> {
-              if (exception != null) {
-                System.err.println("Not told: " + exception);
-              }
-            });
+        mail.send(new ProducerRecord<>(notices, item, "ordered " + item)).get();
         orders.send(new ProducerRecord<>(items, item, check.apply(item)));
       }
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException | ExecutionException | InterruptedException e) {
       orders.abortTransaction();
       throw e;
     }

@@ -1,6 +1,7 @@
 package dev.eoslint.proofs.programs.idempotenceconfigconflict;
 
 import java.util.Properties;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -11,20 +12,15 @@ public final class Repaired {
 
   private Repaired() {}
 
-  public static void write(String brokers, String topic, String reading) {
+  public static void write(String brokers, String topic, String reading)
+      throws ExecutionException, InterruptedException {
     Properties config = new Properties();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
     config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, "true");
     config.put(ProducerConfig.ACKS_CONFIG, "all");
     try (KafkaProducer<String, String> producer =
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
-      producer.send(
-          new ProducerRecord<>(topic, reading, reading),
-          (metadata, exception) -> {
-            if (exception != null) {
-              System.err.println("Not written: " + exception);
-            }
-          });
+      producer.send(new ProducerRecord<>(topic, reading, reading)).get();
     }
   }
 }

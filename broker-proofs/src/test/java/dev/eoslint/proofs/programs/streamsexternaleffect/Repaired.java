@@ -53,7 +53,10 @@ public final class Repaired {
             .POST(HttpRequest.BodyPublishers.ofString(claim))
             .build();
     try {
-      HTTP.send(request, HttpResponse.BodyHandlers.discarding());
+      HttpResponse<Void> response = HTTP.send(request, HttpResponse.BodyHandlers.discarding());
+      if (response.statusCode() != 200) {
+        throw new IllegalStateException("The gateway answers " + response.statusCode());
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
