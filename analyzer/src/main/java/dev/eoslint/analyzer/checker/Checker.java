@@ -305,7 +305,11 @@ public final class Checker {
     boolean fatal = harm.blame().cause() == Cause.NOT_REWOUND && run.end() == Run.End.THREW;
     return !fatal
         && lives.expect(other.route()).counts().containsKey(harm.step())
-        && run.struck().size() == other.faults().size()
+        && other.faults().stream()
+            .allMatch(
+                fault ->
+                    run.struck().contains(fault)
+                        || (fault.step() != null && fault.step().action() instanceof Step.Client))
         && new Outcomes(lives, other, run)
             .find().stream()
                 .noneMatch(

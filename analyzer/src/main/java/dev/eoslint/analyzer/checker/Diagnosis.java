@@ -60,6 +60,10 @@ record Diagnosis(History history, Step step, int record) {
    * Work that has begun on another thread or in a transaction, and has not failed by the commit.
    */
   private Optional<Blame> unfinished(int delivered, int end, int commit) {
+    int sent = history.last(delivered, end, is(Kind.STARTED, record, step).and(with(Detail.NONE)));
+    if (sent >= 0 && history.first(sent, end, is(Kind.FAILED, record)) < 0) {
+      return Optional.of(blame(Cause.UNCONFIRMED_SEND, sent, commit));
+    }
     if (history.first(
                 delivered,
                 end,
@@ -78,10 +82,7 @@ record Diagnosis(History history, Step step, int record) {
               history.at(commit).site(),
               Objects.requireNonNull(history.at(started).other())));
     } else if (started >= 0) {
-      return Optional.of(
-          history.at(started).detail() == Detail.NONE
-              ? blame(Cause.UNCONFIRMED_SEND, started, commit)
-              : blame(Cause.EARLY_COMMIT, commit, -1));
+      return Optional.of(blame(Cause.EARLY_COMMIT, commit, -1));
     }
     spawned =
         spawned < 0

@@ -243,10 +243,12 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
                 .and(
                     event -> event.step() != null && event.step().action() instanceof Step.Access));
     Run faultless = lives.run(lives.scenario(scenario.route()));
-    if (run.answersOtherwise(faultless, record) && history.first(0, size, History.is(Kind.HANDLED, record)) >= 0) {
- return true;
- }
- return failed >= 0 && history.first(
+    if (run.answersOtherwise(faultless, record)
+        && history.first(0, size, History.is(Kind.HANDLED, record)) >= 0) {
+      return true;
+    }
+    return failed >= 0
+        && history.first(
                 failed,
                 history.next(failed, History.is(Kind.DELIVERED, record)),
                 History.is(Kind.DONE, record)
@@ -290,11 +292,7 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
     return claim.flatMap(
         check ->
             counts.keySet().stream()
-                .filter(
-                    step ->
-                        step.action() instanceof Step.Access access
-                            && access.repetition() == Step.Repetition.ADDS
-                            && !step.equals(check))
+                .filter(step -> step.isWork() && !step.equals(check))
                 .filter(
                     step -> history.first(0, history.events().size(), History.is(Kind.FAILED)) < 0)
                 .findFirst()

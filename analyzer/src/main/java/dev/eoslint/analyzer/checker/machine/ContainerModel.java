@@ -99,7 +99,7 @@ final class ContainerModel {
               Data.named("this"),
               Collections.nCopies(listener.parameters().size(), argument));
       machine.run.results.put(set, Data.of("result", result));
- if (container.awaitsResult()) {
+      if (container.awaitsResult()) {
         Values.await(result, machine.host);
       }
       if (rejected) {

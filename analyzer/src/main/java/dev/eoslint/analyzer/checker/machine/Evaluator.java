@@ -302,6 +302,15 @@ final class Evaluator {
     } else if (loop.branch().polls()) {
       return true;
     }
+    List<Event> events = machine.run.events;
+    if (round > 0
+        && data.records() == 0
+        && !data.is(Data.LOAD)
+        && !events.isEmpty()
+        && events.get(events.size() - 1).kind() == Event.Kind.HANDLED) {
+      // The unknown condition may well ask for another attempt.
+      machine.doubt(loop.branch().site(), Run.Doubt.UNKNOWN_CALL);
+    }
     return round < (data.is(Data.LOAD) ? MOST_TIMED_ROUNDS : 1);
   }
 }

@@ -112,11 +112,18 @@ final class Operators {
       return right.equals(Val.TRUE) ? flag : flag.not();
     } else if (left instanceof Data || right instanceof Data) {
       Data result = Data.of(operator, left, right);
-      return left instanceof Offset || right instanceof Offset ? result.with(Data.OPAQUE) : result;
+      return (left instanceof Offset || right instanceof Offset)
+          ? new Data(
+              result.records(),
+              result.fields(),
+              result.traits() | Data.OPAQUE,
+              site.toString().hashCode())
+          : result;
     } else if (operator.equals("==")
         && !(left instanceof Val.Rec && right instanceof Val.Literal && !right.equals(Val.NULL))) {
       return Val.of(
-          (left instanceof Val.Partition partition && right instanceof Num number) ? partition.number() == number.value()
+          (left instanceof Val.Partition partition && right instanceof Num number)
+              ? partition.number() == number.value()
               : left.equals(right));
     }
     return Data.of(operator, left, right);

@@ -45,9 +45,14 @@ record Proxies(Machine machine) {
   }
 
   @CanIgnoreReturnValue
- private Val logging(Site site, Supplier<Val> code) { try { return code.get(); } catch (Thrown thrown) {
+  private Val logging(Site site, Supplier<Val> code) {
+    try {
+      return code.get();
+    } catch (Thrown thrown) {
       machine.log(Event.Kind.CAUGHT, site, machine.strand.records);
-      machine.log(Event.Kind.HANDLED, site, machine.strand.records); return Val.NULL; }
+      machine.log(Event.Kind.HANDLED, site, machine.strand.records);
+      return Val.NULL;
+    }
   }
 
   private Val recover(Advice.Retry retry, Failure failure, Val self, List<Val> arguments) {

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.checker.machine;
 
-import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /** The history of one life of the process. */
 public final class Run {
   final Map<List<Object>, Long> operands = new HashMap<>();
- final Map<Integer, Data> results = new HashMap<>();
+  final Map<Integer, Data> results = new HashMap<>();
 
   final List<Event> events = new ArrayList<>();
   final List<Snapshot> snapshots = new ArrayList<>();

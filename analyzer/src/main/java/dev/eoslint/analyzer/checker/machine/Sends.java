@@ -48,7 +48,7 @@ final class Sends {
         records,
         transaction == null
             ? List.of(Exceptions.KAFKA)
-            : List.of(Exceptions.KAFKA, Exceptions.UNCHECKED));
+            : List.of(Exceptions.KAFKA, "SerializationException", Exceptions.UNCHECKED));
     boolean fails = machine.strikes(new Fault(Fault.Kind.FAILS_LATER, step, records, TIMEOUT));
     boolean written =
         !fails

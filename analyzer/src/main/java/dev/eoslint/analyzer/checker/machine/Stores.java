@@ -292,7 +292,10 @@ final class Stores {
                     || value instanceof Val.Literal
                     || value instanceof Val.Num
                     || value instanceof Val.Offset));
-    Change change = before != null && before.change() != Change.DELETE && write.change() == Change.UPDATE ? before.change() : write.change();
+    Change change =
+        before != null && before.change() != Change.DELETE && write.change() == Change.UPDATE
+            ? before.change()
+            : write.change();
     Row row =
         new Row(
             change,

@@ -14,10 +14,14 @@ public interface Val {
   }
 
   /** Returns the values that it holds, whose data flows into whatever is made of it. */
-  static Iterable<Val> partsOf(Val value) { return value instanceof Composite whole ? whole.parts() : List.of(); }
+  static Iterable<Val> partsOf(Val value) {
+    return value instanceof Composite whole ? whole.parts() : List.of();
+  }
 
   /** A value that holds others. A default method in {@link Val} could deadlock class loading. */
-  interface Composite extends Val { Iterable<Val> parts(); }
+  interface Composite extends Val {
+    Iterable<Val> parts();
+  }
 
   /** {@code null}, a boolean, or a string or enum constant by its text. */
   record Literal(@Nullable Object value) implements Val {}

@@ -50,14 +50,8 @@ record Event(int order, What what, Site site, Frame frame, List<Frame> starters)
 
   /** What the arguments of a {@link ClientCall} and the state show. */
   enum Trait {
-    /** A commit names offsets instead of committing the position. */
-    NAMES_OFFSETS,
-    /** The offsets of a commit or seek derive from a consumer or its records. */
-    OFFSETS_OF_CONSUMER,
     /** The producer is not certainly in a transaction, but may be. */
     PERHAPS_IN_TRANSACTION,
-    /** A send has a callback that does more than log. */
-    ACTIVE_CALLBACK
   }
 
   /** A call that may wait for futures, with the plain sends and the values that they come from. */
@@ -95,18 +89,10 @@ record Event(int order, What what, Site site, Frame frame, List<Frame> starters)
   /** Events without details. */
   enum Plain implements What {
     READS_RECORD,
-    /** Any call inside a {@code try} with a handler. */
-    PROTECTED_CALL,
     /** Enters a method without statements, which is what a syntax error can leave of it. */
     ENTERS_EMPTY_METHOD,
-    MAKES_OFFSET,
-    COMMITS_DATABASE,
-    /** Asks for the offsets past all polled records. */
-    READS_BATCH_END,
     /** Puts record data into a queue for another thread. */
     ENQUEUES,
-    /** Marks the transaction of a framework for rollback. */
-    ROLLS_BACK
   }
 
   <T extends What> Optional<T> as(Class<T> form) {

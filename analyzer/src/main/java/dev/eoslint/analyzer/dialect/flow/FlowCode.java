@@ -68,11 +68,6 @@ final class FlowCode {
     return events.stream().anyMatch(filter);
   }
 
-  /** Returns whether {@code event} runs on another thread than the one that gets the record. */
-  boolean isDetached(Event event) {
-    return detached.contains(event.order());
-  }
-
   boolean onlyProduces() {
     return flow.origin().kind() == Flow.Kind.PRODUCER;
   }

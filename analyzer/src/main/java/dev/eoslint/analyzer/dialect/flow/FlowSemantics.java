@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.dialect.flow;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -45,22 +44,11 @@ record FlowSemantics(Journals journals, ClientCalls clients, UnseenCalls unseen)
       UnseenCalls.functionGivenTo(call)
           .ifPresent(what -> journal.add(what, call.site(), call.frame()));
       plain(call).ifPresent(what -> journal.add(what, call.site(), call.frame()));
-      if (!call.frame().handled().isEmpty() && !Reporting.isReport(call.method())) {
-        journal.add(Event.Plain.PROTECTED_CALL, call.site(), call.frame());
-      }
     }
   }
 
   private static Optional<Event.What> plain(Invocation call) {
-    if (call.creates(KafkaTypes.OFFSET_AND_METADATA)) {
-      return Optional.of(Event.Plain.MAKES_OFFSET);
-    } else if (call.method().equals("nextOffsets")) {
-      return Optional.of(Event.Plain.READS_BATCH_END);
-    } else if (call.method().equals("commit") && call.arguments().isEmpty()) {
-      return Optional.of(Event.Plain.COMMITS_DATABASE);
-    } else if (call.method().equals("setRollbackOnly")) {
-      return Optional.of(Event.Plain.ROLLS_BACK);
-    } else if (call.isOn(KafkaTypes.CONSUMER_RECORD)
+    if (call.isOn(KafkaTypes.CONSUMER_RECORD)
         || call.frame().iterations().stream()
             .flatMap(iteration -> iteration.element().stream())
             .anyMatch(element -> element.is(KafkaTypes.CONSUMER_RECORD))) {

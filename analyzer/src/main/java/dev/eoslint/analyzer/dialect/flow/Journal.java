@@ -110,11 +110,6 @@ final class Journal {
     return dropped.contains(call);
   }
 
-  /** Returns whether the call is part of a chain of calls whose result is dropped. */
-  boolean isInDroppedChain(Site call) {
-    return dropped.stream().anyMatch(chain -> Syntax.startTogether(chain, call));
-  }
-
   boolean isHandedOut(Step send) {
     return returnedSends.contains(send.site()) || returnedSources.contains(send.id());
   }

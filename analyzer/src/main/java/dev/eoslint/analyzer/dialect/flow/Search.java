@@ -285,7 +285,6 @@ final class Search {
   private Grounds grounds(Violation violation) {
     Site site = violation.site();
     if (violation.cause() == Violation.Cause.MARKED_LATE
-        && violation.doubt().isEmpty()
         && violation.step().action() instanceof Step.Access access
         && access.repetition() == Step.Repetition.UNDECIDED) {
       return Grounds.broken(

@@ -95,7 +95,7 @@ final class UnseenCalls {
     } else if (call.type().map(JavaType::name).filter(this::isUnderstood).isPresent()
         || isReport(call)) {
       return Optional.empty();
-    } else if (call.type().isPresent()
+    } else if ((call.type().isPresent() || call.frame().handlesException())
         && call.arguments().stream().anyMatch(each -> isClient(each, call.state()))) {
       return Optional.of(Risk.HOLDS_CLIENT);
     } else if (OF_EVERY_OBJECT.matcher(call.method()).matches() || isBuilding(call)) {

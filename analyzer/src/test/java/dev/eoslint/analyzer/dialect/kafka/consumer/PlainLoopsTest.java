@@ -142,9 +142,8 @@ final class PlainLoopsTest {
   }
 
   @Test
-  void aReportedFailureIsPassedByTheNextPoll() {
-    assertThat(skippedFailures(forEach(caught("Exception", "System.err.println(e);"))))
-        .containsExactly("polls on");
+  void aReportedFailureIsNotPassedWhereNothingCommits() {
+    assertThat(skippedFailures(forEach(caught("Exception", "System.err.println(e);")))).isEmpty();
   }
 
   @Test
@@ -162,7 +161,7 @@ final class PlainLoopsTest {
                 forEach(
                         caught(
                             "KafkaException",
-                            "out.send(new ProducerRecord<>(\"failed\", record.value()));"))
+                            "out.send(new ProducerRecord<>(\"failed\", record.value())).get();"))
                     + "consumer.commitSync();\n"))
         .isEmpty();
   }
@@ -178,7 +177,10 @@ final class PlainLoopsTest {
 
   @Test
   void tasksOfAnExecutorAreHandedOver() {
-    assertThat(handOvers(forEach("executor.execute(() -> " + SEND.strip().replace(";", ");"))))
+    assertThat(
+            handOvers(
+                forEach("executor.execute(() -> " + SEND.strip().replace(";", ");"))
+                    + "consumer.commitSync();\n"))
         .hasSize(1);
   }
 

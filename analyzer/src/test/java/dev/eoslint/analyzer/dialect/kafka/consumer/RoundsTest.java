@@ -28,7 +28,7 @@ final class RoundsTest {
             for (ConsumerRecord<String, String> record : records) {
               producer.send(new ProducerRecord<>("sent", record.value()));
             }
-            Map<TopicPartition, OffsetAndMetadata> offsets = positions(consumer);
+            Map<TopicPartition, OffsetAndMetadata> offsets = records.nextOffsets();
             producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
             producer.commitTransaction();
           } catch (%s failure) {
