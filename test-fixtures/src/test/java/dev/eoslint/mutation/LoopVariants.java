@@ -148,8 +148,8 @@ final class LoopVariants {
                     + "}")),
         new Variant(
             "failure of the offsets is swallowed",
-            UNKNOWN,
-            "without the offset of its record",
+            NONE,
+            "is swallowed",
             replace(
                 OFFSETS,
                 "try {" + OFFSETS + "} catch (RuntimeException e) { e.printStackTrace(); }")),

@@ -70,7 +70,8 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
     boolean called = !unseen.failures().isEmpty();
     return unseen.command()
         ? !called || (violation.cause() != Cause.BUFFERED && violation.cause() != Cause.UNPROCESSED)
-        : violation.cause() == Cause.EARLY_COMMIT && code.loop().isPresent();
+        : (violation.cause() == Cause.EARLY_COMMIT || violation.cause() == Cause.HAND_OFF)
+            && code.loop().isPresent();
   }
 
   private boolean isWorthReporting(Violation violation) {
