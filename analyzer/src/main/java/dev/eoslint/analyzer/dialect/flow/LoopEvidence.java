@@ -149,6 +149,16 @@ record LoopEvidence(FlowCode code, PollLoop loop, Search search, FactCollector f
                         commit.site(),
                         "The consumer also commits offsets outside the transaction.",
                         "Remove this commit.")));
+    facts.consuming().spanningTransactions().stream()
+        .filter(open -> code.has(event -> event.site().equals(open.poll())))
+        .forEach(
+            open ->
+                flow.note(
+                    Grounds.open(
+                        Doubt.LOSS_AND_DUPLICATE,
+                        open.poll(),
+                        "A transaction is open at this poll, where the group can rebalance.",
+                        "Commit before each poll.")));
     facts.protocol().concurrentTransactions().stream()
         .filter(shared -> code.has(event -> event.site().equals(shared.begin())))
         .forEach(
