@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /** The events of a life and of the restart after it. */
 record History(List<Event> events) {
@@ -28,10 +27,12 @@ record History(List<Event> events) {
 
   /** Returns the index of the first match from {@code from} and before {@code to}, or -1. */
   int first(int from, int to, Predicate<Event> test) {
-    return IntStream.range(Math.max(0, from), to)
-        .filter(index -> test.test(at(index)))
-        .findFirst()
-        .orElse(-1);
+    for (int index = Math.max(0, from); index < to; index++) {
+      if (test.test(at(index))) {
+        return index;
+      }
+    }
+    return -1;
   }
 
   /** Returns the first such event after {@code from}, or the end. */
@@ -41,10 +42,12 @@ record History(List<Event> events) {
   }
 
   int last(int from, int to, Predicate<Event> test) {
-    return IntStream.range(Math.max(0, from), to)
-        .filter(index -> test.test(at(index)))
-        .max()
-        .orElse(-1);
+    for (int index = to - 1; index >= Math.max(0, from); index--) {
+      if (test.test(at(index))) {
+        return index;
+      }
+    }
+    return -1;
   }
 
   static Predicate<Event> is(Kind kind) {

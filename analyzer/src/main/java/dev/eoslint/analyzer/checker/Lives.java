@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.checker.machine.Run;
 import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Program;
+import dev.eoslint.analyzer.checker.value.Val;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,12 @@ final class Lives {
   /** The nodes that all runs of one pipeline may evaluate together. */
   private static final long BUDGET = 6_000_000;
 
+  /** Up to this many, the search combines all routes with all faults. */
+  private static final long CHEAP = 100_000;
+
   private final Program program;
   private final Map<Scenario, Run> runs = new HashMap<>();
+  private final Map<Scenario, List<Outcomes.Harm>> harms = new HashMap<>();
   private final Map<Route, Expectation> expectations = new HashMap<>();
   private final boolean manualCommit;
   private final Input input;
@@ -43,7 +48,9 @@ final class Lives {
     this.input =
         !offsets
             ? Input.SINGLE
-            : trial.shows(Run.Trait.ASSIGNS_ONE_PARTITION) ? Input.ONE_PARTITION : Input.FULL;
+            : program.container().filter(it -> !it.batch()).isPresent()
+                ? Input.ONE_BY_ONE
+                : trial.shows(Run.Trait.ASSIGNS_ONE_PARTITION) ? Input.ONE_PARTITION : Input.FULL;
   }
 
   Scenario scenario(Route route) {
@@ -61,21 +68,40 @@ final class Lives {
         scenario,
         given -> {
           Run run = Machine.run(program, given);
-          work += run.work() + (long) run.snapshots().size() * run.events().size() / 4;
+          work += run.work();
           return run;
         });
+  }
+
+  /** Once a container is past the subject, routes that differ in its content restart alike. */
+  Run restart(Scenario crashed, Durable left) {
+    Val.Rec subject = input.subject();
+    Route rest = crashed.route().without(Choice.Kind.CONTENT);
+    return run(
+        program.container().isPresent()
+                && left.committed().get(subject.partition()) > subject.offset()
+                && !rest.choices().equals(crashed.route().choices())
+            ? crashed.with(scenario(rest).route()).after(left.without(subject.index()))
+            : crashed.after(left));
+  }
+
+  List<Outcomes.Harm> harms(Scenario scenario) {
+    return harms.computeIfAbsent(scenario, given -> new Outcomes(this, given, run(given)).find());
+  }
+
+  /** Returns the scenario of one record without faults. */
+  Scenario alone(Route route) {
+    return new Scenario(Input.SINGLE, route, List.of(), Durable.EMPTY, false, manualCommit);
   }
 
   Expectation expect(Route route) {
     return expectations.computeIfAbsent(
         route.without(Choice.Kind.LOAD),
-        content ->
-            Expectation.of(
-                content,
-                load ->
-                    run(
-                        new Scenario(
-                            Input.SINGLE, load, List.of(), Durable.EMPTY, false, manualCommit))));
+        content -> Expectation.of(content, load -> run(alone(load))));
+  }
+
+  boolean isCheap() {
+    return work <= CHEAP;
   }
 
   boolean isSpent() {

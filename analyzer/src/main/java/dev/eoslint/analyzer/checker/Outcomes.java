@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.checker;
 import dev.eoslint.analyzer.checker.Diagnosis.Blame;
 import dev.eoslint.analyzer.checker.Violation.Cause;
 import dev.eoslint.analyzer.checker.machine.Choice;
+import dev.eoslint.analyzer.checker.machine.Durable;
 import dev.eoslint.analyzer.checker.machine.Event;
 import dev.eoslint.analyzer.checker.machine.Event.Detail;
 import dev.eoslint.analyzer.checker.machine.Event.Kind;
@@ -10,11 +11,11 @@ import dev.eoslint.analyzer.checker.machine.Fault;
 import dev.eoslint.analyzer.checker.machine.Run;
 import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Step;
-import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +27,25 @@ import java.util.stream.Collectors;
 /**
  * Crashes a run in each of its states, restarts it, and compares the outcome with what must happen.
  */
-record Outcomes(Lives lives, Scenario scenario, Run run) {
+final class Outcomes {
+  private final Lives lives;
+  private final Scenario scenario;
+  private final Run run;
+  private final Map<List<Object>, Harm> found = new LinkedHashMap<>();
+
+  /** Outside a Kafka transaction, each further repetition of these has the same cause. */
+  private final Set<Step> redelivered = new HashSet<>();
+
+  Outcomes(Lives lives, Scenario scenario, Run run) {
+    this.lives = lives;
+    this.scenario = scenario;
+    this.run = run;
+  }
+
   /** A lost or repeated step, with the history that shows it. */
   record Harm(Blame blame, Step step, int record, History history) {
     Counterexample tell() {
-      Set<Site> found =
+      Set<Site> writes =
           history.events().stream()
               .filter(event -> event.kind() == Kind.FOUND)
               .map(Event::other)
@@ -39,7 +54,7 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
       Set<Step> marks =
           history.events().stream()
               .map(Event::step)
-              .filter(each -> each != null && found.contains(each.site()))
+              .filter(each -> each != null && writes.contains(each.site()))
               .collect(Collectors.toSet());
       return new Narrative(history, step, record, marks).tell(blame.cause().loses());
     }
@@ -47,9 +62,24 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
 
   /** Returns the harms, those that need no crash first. */
   List<Harm> find() {
-    Map<List<Object>, Harm> found = new LinkedHashMap<>();
-    List<Run.Snapshot> states = new ArrayList<>(run.snapshots());
-    Collections.rotate(states, 1);
+    List<Expectation> expected =
+        scenario.input().records().stream()
+            .map(
+                each ->
+                    lives.expect(
+                        each.equals(scenario.input().subject())
+                            ? scenario.route()
+                            : scenario.route().without(Choice.Kind.CONTENT)))
+            .toList();
+    crashes().forEach(state -> afterCrash(state, expected));
+    return List.copyOf(found.values());
+  }
+
+  /**
+   * Among the states from which a restart does the same, the first has the most left to lose and
+   * the last the most to repeat. A crash before the first fault is one of the run without it.
+   */
+  private List<Run.Snapshot> crashes() {
     int firstFault =
         new History(run.events())
             .first(
@@ -58,43 +88,51 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
                 History.is(Kind.FAILED)
                     .or(History.is(Kind.STOPPED))
                     .or(History.is(Kind.REBALANCED)));
-    for (Run.Snapshot state : states) {
-      // A crash before the first fault is one of the run without it.
-      if (state.events() > firstFault) {
-        afterCrash(state)
-            .forEach(
-                harm ->
-                    found.putIfAbsent(
-                        List.of(harm.blame().cause(), harm.blame().site(), harm.step()), harm));
+    List<Run.Snapshot> all =
+        run.snapshots().stream().filter(state -> state.events() > firstFault).toList();
+    List<Run.Snapshot> states = new ArrayList<>();
+    for (int index = 0; index < all.size(); index++) {
+      Durable state = all.get(index).state();
+      if (index == 0
+          || index == all.size() - 1
+          || !state.equals(all.get(index - 1).state())
+          || !state.equals(all.get(index + 1).state())) {
+        states.add(all.get(index));
       }
     }
-    return List.copyOf(found.values());
+    Collections.rotate(states, 1);
+    return states;
   }
 
-  private List<Harm> afterCrash(Run.Snapshot state) {
-    Run restart = lives.run(scenario.after(state.state()));
+  private void afterCrash(Run.Snapshot state, List<Expectation> expectations) {
+    Run restart = lives.restart(scenario, state.state());
     List<Event> before = run.events().subList(0, state.events());
-    List<Event> events = new ArrayList<>(before);
+    List<Event> events = new ArrayList<>(before.size() + 1 + restart.events().size());
+    events.addAll(before);
     if (!before.isEmpty()) {
       events.add(
           new Event(
               Kind.CRASHED, before.get(before.size() - 1).site(), 0, null, Detail.NONE, null));
     }
     events.addAll(restart.events());
-    List<Harm> harms = new ArrayList<>();
-    for (Val.Rec each : scenario.input().records()) {
-      Expectation expected =
-          lives.expect(
-              each.equals(scenario.input().subject())
-                  ? scenario.route()
-                  : scenario.route().without(Choice.Kind.CONTENT));
-      int record = 1 << each.index();
-      partialOutput(record, new History(events)).ifPresent(harms::add);
+    History history = new History(events);
+    for (int index = 0; index < expectations.size(); index++) {
+      Expectation expected = expectations.get(index);
+      int record = 1 << index;
+      partialOutput(record, history).ifPresent(this::add);
       if (!isMalformed(record) && !expected.rejects()) {
-        compare(expected, record, (restart.passed() & record) != 0, new History(events), harms);
+        compare(expected, record, (restart.passed() & record) != 0, history);
       }
     }
-    return harms;
+  }
+
+  private void add(Harm harm) {
+    found.putIfAbsent(List.of(harm.blame().cause(), harm.blame().site(), harm.step()), harm);
+    if (harm.blame().cause() == Cause.REDELIVERED
+        && !(harm.step().action() instanceof Step.Send send
+            && send.binding() != Step.Binding.NONE)) {
+      redelivered.add(harm.step());
+    }
   }
 
   private boolean isMalformed(int record) {
@@ -127,14 +165,12 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
                 history));
   }
 
-  private void compare(
-      Expectation expected, int record, boolean passed, History history, List<Harm> harms) {
+  private void compare(Expectation expected, int record, boolean passed, History history) {
     Map<Step, Integer> counts = History.counts(history.events(), record);
     counts.forEach(
         (step, count) -> {
-          if (expected.counts().containsKey(step)
-              && count > expected.counts().getOrDefault(step, 0)) {
-            harms.add(
+          if (count > expected.counts().getOrDefault(step, count) && !redelivered.contains(step)) {
+            add(
                 new Harm(
                     new Diagnosis(history, step, record).ofRepetition(), step, record, history));
           }
@@ -144,12 +180,12 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
           && !counts.containsKey(step)
           && !isKept(step, record, expected, history)
           && !isFailureRecorded(record, history)) {
-        harms.add(new Harm(blameForLoss(step, record, history), step, record, history));
+        add(new Harm(blameForLoss(step, record, history), step, record, history));
       }
     }
     for (Event event : history.events()) {
       if (event.step() != null && event.kind() == Kind.KEY_SHARED && event.concerns(record)) {
-        harms.add(
+        add(
             new Harm(
                 new Blame(Cause.SHARED_KEY, event.site(), event.site()),
                 event.step(),
@@ -157,9 +193,9 @@ record Outcomes(Lives lives, Scenario scenario, Run run) {
                 new History(history.events().subList(0, history.events().indexOf(event) + 1))));
       }
     }
-    inverted(expected, record, counts, history).ifPresent(harms::add);
+    inverted(expected, record, counts, history).ifPresent(this::add);
     if (passed) {
-      queued(record, history).ifPresent(harms::add);
+      queued(record, history).ifPresent(this::add);
     }
   }
 

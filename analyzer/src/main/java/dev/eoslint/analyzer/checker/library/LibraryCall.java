@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.checker.library;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Val;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +18,7 @@ public record LibraryCall(Op.Call op, @Nullable Val receiver, List<Val> argument
 
   /** Returns the simple name of the type; empty if it is not known. */
   public String type() {
-    return op.type().substring(op.type().lastIndexOf('.') + 1);
+    return op.simpleType();
   }
 
   /** Returns an argument; {@link Val#NULL} if there is none. */
@@ -29,10 +28,7 @@ public record LibraryCall(Op.Call op, @Nullable Val receiver, List<Val> argument
 
   /** Returns a result of which only is known that all operands flow into it. */
   public Data derived() {
-    List<Val> operands = new ArrayList<>(arguments);
-    if (receiver != null) {
-      operands.add(receiver);
-    }
-    return Data.of(op.method(), operands);
+    Data ofArguments = Data.of(op.method(), arguments);
+    return receiver == null ? ofArguments : ofArguments.and(receiver);
   }
 }

@@ -36,8 +36,7 @@ final class Scalars {
           receiver == null && isBox(call.type()) && passes(call, left) ? left : null;
       case "longValue", "intValue", "booleanValue", "toMillis" ->
           left instanceof Num || left instanceof Literal ? left : null;
-      case "currentTimeMillis", "nanoTime", "now" ->
-          Data.named(call.op().site().toString()).with(Data.LOAD);
+      case "currentTimeMillis", "nanoTime", "now" -> Data.at(call.op().site()).with(Data.LOAD);
       case "ofMillis" -> duration(call, 1);
       case "ofSeconds" -> duration(call, 1_000);
       case "ofMinutes" -> duration(call, 60_000);

@@ -67,6 +67,9 @@ final class Decisions {
     Choice given = scenario.route().choices().get(data.symbol());
     boolean taken = given == null ? usualOutcome : given.taken();
     machine.run.choices.putIfAbsent(data.symbol(), new Choice(data.symbol(), kind, site, taken));
+    if (machine.strand.handlers > 0) {
+      machine.run.askedInHandlers.add(data.symbol());
+    }
     return taken;
   }
 

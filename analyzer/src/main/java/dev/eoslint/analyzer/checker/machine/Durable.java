@@ -28,6 +28,13 @@ public record Durable(List<Integer> committed, List<Integer> stored, Map<Key, Ro
    */
   public record Row(Step.Change change, long fields, Map<String, Val> columns, Site write) {}
 
+  /** Returns this state without the rows of one record. */
+  public Durable without(int record) {
+    Map<Key, Row> left = new HashMap<>(rows);
+    left.keySet().removeIf(key -> key.record() == record);
+    return new Durable(committed, stored, left);
+  }
+
   Durable committing(int partition, int offset) {
     return new Durable(with(committed, partition, offset), stored, rows);
   }

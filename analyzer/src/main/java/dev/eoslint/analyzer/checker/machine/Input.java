@@ -24,6 +24,10 @@ public record Input(List<Rec> records, int firstPoll, Rec subject) {
           3,
           new Rec(1, 0, 1));
 
+  /** For code that gets one record at a time, and so cannot mix up the partitions of a poll. */
+  public static final Input ONE_BY_ONE =
+      new Input(List.of(new Rec(0, 0, 0), new Rec(1, 0, 1), new Rec(2, 1, 0)), 2, new Rec(0, 0, 0));
+
   /** For a consumer that assigns itself a partition. */
   public static final Input ONE_PARTITION =
       new Input(List.of(new Rec(0, 0, 0), new Rec(1, 0, 1), new Rec(2, 0, 2)), 2, new Rec(1, 0, 1));

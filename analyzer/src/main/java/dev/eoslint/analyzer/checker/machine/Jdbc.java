@@ -54,10 +54,17 @@ final class Jdbc {
     }
     Optional<Statement> statement = statementOf(call);
     statement.ifPresent(known -> onStatement(known, call));
-    if (statement.isEmpty() && call.type().matches(".*(Transaction|TransactionManager|Session)|")) {
+    if (statement.isEmpty() && mayManageTransactions(call.type())) {
       onManager(call);
     }
     return statement.map(known -> Data.named(call.method()));
+  }
+
+  private static boolean mayManageTransactions(String type) {
+    return type.isEmpty()
+        || type.endsWith("Transaction")
+        || type.endsWith("TransactionManager")
+        || type.endsWith("Session");
   }
 
   private Connection connect(LibraryCall call) {

@@ -87,7 +87,7 @@ final class Operators {
 
   private static Val compare(String operator, Val left, Val right, Site site) {
     if (isLimit(left, right) || isLimit(right, left)) {
-      return Data.named(site.toString()).with(Data.LOAD);
+      return Data.at(site).with(Data.LOAD);
     } else if (operator.equals("==") && (isSuccess(left, right) || isSuccess(right, left))) {
       return Val.TRUE;
     } else if (isNumber(left) && isNumber(right)) {
@@ -114,10 +114,7 @@ final class Operators {
       Data result = Data.of(operator, left, right);
       return (left instanceof Offset || right instanceof Offset)
           ? new Data(
-              result.records(),
-              result.fields(),
-              result.traits() | Data.OPAQUE,
-              site.toString().hashCode())
+              result.records(), result.fields(), result.traits() | Data.OPAQUE, site.hashCode())
           : result;
     } else if (operator.equals("==")
         && !(left instanceof Val.Rec && right instanceof Val.Literal && !right.equals(Val.NULL))) {

@@ -106,6 +106,13 @@ final class Routines {
     if (depth >= DEEPEST) {
       throw new Halt(Run.End.STUCK);
     }
+    if (machine.strand.startsUp) {
+      // Of the threads that start with the process, one instance of the poll loop is the pipeline.
+      if (!routine.polls() || machine.run.shows(Run.Trait.POLLS)) {
+        return Data.at(routine.site());
+      }
+      machine.strand.startsUp = false;
+    }
     Activation at =
         new Activation(
             new HashMap<>(captured), self, routine.isActive() || routine.name().isEmpty());

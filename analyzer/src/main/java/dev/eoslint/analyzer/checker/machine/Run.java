@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class Run {
   final List<Event> events = new ArrayList<>();
   final List<Snapshot> snapshots = new ArrayList<>();
   final Map<Long, Choice> choices = new LinkedHashMap<>();
+  final Set<Long> askedInHandlers = new HashSet<>();
   final Set<Fault> possible = new LinkedHashSet<>();
   final Set<Fault> struck = new LinkedHashSet<>();
   final Set<Step> reached = new LinkedHashSet<>();
@@ -79,6 +81,15 @@ public final class Run {
 
   public Collection<Choice> choices() {
     return choices.values();
+  }
+
+  /** Returns whether it has had to choose the outcome of the condition {@code symbol}. */
+  public boolean asks(long symbol) {
+    return choices.containsKey(symbol);
+  }
+
+  public boolean asksInHandler(long symbol) {
+    return askedInHandlers.contains(symbol);
   }
 
   /** Returns the faults that could have struck. */

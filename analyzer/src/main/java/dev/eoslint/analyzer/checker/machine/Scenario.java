@@ -26,6 +26,10 @@ public record Scenario(
         manualCommit);
   }
 
+  public Scenario withOnly(Fault fault) {
+    return new Scenario(input, route, List.of(fault), start, restart, manualCommit);
+  }
+
   public Scenario with(Route other) {
     return new Scenario(input, other, faults, start, restart, manualCommit);
   }

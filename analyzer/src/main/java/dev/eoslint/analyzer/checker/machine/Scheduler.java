@@ -34,16 +34,20 @@ final class Scheduler {
     Promise promise = new Promise();
     int records = machine.strand.records;
     int handlers = machine.strand.handlers;
+    boolean startsUp = !machine.run.shows(Run.Trait.POLLS);
     machine.log(Event.Kind.SPAWNED, site, records);
     pending.add(
         new Pending(
             promise,
             ordered ? Kind.ORDERED_TASK : Kind.TASK,
-            () -> onOtherThread(records, handlers, site, () -> complete(promise, site, task))));
+            () ->
+                onOtherThread(
+                    records, handlers, site, () -> complete(promise, site, startsUp, task))));
     return promise;
   }
 
-  private void complete(Promise promise, Site site, Supplier<Val> task) {
+  private void complete(Promise promise, Site site, boolean startsUp, Supplier<Val> task) {
+    machine.strand.startsUp = startsUp;
     Val result;
     try {
       result = task.get();

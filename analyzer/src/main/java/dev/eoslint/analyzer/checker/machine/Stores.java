@@ -59,7 +59,12 @@ final class Stores {
                         ? machine.strand.innermost(Advice.Resource.DATABASE, access.database())
                         : Optional.empty());
     List<List<Val>> rows = operands(statement, call);
-    Data all = Data.of(step.site().toString(), rows.stream().flatMap(List::stream).toList());
+    Data all = Data.at(step.site());
+    for (List<Val> row : rows) {
+      for (Val operand : row) {
+        all = all.and(operand);
+      }
+    }
     int records =
         rows.size() > 1 || call.method().endsWith("Batch") ? all.records() : machine.recordsOf(all);
     machine.run.operands.put(List.of(step, records), all.symbol());
@@ -131,7 +136,7 @@ final class Stores {
             key.records(),
             key.fields() & ~Data.WHOLE,
             Data.ANSWER | (check.scalar() || check.claims() ? Data.SCALAR : 0),
-            step.site().toString().hashCode());
+            step.site().hashCode());
     Optional<Val.Partition> partition =
         rows.stream().findFirst().flatMap(row -> among(row, Val.Partition.class));
     if (key.records() == 0 && partition.isPresent()) {
@@ -264,7 +269,7 @@ final class Stores {
 
   /** An offset is the same in each partition, and the id of a record for each of its elements. */
   private boolean isShared(Data key, Data operands) {
-    return (key.fields() == Data.OFFSET && machine.scenario.input().equals(Input.FULL))
+    return (key.fields() == Data.OFFSET && machine.scenario.input().end(1) > 0)
         || (key.records() != 0 && (operands.fields() & ~key.fields() & Data.ELEMENT) != 0);
   }
 

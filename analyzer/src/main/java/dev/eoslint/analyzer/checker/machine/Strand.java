@@ -18,6 +18,9 @@ final class Strand {
   /** How many handlers, and finally blocks of a failure, it is in. */
   int handlers;
 
+  /** Whether start-up code has spawned it, and no routine has run on it yet. */
+  boolean startsUp;
+
   /** The open transactions of frameworks, innermost last. */
   List<Transaction> transactions = new ArrayList<>();
 

@@ -123,6 +123,30 @@ public sealed interface Op {
       @Nullable Step step,
       List<Routine> callbacks,
       boolean detaches,
-      List<Advice> advice)
-      implements Op {}
+      List<Advice> advice,
+      String simpleType)
+      implements Op {
+    public Call(
+        Site site,
+        String type,
+        String method,
+        @Nullable Op receiver,
+        List<Op> arguments,
+        @Nullable Step step,
+        List<Routine> callbacks,
+        boolean detaches,
+        List<Advice> advice) {
+      this(
+          site,
+          type,
+          method,
+          receiver,
+          arguments,
+          step,
+          callbacks,
+          detaches,
+          advice,
+          type.substring(type.lastIndexOf('.') + 1));
+    }
+  }
 }

@@ -13,6 +13,7 @@ public final class Routine {
   private Op body = Op.NOTHING;
   private List<Advice> advice = List.of();
   private boolean active = true;
+  private boolean polls;
 
   /**
    * Creates a routine whose body follows, so that the body can call it.
@@ -36,11 +37,13 @@ public final class Routine {
    *
    * @param around what proxies do around it, outermost first
    * @param isActive see {@link #isActive}
+   * @param leadsToPoll whether it, or what it calls, holds the poll of the pipeline
    */
-  public void define(Op code, List<Advice> around, boolean isActive) {
+  public void define(Op code, List<Advice> around, boolean isActive, boolean leadsToPoll) {
     body = code;
     advice = List.copyOf(around);
     active = isActive;
+    polls = leadsToPoll;
   }
 
   public Site site() {
@@ -65,6 +68,10 @@ public final class Routine {
 
   public Op body() {
     return body;
+  }
+
+  public boolean polls() {
+    return polls;
   }
 
   public List<Advice> advice() {

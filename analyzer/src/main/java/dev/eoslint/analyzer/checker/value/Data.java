@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.checker.value;
 
+import dev.eoslint.analyzer.model.Site;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Objects;
 
 /**
@@ -73,6 +73,16 @@ public record Data(int records, long fields, int traits, long symbol) implements
     return result;
   }
 
+  /** Returns a value that is computed at {@code site} and depends on nothing in the program. */
+  public static Data at(Site site) {
+    return new Data(0, 0, 0, site.hashCode());
+  }
+
+  /** Returns the result of this computation with one more operand. */
+  public Data and(Val operand) {
+    return and(operand, DEEPEST);
+  }
+
   private Data and(Val operand, int depth) {
     if (operand instanceof Data other) {
       return merged(
@@ -119,14 +129,23 @@ public record Data(int records, long fields, int traits, long symbol) implements
    * Returns the property {@code name} of a value; {@code getId}, {@code id()} and {@code id} agree.
    */
   public static Data select(Val owner, String name) {
-    String property = name.replaceFirst("^(get|is)(?=[A-Z])", "").toLowerCase(Locale.ROOT);
-    Data all = of(property, owner);
+    int property = hashOfProperty(name);
+    Data all = new Data(0, 0, 0, property).and(owner);
     return (all.fields & WHOLE) == 0
         ? all
         : all.withFields(
             (all.fields & ELEMENT)
-                | 1L
-                    << (FIRST_NAMED + Math.floorMod(property.hashCode(), Long.SIZE - FIRST_NAMED)));
+                | 1L << (FIRST_NAMED + Math.floorMod(property, Long.SIZE - FIRST_NAMED)));
+  }
+
+  private static int hashOfProperty(String name) {
+    int prefix = name.startsWith("get") ? 3 : name.startsWith("is") ? 2 : 0;
+    boolean accessor = prefix < name.length() && Character.isUpperCase(name.charAt(prefix));
+    int hash = 0;
+    for (int index = accessor ? prefix : 0; index < name.length(); index++) {
+      hash = 31 * hash + Character.toLowerCase(name.charAt(index));
+    }
+    return hash;
   }
 
   public boolean is(int trait) {

@@ -125,4 +125,12 @@ final class FlowMarks implements Marks {
   public Optional<Site> pollLoop() {
     return code.loop().flatMap(PollLoop::site);
   }
+
+  /** A listener that polls for a reply needs what its loop finds. */
+  @Override
+  public boolean isOtherPipeline(Site loop) {
+    return journal.isPollLoop(loop)
+        && journal.listener().isEmpty()
+        && !code.has(event -> event.frame().loops().contains(loop));
+  }
 }

@@ -23,6 +23,7 @@ final class Journal {
   private final List<Event> events = new ArrayList<>();
   private final Set<Visit> visited = new HashSet<>();
   private final Set<Site> dropped = new HashSet<>();
+  private final Set<Site> pollLoops = new HashSet<>();
   private final Set<Site> returnedSends = new HashSet<>();
   private final Set<Integer> returnedSources = new HashSet<>();
 
@@ -72,6 +73,14 @@ final class Journal {
 
   void belongsTo(Optional<FlowFact> running) {
     listener = running;
+  }
+
+  void pollsIn(Site loop) {
+    pollLoops.add(loop);
+  }
+
+  boolean isPollLoop(Site loop) {
+    return pollLoops.contains(loop);
   }
 
   void drops(Site call) {

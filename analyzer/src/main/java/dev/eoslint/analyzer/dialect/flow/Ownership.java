@@ -146,6 +146,7 @@ final class Ownership {
       if (loop.site().isPresent()
           ? !onlyJoins(loop, journal)
           : processesAlone(loop, found, journal)) {
+        loop.site().ifPresent(journal::pollsIn);
         loop.origin()
             .map(origin -> add(loop.poll().site(), origin, loop.consumer()))
             .ifPresent(flow -> flows.add(new FlowCode(flow, journal, Optional.of(loop))));

@@ -37,4 +37,7 @@ public interface Marks {
 
   /** Returns the loop statement that polls. */
   Optional<Site> pollLoop();
+
+  /** Returns whether a loop statement is another pipeline, which has a program of its own. */
+  boolean isOtherPipeline(Site loop);
 }

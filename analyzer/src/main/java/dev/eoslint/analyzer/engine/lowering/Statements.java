@@ -101,6 +101,9 @@ final class Statements {
   }
 
   private Op loop(Statement.Loop loop, String continues, Scope around) {
+    if (session.marks.isOtherPipeline(loop.site())) {
+      return Op.NOTHING;
+    }
     String breaks = Session.nameAt("break", loop.site());
     Scope scope = around.with(new Scope.Jumps(breaks, continues, around.jumps().yields()));
     if (loop.element().isPresent() && loop.iterable().isPresent()) {

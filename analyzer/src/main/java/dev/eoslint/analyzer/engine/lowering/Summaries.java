@@ -68,7 +68,7 @@ final class Summaries {
     Parts.recoveries(advice).forEach(recovery -> summary.addCalled(of(recovery)));
     summary.active |= advice.stream().anyMatch(Advice.Async.class::isInstance);
     finished.put(routine, summary);
-    routine.define(body, advice, summary.active);
+    routine.define(body, advice, summary.active, summary.polls);
   }
 
   private void add(Op op, Summary summary) {

@@ -1,0 +1,225 @@
+package dev.eoslint.analyzer.checker;
+
+import dev.eoslint.analyzer.checker.Diagnosis.Blame;
+import dev.eoslint.analyzer.checker.Outcomes.Harm;
+import dev.eoslint.analyzer.checker.Violation.Cause;
+import dev.eoslint.analyzer.checker.machine.Choice;
+import dev.eoslint.analyzer.checker.machine.Durable;
+import dev.eoslint.analyzer.checker.machine.Event;
+import dev.eoslint.analyzer.checker.machine.Fault;
+import dev.eoslint.analyzer.checker.machine.Route;
+import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.Scenario;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Site;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Collects the shortest violation of each cause from the runs that the search tries. */
+final class Judge {
+  /** What is lost when retries are over anyway, which no number of attempts excuses. */
+  private static final Set<Cause> FINAL_CAUSES =
+      Set.of(Cause.NOT_RECOVERED, Cause.DROPPED, Cause.HANDLED_IN_TRANSACTION);
+
+  private final Lives lives;
+  private final Map<List<Object>, Violation> violations = new LinkedHashMap<>();
+  private final Map<Site, Run.Doubt> doubts = new TreeMap<>();
+  private final Map<Site, Result.Retries> retries = new TreeMap<>();
+  private final Set<Step> reached = new LinkedHashSet<>();
+  private final Map<Step, Site> guards = new LinkedHashMap<>();
+  private final Map<Route, Map<Step, Site>> guardsByRoute = new HashMap<>();
+  private final Set<Site> skipsMalformed = new TreeSet<>();
+  private boolean commits;
+  private boolean complete = true;
+
+  Judge(Lives lives) {
+    this.lives = lives;
+  }
+
+  Result result() {
+    return new Result(
+        List.copyOf(violations.values()),
+        doubts,
+        reached,
+        guards,
+        commits,
+        complete,
+        retries,
+        skipsMalformed);
+  }
+
+  boolean withinBudget() {
+    complete &= !lives.isSpent();
+    return !lives.isSpent();
+  }
+
+  /** Notes what the run of a route shows without any fault. */
+  void faultless(Scenario scenario, Run run) {
+    complete &= run.shows(Run.Trait.POLLS);
+    commits |= run.passed() != 0;
+    for (Event event : run.events()) {
+      Step step = event.step();
+      if (event.kind() == Event.Kind.DONE
+          && event.records() != 0
+          && step != null
+          && step.action() instanceof Step.Access
+          && !guards.containsKey(step)) {
+        guardOf(step, scenario).ifPresent(check -> guards.put(step, check));
+      }
+    }
+  }
+
+  void judge(Scenario scenario, Run run) {
+    reached.addAll(run.reached());
+    run.doubts().forEach(doubts::putIfAbsent);
+    if (scenario.faults().stream().anyMatch(fault -> fault.kind() == Fault.Kind.MALFORMED)) {
+      run.events().stream()
+          .filter(History.is(Event.Kind.HANDLED).and(History.with(Event.Detail.NONE)))
+          .map(Event::site)
+          .forEach(skipsMalformed::add);
+    }
+    complete &= run.end() != Run.End.OUT_OF_BUDGET;
+    for (Harm harm : lives.harms(scenario)) {
+      Blame blame = refined(harm, scenario, run);
+      List<Object> key = List.of(blame.cause(), blame.site(), harm.step());
+      Violation known = violations.get(key);
+      if (known == null || mayBeSettled(known, run)) {
+        Optional<Site> doubt = doubt(harm, scenario, run);
+        if (known == null || doubt.isEmpty()) {
+          violations.put(
+              key,
+              new Violation(
+                  blame.cause(), harm.step(), blame.site(), blame.other(), doubt, harm.tell()));
+        }
+      }
+    }
+  }
+
+  /** A run that meets the same condition again rarely shows that the harm does not rest on it. */
+  private boolean mayBeSettled(Violation known, Run run) {
+    return known.doubt().isPresent()
+        && (lives.isCheap()
+            || run.choices().stream()
+                .noneMatch(choice -> choice.site().equals(known.doubt().get())));
+  }
+
+  private Blame refined(Harm harm, Scenario scenario, Run run) {
+    Blame blame = harm.blame();
+    if (blame.cause().loses()
+        && !FINAL_CAUSES.contains(blame.cause())
+        && scenario.faults().size() == 1
+        && scenario.faults().get(0).kind() == Fault.Kind.OUTAGE
+        && attemptsIn(run) > 1) {
+      retries.putIfAbsent(blame.site(), new Result.Retries(attemptsIn(run), run.sleptMillis()));
+      return new Blame(Cause.RETRIES_EXHAUSTED, blame.site(), blame.other());
+    } else if (blame.cause() == Cause.REDELIVERED && guardOf(harm.step(), scenario).isPresent()) {
+      return new Blame(Cause.MARKED_LATE, blame.site(), blame.other());
+    }
+    return blame;
+  }
+
+  /** Returns how often the first call that fails is tried before the next delivery. */
+  private static int attemptsIn(Run run) {
+    History history = new History(run.events());
+    int failed = Math.max(0, history.first(0, run.events().size(), History.is(Event.Kind.FAILED)));
+    return (int)
+        run
+            .events()
+            .subList(failed, history.next(failed, History.is(Event.Kind.DELIVERED)))
+            .stream()
+            .filter(History.is(Event.Kind.FAILED))
+            .count();
+  }
+
+  /**
+   * Returns what keeps a harm from being certain: an unknown operand, or a condition that avoids
+   * it.
+   */
+  private Optional<Site> doubt(Harm harm, Scenario scenario, Run run) {
+    Optional<Site> unknown =
+        Stream.concat(
+                run.doubts().keySet().stream(),
+                harm.history().events().stream()
+                    .filter(
+                        event ->
+                            harm.blame().cause().loses()
+                                && event.detail() == Event.Detail.GUESSED
+                                && event.concerns(harm.record()))
+                    .map(Event::site))
+            .findFirst();
+    return unknown.or(
+        () ->
+            run.choices().stream()
+                .filter(
+                    choice ->
+                        isUncertain(choice, harm, scenario)
+                            && withinBudget()
+                            && avoids(harm, scenario.with(scenario.route().against(choice))))
+                .map(Choice::site)
+                .findFirst());
+  }
+
+  /** Returns the lookup or seek that keeps a finished record from repeating {@code step}. */
+  private Optional<Site> guardOf(Step step, Scenario scenario) {
+    return Optional.ofNullable(
+        guardsByRoute.computeIfAbsent(scenario.route(), this::guardsOn).get(step));
+  }
+
+  private Map<Step, Site> guardsOn(Route route) {
+    Scenario alone = lives.alone(route);
+    Run first = lives.run(alone);
+    Durable end = first.snapshots().get(first.snapshots().size() - 1).state();
+    List<Event> again =
+        lives
+            .run(alone.after(new Durable(Durable.EMPTY.committed(), end.stored(), end.rows())))
+            .events();
+    Set<Step> repeated = History.counts(again, 1).keySet();
+    Map<Step, Site> found = new HashMap<>();
+    again.stream()
+        .filter(History.is(Event.Kind.FOUND).or(History.is(Event.Kind.SOUGHT)))
+        .findFirst()
+        .ifPresent(
+            check ->
+                History.counts(first.events(), 1).keySet().stream()
+                    .filter(step -> !repeated.contains(step))
+                    .forEach(step -> found.put(step, check.site())));
+    return found;
+  }
+
+  /**
+   * A condition that only a redelivery meets may just ask of a stored row what was asked of its
+   * record.
+   */
+  private boolean isUncertain(Choice choice, Harm harm, Scenario scenario) {
+    return choice.kind() == Choice.Kind.OPAQUE
+        || (choice.kind() == Choice.Kind.CONTENT
+            && harm.blame().cause() == Cause.MARKED_EARLY
+            && !lives.run(lives.scenario(scenario.route())).asks(choice.symbol()));
+  }
+
+  private boolean avoids(Harm harm, Scenario other) {
+    Run run = lives.run(other);
+    // Code that aborts expects failures that are not fatal, whichever those are.
+    boolean fatal = harm.blame().cause() == Cause.NOT_REWOUND && run.end() == Run.End.THREW;
+    return !fatal
+        && lives.expect(other.route()).counts().containsKey(harm.step())
+        && other.faults().stream()
+            .allMatch(
+                fault ->
+                    run.struck().contains(fault)
+                        || (fault.step() != null && fault.step().action() instanceof Step.Client))
+        && lives.harms(other).stream()
+            .noneMatch(
+                same ->
+                    same.step().equals(harm.step())
+                        && same.blame().cause() == harm.blame().cause());
+  }
+}
