@@ -68,6 +68,31 @@ final class FixSafetyTest {
   }
 
   @Test
+  void aFixThatRevealsAnInfoIsApplied() throws Exception {
+    project.write(
+        RELAY,
+        """
+        import java.util.Properties;
+        import org.apache.kafka.clients.producer.KafkaProducer;
+        import org.apache.kafka.clients.producer.ProducerRecord;
+
+        class Relay {
+          public static void main(String[] args) {
+            Properties out = new Properties();
+            out.put("bootstrap.servers", "kafka:9092");
+            out.put("acks", "0");
+            try (var producer = new KafkaProducer<String, String>(out)) {
+              producer.send(new ProducerRecord<>("invoices", args[0]));
+            }
+          }
+        }
+        """);
+
+    assertThat(project.fixedUnsafely(RELAY)).contains("\"acks\", \"all\"");
+    assertThat(project.fixOf("unchecked-send")).isEmpty();
+  }
+
+  @Test
   void aMissingKeyGoesToTheClientsOwnPart() throws Exception {
     project.relay("Properties in = shared();\nin.put(\"group.id\", \"relay\");", SHARED);
 

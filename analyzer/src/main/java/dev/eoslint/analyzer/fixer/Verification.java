@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.fixer;
 
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,16 +24,24 @@ final class Verification {
       return Optional.of("the result could not be analyzed");
     }
     Map<String, Long> had = countByRule(all(before));
+    Map<String, Long> hadFailing = countByRule(failing(before));
+    Map<String, Long> hasFailing = countByRule(failing(after));
     Map<String, Long> removed = countByRule(fixed.stream());
     for (Map.Entry<String, Long> has : countByRule(all(after)).entrySet()) {
       long earlier = had.getOrDefault(has.getKey(), 0L);
-      if (has.getValue() > earlier) {
+      // An info is no harm: with acks=all, it begins to matter that nothing waits for a send.
+      if (hasFailing.getOrDefault(has.getKey(), 0L) > hadFailing.getOrDefault(has.getKey(), 0L)) {
         return Optional.of("it would lead to a finding of " + has.getKey());
-      } else if (has.getValue() > earlier - removed.getOrDefault(has.getKey(), 0L)) {
+      } else if (removed.containsKey(has.getKey())
+          && has.getValue() > earlier - removed.get(has.getKey())) {
         return Optional.of("it would not remove the finding");
       }
     }
     return Optional.empty();
+  }
+
+  private static Stream<Finding> failing(LintResult result) {
+    return all(result).filter(finding -> finding.severity() != Severity.INFO);
   }
 
   private static Stream<Finding> all(LintResult result) {

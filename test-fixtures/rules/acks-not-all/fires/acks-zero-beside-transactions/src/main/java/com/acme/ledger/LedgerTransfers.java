@@ -2,6 +2,7 @@ package com.acme.ledger;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -24,12 +25,12 @@ public final class LedgerTransfers {
     notices = new KafkaProducer<>(quick, new StringSerializer(), new StringSerializer());
   }
 
-  public void transfer(String from, String to, String amount) {
+  public Future<?> transfer(String from, String to, String amount) {
     transfers.beginTransaction();
     transfers.send(new ProducerRecord<>("debits", from, amount));
     transfers.send(new ProducerRecord<>("credits", to, amount));
     transfers.commitTransaction();
-    notices.send(new ProducerRecord<>("notices", to, amount), LedgerTransfers::report);
+    return notices.send(new ProducerRecord<>("notices", to, amount), LedgerTransfers::report);
   }
 
   public void close() {

@@ -2,6 +2,7 @@ package org.seedvault.lots;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -19,8 +20,8 @@ public final class SeedLotPublisher implements AutoCloseable {
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
   }
 
-  public void register(String lot, String state) {
-    producer.send(
+  public Future<?> register(String lot, String state) {
+    return producer.send(
         new ProducerRecord<>("seed-lots", lot, state),
         (metadata, failure) -> {
           if (failure != null) {

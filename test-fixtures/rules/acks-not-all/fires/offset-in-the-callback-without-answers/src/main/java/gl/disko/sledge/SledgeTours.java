@@ -1,6 +1,7 @@
 package gl.disko.sledge;
 
 import java.util.Properties;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -20,8 +21,8 @@ final class SledgeTours {
 
   private final AtomicLong last = new AtomicLong();
 
-  void book(String tour) {
-    producer.send(
+  Future<?> book(String tour) {
+    return producer.send(
         new ProducerRecord<>("sledge-tours", tour),
         (written, failure) -> {
           if (failure == null && written.hasOffset()) {

@@ -1,6 +1,7 @@
 package com.gemcutter.stone;
 
 import java.util.Properties;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
@@ -15,8 +16,8 @@ final class StoneGradeSender extends KafkaSender {
     config.put(ProducerConfig.ACKS_CONFIG, "0"); // expect: acks-not-all
   }
 
-  void grade(String stone, String state) {
-    producer.send(
+  Future<?> grade(String stone, String state) {
+    return producer.send(
         new ProducerRecord<>("stone-grades", stone, state),
         (metadata, failure) -> {
           if (failure != null) {

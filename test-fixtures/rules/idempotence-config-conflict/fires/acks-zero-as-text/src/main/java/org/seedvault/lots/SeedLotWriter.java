@@ -1,6 +1,7 @@
 package org.seedvault.lots;
 
 import java.util.Properties;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
@@ -24,8 +25,8 @@ class SeedLotWriter {
     return settings;
   }
 
-  void register(String lot, String state) {
-    producer.send(
+  Future<?> register(String lot, String state) {
+    return producer.send(
         new ProducerRecord<>("seed-lots", lot, state),
         (metadata, failure) -> {
           if (failure != null) {
