@@ -57,6 +57,7 @@ public final class Checker {
 
   private void search() {
     Set<Route> covering = new HashSet<>(routes);
+    List<Scenario> explored = new ArrayList<>();
     for (int index = 0; index < routes.size() && judge.withinBudget(); index++) {
       Route route = routes.get(index);
       if (lives.isCheap() || covering.contains(route)) {
@@ -66,7 +67,17 @@ public final class Checker {
         judge.faultless(scenario, run);
         if (histories.add(run.events())) {
           explore(scenario, run);
+          explored.add(scenario);
         }
+      }
+    }
+    // Code that handles a whole poll can harm a record at one position in it and spare the others.
+    for (Scenario scenario : explored) {
+      if (lives.isCheap()
+          && scenario.input().firstPoll() > 2
+          && scenario.route().dependsOnContent()) {
+        Scenario alike = scenario.with(scenario.input().allAlike());
+        explore(alike, lives.run(alike));
       }
     }
   }
@@ -87,11 +98,11 @@ public final class Checker {
 
   private void explore(Scenario scenario, Run run) {
     judge.judge(scenario, run);
-    int subject = 1 << scenario.input().subject().index();
+
     List<Fault> faults = new ArrayList<>(run.possibleFaults());
     faults.sort(Comparator.comparing(Fault::kind));
     for (Fault fault : faults) {
-      boolean ofSubject = fault.records() == 0 || (fault.records() & subject) != 0;
+      boolean ofSubject = fault.records() == 0 || scenario.input().routes(fault.records());
       boolean isNew = ofSubject && injected.add(fault);
       if (isNew || (lives.isCheap() && (ofSubject || scenario.route().choices().isEmpty()))) {
         inject(scenario.with(fault), run);
@@ -146,6 +157,7 @@ public final class Checker {
 
   private boolean isRetriedByContainer(Fault fault, Run run) {
     return givesUp
+        && fault.step() != null
         && fault.kind().compareTo(Fault.Kind.THROWS) <= 0
         && (fault.records() & 1) != 0
         && run.shows(Run.Trait.LISTENER_THREW);

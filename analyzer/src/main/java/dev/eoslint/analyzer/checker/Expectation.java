@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.checker.machine.Route;
 import dev.eoslint.analyzer.checker.machine.Run;
 import dev.eoslint.analyzer.checker.program.Step;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +18,16 @@ import java.util.function.Function;
  *
  * @param counts how often each step happens
  * @param required the steps that happen whatever the load
+ * @param possible those that happen under some load
  * @param steady the way of conditions on load that gets the most done
  * @param rejects whether the code throws for such a record, which then never succeeds
  */
-record Expectation(Map<Step, Integer> counts, Set<Step> required, Route steady, boolean rejects) {
+record Expectation(
+    Map<Step, Integer> counts,
+    Set<Step> required,
+    Set<Step> possible,
+    Route steady,
+    boolean rejects) {
   private static final int MOST_LOADS = 8;
 
   static Expectation of(Route route, Function<Route, Run> runner) {
@@ -62,7 +69,9 @@ record Expectation(Map<Step, Integer> counts, Set<Step> required, Route steady, 
     }
     boolean rejects =
         best.shows(Run.Trait.LISTENER_THREW) || (best.end() == Run.End.THREW && best.passed() == 0);
-    return new Expectation(counts, required, routes.get(runs.indexOf(best)), rejects);
+    Set<Step> possible = new HashSet<>();
+    runs.forEach(run -> possible.addAll(run.reached()));
+    return new Expectation(counts, required, possible, routes.get(runs.indexOf(best)), rejects);
   }
 
   private static int merit(Run run) {

@@ -37,6 +37,7 @@ final class Judge {
   private final Map<Step, Site> guards = new LinkedHashMap<>();
   private final Map<Route, Map<Step, Site>> guardsByRoute = new HashMap<>();
   private final Set<Site> skipsMalformed = new TreeSet<>();
+  private final Map<String, Run.Insert> inserts = new TreeMap<>();
   private boolean commits;
   private boolean complete = true;
 
@@ -45,6 +46,9 @@ final class Judge {
   }
 
   Result result() {
+    inserts.values().stream()
+        .filter(insert -> !insert.ofNewRow())
+        .forEach(insert -> doubts.putIfAbsent(insert.site(), Run.Doubt.INSERTS_WHAT_IT_FOUND));
     return new Result(
         List.copyOf(violations.values()),
         doubts,
@@ -65,6 +69,7 @@ final class Judge {
   void faultless(Scenario scenario, Run run) {
     complete &= run.shows(Run.Trait.POLLS);
     commits |= run.passed() != 0;
+    run.inserts().forEach((store, insert) -> inserts.merge(store, insert, Run.Insert::or));
     for (Event event : run.events()) {
       Step step = event.step();
       if (event.kind() == Event.Kind.DONE
@@ -72,7 +77,8 @@ final class Judge {
           && step != null
           && step.action() instanceof Step.Access
           && !guards.containsKey(step)) {
-        guardOf(step, scenario).ifPresent(check -> guards.put(step, check));
+        guardOf(step, scenario.routeOf(event.records()))
+            .ifPresent(check -> guards.put(step, check));
       }
     }
   }
@@ -97,7 +103,12 @@ final class Judge {
           violations.put(
               key,
               new Violation(
-                  blame.cause(), harm.step(), blame.site(), blame.other(), doubt, harm.tell()));
+                  blame.cause(),
+                  harm.step(),
+                  blame.site(),
+                  blame.other(),
+                  doubt,
+                  harm.tell(lives.consumes())));
         }
       }
     }
@@ -120,7 +131,8 @@ final class Judge {
         && attemptsIn(run) > 1) {
       retries.putIfAbsent(blame.site(), new Result.Retries(attemptsIn(run), run.sleptMillis()));
       return new Blame(Cause.RETRIES_EXHAUSTED, blame.site(), blame.other());
-    } else if (blame.cause() == Cause.REDELIVERED && guardOf(harm.step(), scenario).isPresent()) {
+    } else if (blame.cause() == Cause.REDELIVERED
+        && guardOf(harm.step(), scenario.routeOf(harm.record())).isPresent()) {
       return new Blame(Cause.MARKED_LATE, blame.site(), blame.other());
     }
     return blame;
@@ -151,6 +163,7 @@ final class Judge {
                     .filter(
                         event ->
                             harm.blame().cause().loses()
+                                && !isRelayed(harm, scenario)
                                 && event.detail() == Event.Detail.GUESSED
                                 && event.concerns(harm.record()))
                     .map(Event::site))
@@ -167,10 +180,29 @@ final class Judge {
                 .findFirst());
   }
 
+  /**
+   * The last write of a relay takes its row out of the query, or else the relay would never end.
+   */
+  private boolean isRelayed(Harm harm, Scenario scenario) {
+    if (lives.consumes() || harm.blame().cause() != Cause.MARKED_EARLY) {
+      return false;
+    }
+    return lives.run(lives.alone(scenario.route())).events().stream()
+        .filter(History.is(Event.Kind.DONE))
+        .map(Event::step)
+        .filter(
+            step ->
+                step != null
+                    && step.action() instanceof Step.Access access
+                    && access.repetition() != Step.Repetition.READS)
+        .reduce((earlier, later) -> later)
+        .filter(last -> last.site().equals(harm.blame().other()))
+        .isPresent();
+  }
+
   /** Returns the lookup or seek that keeps a finished record from repeating {@code step}. */
-  private Optional<Site> guardOf(Step step, Scenario scenario) {
-    return Optional.ofNullable(
-        guardsByRoute.computeIfAbsent(scenario.route(), this::guardsOn).get(step));
+  private Optional<Site> guardOf(Step step, Route route) {
+    return Optional.ofNullable(guardsByRoute.computeIfAbsent(route, this::guardsOn).get(step));
   }
 
   private Map<Step, Site> guardsOn(Route route) {

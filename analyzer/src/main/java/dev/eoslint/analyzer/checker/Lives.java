@@ -32,25 +32,34 @@ final class Lives {
 
   Lives(Program program) {
     this.program = program;
-    boolean offsets =
-        program
-            .container()
-            .filter(
-                it ->
-                    it.commit() == Container.Commit.CALLER
-                        || it.commit() == Container.Commit.SCHEDULE)
-            .isEmpty();
+
     Run trial =
         Machine.run(
             program,
-            new Scenario(Input.SINGLE, Route.USUAL, List.of(), Durable.EMPTY, false, false));
+            new Scenario(
+                program.container().isEmpty() ? Input.FULL : Input.SINGLE,
+                Route.USUAL,
+                List.of(),
+                Durable.EMPTY,
+                false,
+                false));
     this.manualCommit = trial.shows(Run.Trait.COMMITS_WITHOUT_BEGIN);
     this.input =
-        !offsets
+        !consumes()
             ? Input.SINGLE
             : program.container().filter(it -> !it.batch()).isPresent()
                 ? Input.ONE_BY_ONE
                 : trial.shows(Run.Trait.ASSIGNS_ONE_PARTITION) ? Input.ONE_PARTITION : Input.FULL;
+  }
+
+  /** Returns whether the records have offsets, and do not come from a caller or a table. */
+  boolean consumes() {
+    return program
+        .container()
+        .filter(
+            it ->
+                it.commit() == Container.Commit.CALLER || it.commit() == Container.Commit.SCHEDULE)
+        .isEmpty();
   }
 
   Scenario scenario(Route route) {
@@ -76,12 +85,15 @@ final class Lives {
   /** Once a container is past the subject, routes that differ in its content restart alike. */
   Run restart(Scenario crashed, Durable left) {
     Val.Rec subject = input.subject();
-    Route rest = crashed.route().without(Choice.Kind.CONTENT);
+
     return run(
         program.container().isPresent()
                 && left.committed().get(subject.partition()) > subject.offset()
-                && !rest.choices().equals(crashed.route().choices())
-            ? crashed.with(scenario(rest).route()).after(left.without(subject.index()))
+                && !crashed.input().alike()
+                && crashed.route().dependsOnContent()
+            ? crashed
+                .with(scenario(crashed.route().without(Choice.Kind.CONTENT)).route())
+                .after(left.without(subject.index()))
             : crashed.after(left));
   }
 

@@ -10,8 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Tells what happens to one record in a history, in plain words. */
-record Narrative(History history, Step step, int record, Set<Step> marks) {
+/**
+ * Tells what happens to one record in a history, in plain words.
+ *
+ * @param consumes whether the record comes from a topic, and not from a caller
+ */
+record Narrative(History history, Step step, int record, Set<Step> marks, boolean consumes) {
   private static final int MOST_STEPS = 9;
 
   Counterexample tell(boolean lost) {
@@ -53,14 +57,14 @@ record Narrative(History history, Step step, int record, Set<Step> marks) {
   private Optional<Counterexample.Step> describe(Event event, boolean first) {
     boolean own = event.concerns(record);
     boolean ofStep = own && step.equals(event.step());
-    String noun = event.step() == null ? "" : nounOf(event.step());
+    String noun = event.step() == null ? "the database commit" : nounOf(event.step());
     return switch (event.kind()) {
       case DELIVERED ->
           step(
               own,
               first ? Counterexample.Kind.ACTION : Counterexample.Kind.RECOVERY,
               event,
-              first ? "the record arrives" : "the record arrives again");
+              (consumes ? "the record arrives" : "the method is called") + (first ? "" : " again"));
       case STARTED ->
           action(
               ofStep,
@@ -100,10 +104,15 @@ record Narrative(History history, Step step, int record, Set<Step> marks) {
               switch (event.detail()) {
                 case AUTOMATICALLY -> "auto-commit passes the record";
                 case ON_CLOSE -> "closing the consumer commits its offset";
-                case BY_CONTAINER -> "the record counts as done";
+                case BY_CONTAINER ->
+                    consumes ? "the record counts as done" : "the method returns normally";
                 default -> "an offset past the record is committed";
               });
-      case ABORTED -> action(own, event, "the transaction is rolled back");
+      case ABORTED ->
+          action(
+              own || event.detail() == Detail.IN_KAFKA_TRANSACTION,
+              event,
+              "the transaction is rolled back");
       case SOUGHT ->
           action(own && event.detail() != Detail.BY_CONTAINER, event, "the consumer seeks");
       case FOUND ->
@@ -116,6 +125,7 @@ record Narrative(History history, Step step, int record, Set<Step> marks) {
       case HELD -> action(own, event, "the record is kept in memory");
       case SPAWNED -> action(own, event, "its work is handed to another thread");
       case KEY_SHARED -> action(own, event, "a second request has the key of the first");
+      case TIMED_OUT -> step(true, Counterexample.Kind.FAULT, event, "the wait times out");
       case STOPPED -> step(true, Counterexample.Kind.FAULT, event, "a shutdown begins");
       case REBALANCED -> step(true, Counterexample.Kind.FAULT, event, "the group rebalances");
       case CRASHED -> step(true, Counterexample.Kind.FAULT, event, "the process stops");

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.checker;
 
 import dev.eoslint.analyzer.checker.Diagnosis.Blame;
 import dev.eoslint.analyzer.checker.Violation.Cause;
-import dev.eoslint.analyzer.checker.machine.Choice;
 import dev.eoslint.analyzer.checker.machine.Durable;
 import dev.eoslint.analyzer.checker.machine.Event;
 import dev.eoslint.analyzer.checker.machine.Event.Detail;
@@ -44,7 +43,7 @@ final class Outcomes {
 
   /** A lost or repeated step, with the history that shows it. */
   record Harm(Blame blame, Step step, int record, History history) {
-    Counterexample tell() {
+    Counterexample tell(boolean consumes) {
       Set<Site> writes =
           history.events().stream()
               .filter(event -> event.kind() == Kind.FOUND)
@@ -56,7 +55,7 @@ final class Outcomes {
               .map(Event::step)
               .filter(each -> each != null && writes.contains(each.site()))
               .collect(Collectors.toSet());
-      return new Narrative(history, step, record, marks).tell(blame.cause().loses());
+      return new Narrative(history, step, record, marks, consumes).tell(blame.cause().loses());
     }
   }
 
@@ -64,12 +63,7 @@ final class Outcomes {
   List<Harm> find() {
     List<Expectation> expected =
         scenario.input().records().stream()
-            .map(
-                each ->
-                    lives.expect(
-                        each.equals(scenario.input().subject())
-                            ? scenario.route()
-                            : scenario.route().without(Choice.Kind.CONTENT)))
+            .map(each -> lives.expect(scenario.routeOf(1 << each.index())))
             .toList();
     crashes().forEach(state -> afterCrash(state, expected));
     return List.copyOf(found.values());
@@ -87,9 +81,14 @@ final class Outcomes {
                 run.events().size(),
                 History.is(Kind.FAILED)
                     .or(History.is(Kind.STOPPED))
+                    .or(History.is(Kind.TIMED_OUT))
                     .or(History.is(Kind.REBALANCED)));
     List<Run.Snapshot> all =
         run.snapshots().stream().filter(state -> state.events() > firstFault).toList();
+    if (scenario.faults().stream().anyMatch(Fault::isOfDatabaseCommit)) {
+      // Nearly every listener that acknowledges in a transaction would be blamed for this pair.
+      return all.subList(all.size() - 1, all.size());
+    }
     List<Run.Snapshot> states = new ArrayList<>();
     for (int index = 0; index < all.size(); index++) {
       Durable state = all.get(index).state();
@@ -150,7 +149,8 @@ final class Outcomes {
     int output =
         history.first(
             handled,
-            history.first(handled, size, History.with(Detail.BY_CONTAINER)),
+            history.first(
+                handled, size, History.is(Kind.CAUGHT).and(History.with(Detail.BY_CONTAINER))),
             History.is(Kind.DONE, record).and(History.with(Detail.IN_KAFKA_TRANSACTION)));
     return handled < 0 || output < 0
         ? Optional.empty()
@@ -193,7 +193,9 @@ final class Outcomes {
                 new History(history.events().subList(0, history.events().indexOf(event) + 1))));
       }
     }
-    inverted(expected, record, counts, history).ifPresent(this::add);
+    if (scenario.faults().isEmpty()) {
+      inverted(expected, record, counts, history).ifPresent(this::add);
+    }
     if (passed) {
       queued(record, history).ifPresent(this::add);
     }
@@ -212,7 +214,11 @@ final class Outcomes {
     Site site = history.at(held).site();
     Step taking =
         new Step(
-            site, List.of(), "the work behind the queue", false, new Step.Unseen(true, List.of()));
+            site,
+            List.of(),
+            "the work behind the queue",
+            false,
+            new Step.Unseen(true, List.of(), List.of()));
     return Optional.of(
         new Harm(
             new Blame(Cause.BUFFERED, site, history.at(commit).site()), taking, record, history));
@@ -313,24 +319,25 @@ final class Outcomes {
                 : other.action().getClass().equals(missing.action().getClass())));
   }
 
-  /** The first delivery only claims the record, and all other work waits for a second one. */
+  /** The claim guards nothing in the first delivery, and some work waits for a second one. */
   private static Optional<Harm> inverted(
       Expectation expected, int record, Map<Step, Integer> counts, History history) {
     Optional<Step> claim =
         expected.counts().keySet().stream()
+            .filter(
+                step ->
+                    step.action() instanceof Step.Access access
+                        && access.check() != null
+                        && access.check().claims())
             .findFirst()
             .filter(
-                only ->
-                    expected.counts().size() == 1
-                        && only.action() instanceof Step.Access access
-                        && access.check() != null
-                        && access.check().claims());
+                check ->
+                    expected.counts().keySet().stream()
+                        .allMatch(step -> step.equals(check) || counts.getOrDefault(step, 0) > 1));
     return claim.flatMap(
         check ->
             counts.keySet().stream()
-                .filter(step -> step.isWork() && !step.equals(check))
-                .filter(
-                    step -> history.first(0, history.events().size(), History.is(Kind.FAILED)) < 0)
+                .filter(step -> step.isWork() && !expected.possible().contains(step))
                 .findFirst()
                 .map(
                     step ->

@@ -19,6 +19,10 @@ public record Violation(
     Site other,
     Optional<Site> doubt,
     Counterexample counterexample) {
+  public boolean isOfSend() {
+    return step.action() instanceof Step.Send;
+  }
+
   /** Why it happens. */
   public enum Cause {
     /** The commit at the site precedes the step. */

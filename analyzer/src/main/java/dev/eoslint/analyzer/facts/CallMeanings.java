@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 public final class CallMeanings {
   private final Map<Place, Supplier<Check>> checks = new HashMap<>();
   private final Map<Place, Supplier<Write>> writes = new HashMap<>();
+  private final Map<Place, String> databases = new HashMap<>();
   private final Set<Site> managed = new HashSet<>();
   private final Set<Place> lazy = new HashSet<>();
   private final Recording recording;
@@ -68,6 +69,16 @@ public final class CallMeanings {
   /** Returns the calls that check or write a store. */
   public Stream<Place> accesses() {
     return Stream.concat(checks.keySet().stream(), writes.keySet().stream());
+  }
+
+  /** Says which of several relational databases a call goes to. */
+  public void goesTo(Place place, String database) {
+    databases.put(place, database);
+  }
+
+  /** Returns the database of a call; empty if there is only one, or it is not known. */
+  public String databaseAt(Place place) {
+    return databases.getOrDefault(place, "");
   }
 
   /** Says that the framework holds the input's offset back until {@code send} has succeeded. */

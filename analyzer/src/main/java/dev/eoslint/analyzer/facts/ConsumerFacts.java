@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.facts;
 import dev.eoslint.analyzer.model.AheadOffsets;
 import dev.eoslint.analyzer.model.ShareConsumer;
 import dev.eoslint.analyzer.model.ShareUse;
-import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.SpanningTransaction;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,7 +16,6 @@ public final class ConsumerFacts {
   private final Set<ShareUse> shareUses = new LinkedHashSet<>();
   private final Set<SpanningTransaction> spanningTransactions = new LinkedHashSet<>();
   private final Set<AheadOffsets> aheadOffsets = new LinkedHashSet<>();
-  private final Set<Site> abortedLoops = new LinkedHashSet<>();
 
   /** Remembers a call that needs a consumer group. */
   public void addGroupCall(GroupCallFact call) {
@@ -56,16 +54,8 @@ public final class ConsumerFacts {
     return List.copyOf(shareUses);
   }
 
-  /** Says that code can abort what a loop left early, without anything having failed. */
-  public void addAbortedLoop(Site loop) {
-    abortedLoops.add(loop);
-  }
-
-  /** Returns such offsets; where code asks whether to abort, the early end is taken for handled. */
   public List<AheadOffsets> aheadOffsets() {
-    return aheadOffsets.stream()
-        .filter(offsets -> !abortedLoops.contains(offsets.other()))
-        .toList();
+    return List.copyOf(aheadOffsets);
   }
 
   public List<SpanningTransaction> spanningTransactions() {

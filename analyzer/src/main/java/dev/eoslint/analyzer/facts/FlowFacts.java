@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.facts;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
@@ -12,6 +13,7 @@ import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +22,7 @@ import java.util.function.Supplier;
 
 /** Collects the flows that dialects state. */
 public final class FlowFacts {
-  private final Map<List<Object>, IdempotencyEvidence> guards = new HashMap<>();
+  private final Map<Site, Map<List<CallStep>, IdempotencyEvidence>> guards = new HashMap<>();
 
   private final List<FlowFact> flows = new ArrayList<>();
   private Optional<FlowFact> running = Optional.empty();
@@ -114,12 +116,20 @@ public final class FlowFacts {
 
   /** Says that the search has shown {@code guard} to stop a repetition of {@code effect}. */
   public void guards(Effect effect, IdempotencyEvidence guard) {
-    guards.putIfAbsent(List.of(effect.site(), effect.path()), guard);
+    guards
+        .computeIfAbsent(effect.site(), site -> new LinkedHashMap<>())
+        .putIfAbsent(effect.path(), guard);
   }
 
   /** Returns {@code effect} with the guard that the search has shown, if it lacks one. */
   public Effect withGuard(Effect effect) {
-    IdempotencyEvidence guard = guards.get(List.of(effect.site(), effect.path()));
+    // The path of a pipeline's action starts at its loop, not at the entry point.
+    IdempotencyEvidence guard =
+        guards.getOrDefault(effect.site(), Map.of()).entrySet().stream()
+            .filter(each -> endsWith(each.getKey(), effect.path()))
+            .map(Map.Entry::getValue)
+            .findFirst()
+            .orElse(null);
     return guard == null
         ? effect
         : new Effect(
@@ -130,6 +140,11 @@ public final class FlowFacts {
             effect.reason(),
             List.of(guard),
             effect.path());
+  }
+
+  private static boolean endsWith(List<CallStep> path, List<CallStep> end) {
+    return path.size() >= end.size()
+        && path.subList(path.size() - end.size(), path.size()).equals(end);
   }
 
   public List<Action> withGuards(List<Action> actions) {

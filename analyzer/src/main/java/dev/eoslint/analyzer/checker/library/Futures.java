@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.checker.library;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Promise;
 import dev.eoslint.analyzer.checker.value.Thrown;
@@ -53,7 +54,12 @@ final class Futures {
 
   private static @Nullable Val query(Promise self, LibraryCall call) {
     return switch (call.method()) {
-      case "get" -> join(self, "ExecutionException", call);
+      case "get" -> {
+        if (!self.isDone() && Operands.timesOut(call)) {
+          throw new Thrown(Failure.of(Exceptions.FUTURE_TIMEOUT));
+        }
+        yield join(self, "ExecutionException", call);
+      }
       case "join" -> join(self, "CompletionException", call);
       case "getNow", "resultNow" ->
           self.isDone() ? join(self, "CompletionException", call) : call.argument(0);

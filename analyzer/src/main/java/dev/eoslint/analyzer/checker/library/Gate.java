@@ -29,6 +29,9 @@ final class Gate implements Model {
         return Operands.isNumber(initial) ? Num.size(count) : Operands.opaque(call);
       }
       case "await" -> {
+        if (Operands.timesOut(call)) {
+          return FALSE;
+        }
         call.host().awaitUntil(() -> count == 0);
         return Val.of(count == 0 || !Operands.isNumber(initial));
       }

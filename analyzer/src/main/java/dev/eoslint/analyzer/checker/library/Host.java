@@ -67,6 +67,9 @@ public interface Host {
   /** Runs pending tasks and sends, one by one, until {@code done} holds or none is left. */
   void awaitUntil(BooleanSupplier done);
 
+  /** Returns whether {@code call}, a wait with a time limit, gives up now. */
+  boolean timesOut(Op.Call call);
+
   /** Runs all pending tasks, but completes no send that they do not wait for. */
   void awaitTasks();
 

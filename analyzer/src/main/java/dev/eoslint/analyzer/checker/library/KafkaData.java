@@ -29,6 +29,9 @@ final class KafkaData {
   }
 
   static @Nullable Val ofRecord(Rec record, LibraryCall call) {
+    if (call.method().equals("stream") || call.method().equals("forEach")) {
+      return Unknowns.call(Data.of("value", record), call);
+    }
     if (!call.arguments().isEmpty()) {
       return null;
     }

@@ -48,6 +48,11 @@ final class Operands {
     return value instanceof Data data ? data.not() : Val.of(value.equals(Val.FALSE));
   }
 
+  /** Returns whether {@code call} waits for at most an amount and a unit of time, and gives up. */
+  static boolean timesOut(LibraryCall call) {
+    return call.arguments().size() == 2 && call.host().timesOut(call.op());
+  }
+
   static boolean hasFunction(LibraryCall call) {
     return call.arguments().stream().anyMatch(call.host()::isFunction);
   }

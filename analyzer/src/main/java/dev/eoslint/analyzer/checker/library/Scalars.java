@@ -36,6 +36,11 @@ final class Scalars {
           receiver == null && isBox(call.type()) && passes(call, left) ? left : null;
       case "longValue", "intValue", "booleanValue", "toMillis" ->
           left instanceof Num || left instanceof Literal ? left : null;
+      case "value" -> left instanceof Num ? left : null;
+      case "is2xxSuccessful" -> ofStatus(left, 200, 299);
+      case "is4xxClientError" -> ofStatus(left, 400, 499);
+      case "is5xxServerError" -> ofStatus(left, 500, 599);
+      case "isError" -> ofStatus(left, 400, 599);
       case "currentTimeMillis", "nanoTime", "now" -> Data.at(call.op().site()).with(Data.LOAD);
       case "ofMillis" -> duration(call, 1);
       case "ofSeconds" -> duration(call, 1_000);
@@ -44,6 +49,12 @@ final class Scalars {
       case "identity" -> receiver == null ? Collector.IDENTITY : null;
       default -> null;
     };
+  }
+
+  private static @Nullable Val ofStatus(Val status, int lowest, int highest) {
+    return status instanceof Num code
+        ? Val.of(code.value() >= lowest && code.value() <= highest)
+        : null;
   }
 
   private static Val equal(LibraryCall call, Val left, Val right) {

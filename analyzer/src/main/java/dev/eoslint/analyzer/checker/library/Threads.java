@@ -62,7 +62,8 @@ final class Threads {
         call.host().awaitUntil(() -> tasks.stream().allMatch(Promise::isDone));
         yield Sequence.list(tasks);
       }
-      case "awaitTermination", "awaitQuiescence" -> finish(call);
+      case "awaitTermination", "awaitQuiescence" ->
+          Operands.timesOut(call) ? Val.FALSE : finish(call);
       case "close" -> isExecutor(receiver, call) ? finish(call) : null;
       case "isTerminated" -> isExecutor(receiver, call) ? finish(call) : null;
       case "start" -> startsThread(call) ? new Worker(call).start(call) : null;

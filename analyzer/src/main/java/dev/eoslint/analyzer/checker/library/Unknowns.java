@@ -101,6 +101,8 @@ final class Unknowns {
           "findAny",
           "single",
           "optional",
+          "getContent",
+          "getResultList",
           "list" ->
           answer;
       case "isEmpty" -> answer.not();

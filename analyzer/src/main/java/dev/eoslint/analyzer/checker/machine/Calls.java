@@ -55,6 +55,7 @@ final class Calls {
     }
     Val result =
         builtIn(call)
+            .or(() -> Exchange.of(call).filter(made -> !made.equals(receiver)))
             .or(() -> machine.jdbc.call(call))
             .or(() -> Library.call(call))
             .orElseGet(() -> unknown(call));
@@ -107,25 +108,34 @@ final class Calls {
       machine.run.operands.put(List.of(step, records), call.derived().symbol());
       return machine.sends.send(send, step, records, call);
     } else if (action instanceof Step.Access access) {
+      Optional<Exchange> exchange = Exchange.of(call);
+      if (exchange.isPresent()) {
+        return exchange.get().perform(access, step, call, machine);
+      }
       return call.method().endsWith("Async")
           ? machine.scheduler.spawn(
               step.site(), false, () -> machine.stores.access(access, step, call))
           : machine.stores.access(access, step, call);
     } else if (action instanceof Step.Unseen unseen) {
       machine.mayThrow(Fault.Kind.THROWS, step, records, unseen.failures());
+      mayReject(step, records, unseen.rejections());
       Val result = unknown(call);
       machine.done(step, records, machine.strand.handlers > 0);
       return Data.of("unseen", result).with(Data.OPAQUE);
     } else if (action instanceof Step.Parse parse) {
-      if (Integer.bitCount(records) == 1) {
-        machine.mayThrow(Fault.Kind.MALFORMED, step, records, List.of(parse.exception()));
-      }
+      mayReject(step, records, List.of(parse.exception()));
     } else if (action == Step.Marker.KEY) {
       machine.stores.keyNextRequest(call.argument(1));
     } else if (call.derived().records() != 0 && machine.strand.handlers == 0) {
       machine.done(step, records, false);
     }
     return call.derived();
+  }
+
+  private void mayReject(Step step, int records, List<String> exceptions) {
+    if (Integer.bitCount(records) == 1) {
+      machine.mayThrow(Fault.Kind.MALFORMED, step, records, exceptions);
+    }
   }
 
   private Optional<Val> builtIn(LibraryCall call) {
@@ -141,6 +151,10 @@ final class Calls {
         && (call.type().endsWith("Exception") || call.type().endsWith("Error"))) {
       return Optional.of(
           Failure.of(Exceptions.nameOf(call.op().type()), causeAmong(call.arguments())));
+    } else if (isConfiguredPartition(call)) {
+      return Optional.of(new Val.Partition(0));
+    } else if (receiver instanceof Data flag && flag.is(Data.SIGNAL) && method.equals("get")) {
+      return Optional.of(flag);
     } else if (receiver != null && method.equals("get")) {
       machine.heap.beforeRead(receiver);
     }
@@ -173,6 +187,14 @@ final class Calls {
       default -> {}
     }
     return Optional.empty();
+  }
+
+  /** Start-up code names the one partition that the process is to read. */
+  private boolean isConfiguredPartition(LibraryCall call) {
+    return !machine.run.shows(Run.Trait.POLLS)
+        && call.method().equals("<init>")
+        && call.type().equals("TopicPartition")
+        && call.argument(1) instanceof Data;
   }
 
   static Val causeAmong(List<Val> arguments) {
@@ -223,6 +245,10 @@ final class Calls {
         && !op.detaches()) {
       return machine.host.apply(receiver, call.arguments(), op);
     }
+    if (op.method().equals("run") && machine.consumer.isInRebalanceListener()) {
+      // A hook that runs here may well complete the work or seek back.
+      machine.doubt(op.site(), Run.Doubt.UNKNOWN_CALL);
+    }
     if (receiver instanceof Publisher
         && !op.detaches()
         && op.callbacks().isEmpty()
@@ -243,7 +269,9 @@ final class Calls {
                 closure.routine(),
                 op,
                 () -> machine.routines.call(closure, List.of(call.derived(), call.derived())));
-        if (made instanceof Publisher || made instanceof Promise) {
+        if (made instanceof Publisher
+            || made instanceof Promise
+            || (made instanceof Data answer && answer.is(Data.ANSWER))) {
           // As with a reactive session or transaction, the call stands for what its function
           // starts.
           return made;

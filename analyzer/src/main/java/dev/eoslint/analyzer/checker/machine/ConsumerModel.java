@@ -40,9 +40,12 @@ final class ConsumerModel {
   private final Set<Val> paused = new HashSet<>();
   private @Nullable LibraryCall subscription;
   private @Nullable Site lastPoll;
+  private boolean inListener;
+  private boolean inGroup = true;
   private boolean assigned;
   private boolean rejoined;
   private boolean wokenUp;
+  private boolean sought;
   private int polls;
   private int emptyPolls;
   private int deliveries;
@@ -68,6 +71,10 @@ final class ConsumerModel {
 
   Site lastPoll() {
     return lastPoll == null ? machine.program.code().roots().get(0).site() : lastPoll;
+  }
+
+  boolean isInRebalanceListener() {
+    return inListener;
   }
 
   void wakeUp() {
@@ -104,6 +111,9 @@ final class ConsumerModel {
       case ASSIGNMENT -> {
         return Values.list(assigned || subscription == null ? partitions() : List.of());
       }
+      case PARTITIONS_FOR -> {
+        return Values.list(partitions());
+      }
       case POSITION -> {
         return first instanceof Partition known
             ? new Offset(position[known.number()])
@@ -124,9 +134,8 @@ final class ConsumerModel {
       }
       case SUBSCRIBE -> subscription = call;
       case ASSIGN -> {
-        if (first instanceof Aggregate given
-            && given.elements().size() == 1
-            && !partitionsIn(first).equals(partitions())) {
+        inGroup = false;
+        if (first instanceof Aggregate given && given.elements().size() == 1) {
           machine.run.traits.add(Run.Trait.ASSIGNS_ONE_PARTITION);
         }
       }
@@ -200,7 +209,9 @@ final class ConsumerModel {
     if (wokenUp) {
       wokenUp = false;
       throw new Thrown(Failure.of("WakeupException"));
-    } else if (polls == 1 && machine.strikes(new Fault(Fault.Kind.REBALANCE, step, 0, ""))) {
+    } else if (polls == 1
+        && inGroup
+        && machine.strikes(new Fault(Fault.Kind.REBALANCE, step, 0, ""))) {
       machine.log(Event.Kind.REBALANCED, step.site(), 0);
       revoke(step.site(), Event.Detail.AUTOMATICALLY);
     }
@@ -249,6 +260,12 @@ final class ConsumerModel {
             .sorted(Comparator.comparingInt(Rec::partition))
             .limit(machine.program.pollsOneRecord() ? 1 : Long.MAX_VALUE)
             .toList();
+    if (sought && !records.isEmpty()) {
+      // A seek drops what was fetched, and the partitions come back one by one.
+      int last = records.get(records.size() - 1).partition();
+      records = records.stream().filter(each -> each.partition() == last).toList();
+    }
+    sought = false;
     emptyPolls = records.isEmpty() ? emptyPolls + 1 : 0;
     if (emptyPolls > (paused.isEmpty() ? 1 : 3) || polls > MOST_POLLS) {
       throw new Halt(polls > MOST_POLLS ? Run.End.STUCK : Run.End.IDLE);
@@ -287,8 +304,16 @@ final class ConsumerModel {
 
   private void notifyListener(String method) {
     if (subscription != null && subscription.arguments().size() > 1) {
-      machine.host.applyMethod(
-          subscription.argument(1), method, List.of(Values.list(partitions())), subscription.op());
+      inListener = true;
+      try {
+        machine.host.applyMethod(
+            subscription.argument(1),
+            method,
+            List.of(Values.list(partitions())),
+            subscription.op());
+      } finally {
+        inListener = false;
+      }
     }
   }
 
@@ -366,6 +391,7 @@ final class ConsumerModel {
       Arrays.setAll(position, machine.durable.committed()::get);
       return;
     }
+    sought = polls > 0 && machine.program.container().isEmpty();
     if (machine.stores.hasReadOffsets()) {
       machine.run.traits.add(Run.Trait.SEEKS_STORED_OFFSETS);
     }
@@ -376,11 +402,12 @@ final class ConsumerModel {
             : target instanceof Val.Num number
                 ? (int) Math.min(number.value(), input.end(known.number()))
                 : 0,
-        step.site());
+        step.site(),
+        Event.Detail.NONE);
   }
 
-  void seek(int partition, int offset, Site site) {
+  void seek(int partition, int offset, Site site, Event.Detail how) {
     position[partition] = Math.max(0, offset);
-    machine.log(Event.Kind.SOUGHT, site, input.before(partition, Integer.MAX_VALUE));
+    machine.log(Event.Kind.SOUGHT, site, input.before(partition, Integer.MAX_VALUE), how);
   }
 }

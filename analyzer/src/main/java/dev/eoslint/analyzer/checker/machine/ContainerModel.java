@@ -74,7 +74,12 @@ final class ContainerModel {
     records.stream()
         .sorted(Comparator.comparingInt(Rec::offset).reversed())
         .forEach(
-            record -> machine.consumer.seek(record.partition(), record.offset(), container.site()));
+            record ->
+                machine.consumer.seek(
+                    record.partition(),
+                    record.offset(),
+                    container.site(),
+                    Event.Detail.BY_CONTAINER));
   }
 
   /** Returns whether the container moves on to the next record. */
@@ -87,7 +92,10 @@ final class ContainerModel {
     if (container.transactional()) {
       strand.transactions.add(transaction);
     }
-    if (container.commit() == Commit.BEFORE_CALL) {
+    if (container.commit() == Commit.BEFORE_CALL
+        || (container.commit() == Commit.AT_ANY_TIME
+            && machine.decisions.decide(
+                Data.at(container.site()).with(Data.LOAD), container.site(), false))) {
       commit(set, container.site(), Event.Detail.BY_CONTAINER);
     }
     rejected = false;
@@ -113,7 +121,9 @@ final class ContainerModel {
   }
 
   private void finish(int set, Container container, Transaction transaction) {
-    if (container.commit() == Commit.ON_RETURN || container.commit() == Commit.CALLER) {
+    if (container.commit() == Commit.ON_RETURN
+        || container.commit() == Commit.AT_ANY_TIME
+        || container.commit() == Commit.CALLER) {
       commit(set, container.site(), Event.Detail.BY_CONTAINER);
     } else if (container.commit() == Commit.SCHEDULE
         && attempts.merge(-set, 1, Integer::sum) == 1) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class Decisions {
   private final Machine machine;
   private final Map<Long, Boolean> usual = new HashMap<>();
+  private final Map<Long, Boolean> latest = new HashMap<>();
 
   Decisions(Machine machine) {
     this.machine = machine;
@@ -43,15 +44,15 @@ final class Decisions {
       machine.log(Event.Kind.FOUND, site, machine.recordsOf(data), Event.Detail.GUESSED);
       taken = !taken;
     }
+    latest.put(data.symbol(), taken);
     return taken != negated;
   }
 
   /**
-   * Returns whether the code goes on where the answer {@code symbol} is yes, and skips otherwise.
+   * Returns whether the code has tested the answer {@code symbol}, and it was last taken for yes.
    */
-  boolean isOnlyWayToWork(long symbol) {
-    return usual.getOrDefault(symbol, false)
-        && !machine.scenario.route().choices().containsKey(symbol);
+  boolean wasYes(long symbol) {
+    return latest.getOrDefault(symbol, false);
   }
 
   private boolean chosen(Data data, Site site, boolean usualOutcome) {
@@ -60,8 +61,7 @@ final class Decisions {
     if (kind == Choice.Kind.LOAD && (scenario.restart() || machine.consumer.isPastFirstPoll())) {
       Choice steady = scenario.route().steady().get(data.symbol());
       return steady == null ? usualOutcome : steady.taken();
-    } else if (kind == Choice.Kind.CONTENT
-        && (machine.recordsOf(data) & 1 << scenario.input().subject().index()) == 0) {
+    } else if (kind == Choice.Kind.CONTENT && !scenario.input().routes(machine.recordsOf(data))) {
       return usualOutcome;
     }
     Choice given = scenario.route().choices().get(data.symbol());

@@ -24,9 +24,11 @@ public record Durable(List<Integer> committed, List<Integer> stored, Map<Key, Ro
    * What the processing of a record has done to its row.
    *
    * @param fields the parts of the record that it holds
+   * @param affixed whether a constant text is joined to one of them
    * @param write the call that did it
    */
-  public record Row(Step.Change change, long fields, Map<String, Val> columns, Site write) {}
+  public record Row(
+      Step.Change change, long fields, boolean affixed, Map<String, Val> columns, Site write) {}
 
   /** Returns this state without the rows of one record. */
   public Durable without(int record) {

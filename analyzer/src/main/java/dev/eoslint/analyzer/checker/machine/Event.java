@@ -43,6 +43,7 @@ public record Event(
     /** A request for one of many elements of a record has the idempotency key of all of them. */
     KEY_SHARED,
     SET_ASIDE,
+    TIMED_OUT,
     STOPPED,
     REBALANCED,
     CRASHED,

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param step the call that fails; {@code null} for a fault that is not a call's
  * @param records the set of records that the call is for
- * @param detail the exception of a call, or the place where a shutdown is noticed
+ * @param detail the exception of a call, or else where the fault strikes
  */
 public record Fault(Kind kind, @Nullable Step step, int records, String detail) {
   /** What goes wrong. Crashes are no faults of a run: each state that it passes is tried as one. */
@@ -22,9 +22,15 @@ public record Fault(Kind kind, @Nullable Step step, int records, String detail) 
     OUTAGE,
     /** The record cannot be parsed, however often it is delivered. */
     MALFORMED,
+    /** A wait with a time limit ends before what it waits for. */
+    TIMES_OUT,
     SHUTDOWN,
     WAKEUP,
     REBALANCE
+  }
+
+  public boolean isOfDatabaseCommit() {
+    return step == null && (kind == Kind.THROWS || kind == Kind.OUTAGE);
   }
 
   public Fault asOutage() {

@@ -7,9 +7,10 @@ import java.util.List;
  * The records in the input topic.
  *
  * @param firstPoll how many of them the first poll returns
- * @param subject the one whose content a {@link Route} describes; the others take the usual route
+ * @param subject the one whose content a {@link Route} describes
+ * @param alike whether the others have such content too; otherwise they take the usual route
  */
-public record Input(List<Rec> records, int firstPoll, Rec subject) {
+public record Input(List<Rec> records, int firstPoll, Rec subject, boolean alike) {
   static final int PARTITIONS = 2;
 
   /** Two polls on two partitions, so that a later commit can pass each record of the first. */
@@ -34,6 +35,19 @@ public record Input(List<Rec> records, int firstPoll, Rec subject) {
 
   /** Shows what the code does with a record when nothing interferes. */
   public static final Input SINGLE = new Input(List.of(new Rec(0, 0, 0)), 1, new Rec(0, 0, 0));
+
+  private Input(List<Rec> records, int firstPoll, Rec subject) {
+    this(records, firstPoll, subject, false);
+  }
+
+  public Input allAlike() {
+    return new Input(records, firstPoll, subject, true);
+  }
+
+  /** Returns whether a route describes the content of one of a set of records. */
+  public boolean routes(int set) {
+    return alike ? set != 0 : (set & 1 << subject.index()) != 0;
+  }
 
   List<Rec> among(int set) {
     return records.stream().filter(record -> (set & 1 << record.index()) != 0).toList();

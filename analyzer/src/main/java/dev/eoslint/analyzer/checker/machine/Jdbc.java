@@ -81,7 +81,9 @@ final class Jdbc {
   }
 
   private static Transaction begin(LibraryCall call) {
-    return new Transaction(Advice.Resource.DATABASE, "", call.op().site());
+    Transaction transaction = new Transaction(Advice.Resource.DATABASE, "", call.op().site());
+    transaction.commitFailure = "SQLException";
+    return transaction;
   }
 
   Optional<Statement> statementOf(LibraryCall call) {

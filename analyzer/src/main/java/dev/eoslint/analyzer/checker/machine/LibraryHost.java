@@ -143,6 +143,19 @@ record LibraryHost(Machine machine) implements Host {
   }
 
   @Override
+  public boolean timesOut(Op.Call call) {
+    int records = machine.strand.records;
+    boolean strikes =
+        machine.scheduler.isBusy()
+            && machine.strikes(
+                new Fault(Fault.Kind.TIMES_OUT, null, records, call.site().toString()));
+    if (strikes) {
+      machine.log(Event.Kind.TIMED_OUT, call.site(), records);
+    }
+    return strikes;
+  }
+
+  @Override
   public void awaitTasks() {
     machine.scheduler.completeTasks();
   }

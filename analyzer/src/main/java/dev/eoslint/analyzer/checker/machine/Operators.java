@@ -15,6 +15,17 @@ final class Operators {
 
   private static final Set<String> COMPARISONS = Set.of("==", "<", "<=", ">", ">=");
 
+  private static final Set<String> SUCCESSES =
+      Set.of(
+          "OK",
+          "CREATED",
+          "ACCEPTED",
+          "NO_CONTENT",
+          "HTTP_OK",
+          "HTTP_CREATED",
+          "SC_OK",
+          "SC_CREATED");
+
   private Operators() {}
 
   static Val not(Val value) {
@@ -42,7 +53,16 @@ final class Operators {
       // One past an offset that is not stored is still the start of the partition.
       return left;
     }
-    return Data.of(operator, left, right);
+    Data result = Data.of(operator, left, right);
+    return result.records() != 0 && (isText(left) || isText(right))
+        ? result.with(Data.AFFIXED)
+        : result;
+  }
+
+  private static boolean isText(Val value) {
+    return value instanceof Val.Literal literal
+        && literal.value() instanceof String text
+        && !text.isEmpty();
   }
 
   private static boolean isNumber(Val value) {
@@ -104,7 +124,8 @@ final class Operators {
       return compare(operator, right, left, site);
     } else if (left instanceof Data a
         && right instanceof Data b
-        && a.symbol() == b.symbol()
+        && (a.symbol() == b.symbol()
+            || (a.is(Data.COPY) != b.is(Data.COPY) && a.fields() == b.fields()))
         && a.records() != 0) {
       // Records have distinct ids, and the versions of later ones are higher.
       return ordered(operator, Integer.compare(a.records(), b.records()));
@@ -134,7 +155,11 @@ final class Operators {
 
   private static boolean isSuccess(Val status, Val expected) {
     return is(status, Origin.SUCCESS)
-        && (expected instanceof Num code ? code.value() / 100 == 2 : isSetting(expected));
+        && (expected instanceof Num code
+            ? code.value() / 100 == 2
+            : isSetting(expected)
+                || (expected instanceof Val.Literal name
+                    && SUCCESSES.contains(String.valueOf(name.value()))));
   }
 
   private static boolean isSetting(Val value) {

@@ -1,17 +1,28 @@
 package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Publisher;
+import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
 import java.util.List;
 
 /** The answer to an HTTP request whose status the caller has to look at. */
 record Response(boolean successful, Data body) implements Val.Composite {
+  private static final String ERROR = "WebClientResponseException";
+
   Val answer(String method) {
     return switch (method) {
       case "statusCode", "code", "getCode", "getStatusCode", "getStatus" ->
           successful ? new Num(200, Origin.SUCCESS) : Num.constant(503);
       case "isSuccessful" -> Val.of(successful);
       case "getStatusLine" -> this;
+      case "createError" ->
+          (Publisher)
+              onNext -> {
+                throw new Thrown(Failure.of(ERROR));
+              };
+      case "createException" -> (Publisher) onNext -> onNext.accept(Failure.of(ERROR));
       default -> successful ? body : body.with(Data.OPAQUE);
     };
   }

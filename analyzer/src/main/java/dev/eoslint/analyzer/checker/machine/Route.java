@@ -20,6 +20,10 @@ public record Route(Map<Long, Choice> choices, Map<Long, Choice> steady) {
     return new Route(changed, steady);
   }
 
+  public boolean dependsOnContent() {
+    return choices.values().stream().anyMatch(choice -> choice.kind() == Choice.Kind.CONTENT);
+  }
+
   public Route without(Choice.Kind kind) {
     Map<Long, Choice> left = new TreeMap<>(choices);
     left.values().removeIf(choice -> choice.kind() == kind);

@@ -28,6 +28,7 @@ public final class Run {
   final Set<Fault> struck = new LinkedHashSet<>();
   final Set<Step> reached = new LinkedHashSet<>();
   final Map<Site, Doubt> doubts = new TreeMap<>();
+  final Map<String, Insert> inserts = new TreeMap<>();
   final Set<Trait> traits = EnumSet.noneOf(Trait.class);
   End end = End.RETURNED;
   int passed;
@@ -36,6 +37,17 @@ public final class Run {
 
   /** The durable state after the first {@code events} events, where a crash can strike. */
   public record Snapshot(int events, Durable state) {}
+
+  /**
+   * A write that adds a row to a store that the code has checked.
+   *
+   * @param ofNewRow whether it happens where the check has not found one
+   */
+  public record Insert(Site site, boolean ofNewRow) {
+    public Insert or(Insert other) {
+      return ofNewRow || !other.ofNewRow ? this : other;
+    }
+  }
 
   /** How a life ends. */
   public enum End {
@@ -107,6 +119,11 @@ public final class Run {
 
   public Map<Site, Doubt> doubts() {
     return doubts;
+  }
+
+  /** Returns an insert for each store that gets one after a check. */
+  public Map<String, Insert> inserts() {
+    return inserts;
   }
 
   public boolean shows(Trait trait) {

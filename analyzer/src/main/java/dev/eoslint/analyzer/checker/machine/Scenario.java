@@ -26,6 +26,17 @@ public record Scenario(
         manualCommit);
   }
 
+  /** Returns the route that a set of records takes. */
+  public Route routeOf(int records) {
+    return input.routes(records) || !route.dependsOnContent()
+        ? route
+        : route.without(Choice.Kind.CONTENT);
+  }
+
+  public Scenario with(Input other) {
+    return new Scenario(other, route, faults, start, restart, manualCommit);
+  }
+
   public Scenario withOnly(Fault fault) {
     return new Scenario(input, route, List.of(fault), start, restart, manualCommit);
   }

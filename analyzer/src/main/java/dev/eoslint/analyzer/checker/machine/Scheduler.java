@@ -130,6 +130,10 @@ final class Scheduler {
     }
   }
 
+  boolean isBusy() {
+    return !pending.isEmpty();
+  }
+
   void completeSends() {
     runUntil(() -> false, Kind.SEND);
   }

@@ -181,6 +181,13 @@ final class Sends {
         requireOpen(step).rollBack(step.site(), machine);
         open = null;
       }
+      case CLOSE_TRANSACTIONAL -> {
+        machine.scheduler.completeSends();
+        if (open != null) {
+          open.rollBack(step.site(), machine);
+        }
+        open = null;
+      }
       default -> machine.scheduler.completeSends();
     }
   }

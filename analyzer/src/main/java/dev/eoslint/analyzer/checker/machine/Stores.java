@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Systems outside Kafka: the calls to them, and what checks find of earlier writes. */
 final class Stores {
@@ -202,12 +203,14 @@ final class Stores {
     return Optional.empty();
   }
 
-  /** Only two single parts of the record are certain to be different keys. */
+  /**
+   * Only single parts of the record are certain to differ: two, or one with and without a prefix.
+   */
   private static boolean matches(Data key, Row row) {
     return Long.bitCount(key.fields()) != 1
         || Long.bitCount(row.fields()) != 1
         || ((key.fields() | row.fields()) & Data.WHOLE) != 0
-        || key.fields() == row.fields();
+        || (key.fields() == row.fields() && key.is(Data.AFFIXED) == row.affixed());
   }
 
   private static Durable.Key keyOf(String store, Data data) {
@@ -221,15 +224,17 @@ final class Stores {
       List<List<Val>> rows,
       Optional<Transaction> transaction) {
     List<UnaryOperator<Durable>> changes = new ArrayList<>();
-    Step.Write write = access.write();
+    Step.Write write = access.write() == null ? savedAgain(rows) : access.write();
     if (write != null
         && write.change() != Change.UPDATE
         && write.change() != Change.DELETE
         && access.repetition() != Step.Repetition.ABSORBED
         && access.check() == null
-        && unanswered.containsKey(write.store())
-        && machine.decisions.isOnlyWayToWork(unanswered.get(write.store()))) {
-      machine.doubt(step.site(), Run.Doubt.INSERTS_WHAT_IT_FOUND);
+        && unanswered.containsKey(write.store())) {
+      machine.run.inserts.merge(
+          write.store(),
+          new Run.Insert(step.site(), !machine.decisions.wasYes(unanswered.get(write.store()))),
+          Run.Insert::or);
     }
     for (Rec record : machine.scenario.input().among(operands.records())) {
       if (write != null) {
@@ -265,6 +270,18 @@ final class Stores {
       changes.forEach(change -> machine.durable = change.apply(machine.durable));
       machine.done(step, operands.records(), machine.strand.handlers > 0);
     }
+  }
+
+  /** Returns the write of a call that is given an entity as it was loaded, or a list of such. */
+  private Step.@Nullable Write savedAgain(List<List<Val>> rows) {
+    return rows.stream()
+        .findFirst()
+        .flatMap(row -> row.stream().findFirst())
+        .flatMap(first -> among(List.of(first), Data.class))
+        .filter(entity -> entity.is(Data.ANSWER))
+        .map(entity -> loaded.get(entity.symbol()))
+        .map(store -> new Step.Write(store, Change.UPDATE))
+        .orElse(null);
   }
 
   /** An offset is the same in each partition, and the id of a record for each of its elements. */
@@ -305,6 +322,7 @@ final class Stores {
         new Row(
             change,
             operands.fields() | (before == null ? 0 : before.fields()),
+            operands.is(Data.AFFIXED) || (before != null && before.affixed()),
             columns,
             step.site());
     return durable -> durable.writing(key, row);
@@ -336,7 +354,13 @@ final class Stores {
 
   Val column(Data entity, String name) {
     Val set = columnsOf(entity).get(name);
-    return set == null ? Data.of(name, entity) : set;
+    if (set != null) {
+      return set;
+    }
+    Row row = machine.durable.rows().get(keyOf(loaded.getOrDefault(entity.symbol(), ""), entity));
+    return entity.is(Data.YES) && row != null && (row.fields() & Data.fieldOf(name)) != 0
+        ? Data.of(name, entity).withFields(Data.fieldOf(name)).with(Data.COPY)
+        : Data.of(name, entity);
   }
 
   void setColumn(Data entity, String name, Val value) {

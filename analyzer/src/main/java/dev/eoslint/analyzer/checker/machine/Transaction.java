@@ -2,6 +2,8 @@ package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.program.Advice;
 import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,9 @@ final class Transaction {
 
   /** Whether its own code has asked for the rollback, so that no exception tells of it. */
   boolean cancelled;
+
+  /** What a failed commit throws. */
+  String commitFailure = "TransactionSystemException";
 
   private final List<Event> work = new ArrayList<>();
   private final List<UnaryOperator<Durable>> changes = new ArrayList<>();
@@ -69,6 +74,14 @@ final class Transaction {
   }
 
   void commit(Site site, Machine machine) {
+    int records = records();
+    if (resource == Advice.Resource.DATABASE
+        && records != 0
+        && machine.strikes(new Fault(Fault.Kind.THROWS, null, records, begin.toString()))) {
+      machine.log(Event.Kind.FAILED, site, records);
+      rollBack(site, machine);
+      throw new Thrown(Failure.of(commitFailure));
+    }
     work.forEach(
         done ->
             machine.log(
@@ -84,11 +97,18 @@ final class Transaction {
   }
 
   void rollBack(Site site, Machine machine) {
-    int records = work.stream().mapToInt(Event::records).reduce(0, (a, b) -> a | b);
     Event.Detail where =
         resource == Advice.Resource.KAFKA
             ? Event.Detail.IN_KAFKA_TRANSACTION
             : Event.Detail.IN_DATABASE_TRANSACTION;
-    machine.log(new Event(Event.Kind.ABORTED, site, records, null, where, begin));
+    machine.log(new Event(Event.Kind.ABORTED, site, records(), null, where, begin));
+  }
+
+  private int records() {
+    int records = 0;
+    for (Event each : work) {
+      records |= each.records();
+    }
+    return records;
   }
 }

@@ -25,9 +25,16 @@ public record Container(
     return failure.outcome() != Outcome.REDELIVERED;
   }
 
+  /** Returns whether it can commit an offset before it calls the code. */
+  public boolean commitsAhead() {
+    return commit == Commit.BEFORE_CALL || commit == Commit.AT_ANY_TIME;
+  }
+
   /** When the offset of a record is committed. */
   public enum Commit {
     BEFORE_CALL,
+    /** Before or after the call, as a thread of the container gets to it. */
+    AT_ANY_TIME,
     ON_RETURN,
     /** After the call, if the record has been acknowledged. */
     ON_ACKNOWLEDGMENT,

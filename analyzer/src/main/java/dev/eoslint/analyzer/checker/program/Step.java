@@ -52,6 +52,7 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
     POSITION,
     COMMITTED,
     ASSIGNMENT,
+    PARTITIONS_FOR,
     BEGINNING_OFFSETS,
     END_OFFSETS,
     PAUSE,
@@ -62,8 +63,10 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
     SEND_OFFSETS,
     COMMIT_TRANSACTION,
     ABORT,
-    /** {@code flush()} or {@code close()} of any producer. */
+    /** {@code flush()} or {@code close()} of any other producer. */
     FLUSH,
+    /** {@code close()} of a transactional producer, which also aborts its open transaction. */
+    CLOSE_TRANSACTIONAL,
     ACKNOWLEDGE,
     /** Tells the container that the record has failed. */
     REJECT
@@ -113,8 +116,10 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
    *
    * @param command whether it gets record data and its result is dropped, so that it certainly has
    * @param failures the exceptions that an outage throws
+   * @param rejections those with which it can refuse a record, however often that is delivered
    */
-  public record Unseen(boolean command, List<String> failures) implements Action {}
+  public record Unseen(boolean command, List<String> failures, List<String> rejections)
+      implements Action {}
 
   /**
    * Reads or changes a system outside Kafka.
@@ -136,7 +141,11 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
       boolean returnsStatus,
       @Nullable Check check,
       @Nullable Write write)
-      implements Action {}
+      implements Action {
+    public Access returningStatus() {
+      return new Access(noun, repetition, relational, database, failures, true, check, write);
+    }
+  }
 
   /** What a second execution of an access does. */
   public enum Repetition {

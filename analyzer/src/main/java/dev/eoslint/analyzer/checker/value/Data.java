@@ -52,7 +52,13 @@ public record Data(int records, long fields, int traits, long symbol) implements
   /** It is new in each attempt. */
   public static final int RANDOM = 1 << 10;
 
-  private static final int INHERITED = OPAQUE | LOAD | SIGNAL | CHANGED | BULK | RANDOM;
+  /** It is the copy of a part of its record that an earlier delivery has stored. */
+  public static final int COPY = 1 << 11;
+
+  /** A constant text is joined to data of a record in it, as a prefix to an id. */
+  public static final int AFFIXED = 1 << 12;
+
+  private static final int INHERITED = AFFIXED | OPAQUE | LOAD | SIGNAL | CHANGED | BULK | RANDOM;
   private static final int DEEPEST = 4;
 
   /** Returns a value that depends on nothing in the program. */
@@ -131,11 +137,12 @@ public record Data(int records, long fields, int traits, long symbol) implements
   public static Data select(Val owner, String name) {
     int property = hashOfProperty(name);
     Data all = new Data(0, 0, 0, property).and(owner);
-    return (all.fields & WHOLE) == 0
-        ? all
-        : all.withFields(
-            (all.fields & ELEMENT)
-                | 1L << (FIRST_NAMED + Math.floorMod(property, Long.SIZE - FIRST_NAMED)));
+    return (all.fields & WHOLE) == 0 ? all : all.withFields((all.fields & ELEMENT) | fieldOf(name));
+  }
+
+  /** Returns the bit of the property {@code name} in {@code fields}. */
+  public static long fieldOf(String name) {
+    return 1L << (FIRST_NAMED + Math.floorMod(hashOfProperty(name), Long.SIZE - FIRST_NAMED));
   }
 
   private static int hashOfProperty(String name) {

@@ -1,12 +1,9 @@
 package dev.eoslint.analyzer.dialect.delivery;
 
-import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.facts.Operation;
-import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
-import dev.eoslint.analyzer.facts.Wording.Mistake;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.SplitWrite;
@@ -25,12 +22,11 @@ record DatabaseHazards(Trace trace, Producers producers) {
             .steps(Step::isSend)
             .filter(send -> !send.frame().handlesException())
             .filter(send -> send.transactions().inside(TransactionBoundary.Kind.UNKNOWN).isEmpty())
-            .flatMap(
+            .filter(
                 send ->
-                    (isRelay(send) || marksAfterConfirmation(send)
-                            ? ofRelay(send)
-                            : ofOperation(send))
-                        .stream());
+                    !(trace.delivery().isEmpty() && Relays.isRelay(send))
+                        && !marksAfterConfirmation(send))
+            .flatMap(send -> ofOperation(send).stream());
     return Stream.concat(ofSends, writes().flatMap(this::withoutDatabaseManager));
   }
 
@@ -38,28 +34,7 @@ record DatabaseHazards(Trace trace, Producers producers) {
     return trace.steps(Operation.Basic.DATABASE_WRITE);
   }
 
-  /**
-   * A relay is a job without input that sends what a query returns. It finds an unmarked row again,
-   * so sending before the commit is right for it.
-   */
-  private boolean isRelay(Step send) {
-    boolean overRows =
-        send.frame().iterations().stream()
-            .anyMatch(loop -> !Collections.disjoint(loop.sources(), send.queries()));
-    return trace.delivery().isEmpty()
-        && send.frame().entered().stream()
-            .filter(
-                method ->
-                    method.declaration().parameters().isEmpty()
-                        && Handlers.threads(method).isEmpty())
-            .anyMatch(
-                job ->
-                    overRows
-                        || (Handlers.isOne(job)
-                            && (!send.queries().isEmpty() || !send.frame().loops().isEmpty())));
-  }
-
-  /** The same for a single row, whoever triggers it: load, send, wait, and only then write. */
+  /** A relay for a single row, whoever triggers it: load, send, wait, and only then write. */
   private boolean marksAfterConfirmation(Step send) {
     return trace.delivery().isEmpty()
         && writes()
@@ -69,76 +44,11 @@ record DatabaseHazards(Trace trace, Producers producers) {
                         && new Confirmations(trace).waitsFor(send).anyMatch(write::follows));
   }
 
-  private Optional<DeliveryHazard> ofRelay(Step send) {
-    List<Step> marks =
-        writes()
-            .filter(write -> !write.frame().handlesException() && concernsSameRows(write, send))
-            .toList();
-    if (send.task().isPresent() && marks.stream().allMatch(Step::isSynchronous)) {
-      return marks.stream()
-          .filter(mark -> !new Confirmations(trace).isAwaited(send))
-          .findFirst()
-          .map(mark -> unconfirmed(send, mark));
-    }
-    // A write before the send only claims the row if another one follows.
-    return marks.stream()
-        .filter(write -> write.follows(send))
-        .findFirst()
-        .or(
-            () ->
-                marks.stream()
-                    .filter(send::follows)
-                    .findFirst()
-                    .filter(
-                        claim ->
-                            writes()
-                                .noneMatch(
-                                    write ->
-                                        write.follows(send) && !write.frame().handlesException())))
-        .filter(mark -> mark.frame().detachments() <= send.frame().detachments())
-        .flatMap(mark -> ofMark(mark, send));
-  }
-
-  private static boolean concernsSameRows(Step write, Step send) {
-    return !Collections.disjoint(write.queries(), send.queries())
-        || !Collections.disjoint(write.frame().loops(), send.frame().loops());
-  }
-
-  private Optional<DeliveryHazard> ofMark(Step mark, Step send) {
-    if (send.follows(mark) && commitsBefore(mark, send)) {
-      return Optional.of(split(send, mark, SplitWrite.Order.ROW_SETTLED_FIRST));
-    } else if (producers.isPlainInSources(send)) {
-      Confirmations confirmations = new Confirmations(trace);
-      return confirmations.isIgnored(send) || confirmations.runsAfterFailure(mark, send)
-          ? Optional.of(unconfirmed(send, mark))
-          : Optional.empty();
-    }
-    return commitsInsideKafkaTransaction(mark, send)
-        ? Optional.of(
-            new DeliveryHazard.RowSettledBeforeCommit(
-                mark.site(),
-                send.site(),
-                mark.frame().path(),
-                Producers.explain(send, Mistake.ROW_SETTLED_BEFORE_COMMIT)))
-        : Optional.empty();
-  }
-
   /** Without a framework, a connection may be committed by hand at any later time. */
   private static boolean commitsBefore(Step write, Step send) {
     return Producers.isManaged(send)
         && write.transactions().kafka().isEmpty()
         && sharedTransaction(write, send).isEmpty();
-  }
-
-  /** A Kafka transaction that is synchronised with a database transaction commits after it. */
-  private boolean commitsInsideKafkaTransaction(Step write, Step send) {
-    List<ScopeFact> kafka = send.transactions().kafka();
-    return kafka.isEmpty()
-        ? Producers.isManaged(send)
-            && producers.isTransactional(send)
-            && sharedTransaction(write, send).isPresent()
-        : write.transactions().kafka().contains(kafka.get(kafka.size() - 1))
-            && !write.transactions().kafkaEndsFirst();
   }
 
   private Optional<DeliveryHazard> ofOperation(Step send) {
@@ -202,16 +112,6 @@ record DatabaseHazards(Trace trace, Producers producers) {
     return wholeMethod || task.isWithin(transaction.site());
   }
 
-  private static DeliveryHazard unconfirmed(Step send, Step mark) {
-    return new DeliveryHazard.UnconfirmedSend(
-        send.site(),
-        send.topic(),
-        mark.site(),
-        true,
-        send.frame().path(),
-        Producers.explain(send, Mistake.UNCONFIRMED_ROW));
-  }
-
   private DeliveryHazard split(Step send, Step write, SplitWrite.Order order) {
     return new SplitWrite(
         send.site(),
@@ -221,9 +121,7 @@ record DatabaseHazards(Trace trace, Producers producers) {
         order,
         trace.delivery().isPresent(),
         send.frame().path(),
-        order == SplitWrite.Order.ROW_SETTLED_FIRST
-            ? Producers.explain(send, Mistake.ROW_SETTLED_BEFORE_SEND)
-            : Explanation.NONE);
+        Explanation.NONE);
   }
 
   private Stream<DeliveryHazard> withoutDatabaseManager(Step write) {

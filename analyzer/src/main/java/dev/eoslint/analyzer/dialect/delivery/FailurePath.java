@@ -73,24 +73,6 @@ public final class FailurePath {
     return Optional.empty();
   }
 
-  /** Returns the {@code catch} and {@code finally} blocks that run while the failure propagates. */
-  List<Site> cleanup() {
-    List<Site> blocks = new ArrayList<>();
-    for (CallStack.Enclosing level : stack) {
-      if (level.statement() instanceof Statement.Try attempt
-          && attempt.body().site().contains(level.call())) {
-        Optional<Statement.Catch> handler = handlerOf(attempt);
-        if (signalsSuccess(attempt)
-            || handler.filter(found -> !rethrows(found, level.method())).isPresent()) {
-          return List.of();
-        }
-        handler.ifPresent(found -> blocks.add(found.body().site()));
-        attempt.finallyBlock().ifPresent(block -> blocks.add(block.site()));
-      }
-    }
-    return blocks;
-  }
-
   /** Returns whether code that can fail runs after the step and before the entry point returns. */
   boolean hasSuccessor() {
     return !step.frame().loops().isEmpty() || stack.stream().anyMatch(FailurePath::continues);

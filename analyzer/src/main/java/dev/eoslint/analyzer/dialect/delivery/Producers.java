@@ -60,7 +60,7 @@ public final class Producers {
   }
 
   /** Returns what the framework that makes {@code send} says about {@code mistake}. */
-  static Explanation explain(Step send, Mistake mistake) {
+  public static Explanation explain(Step send, Mistake mistake) {
     return templateOf(send)
         .map(template -> template.wording().of(mistake))
         .orElse(Explanation.NONE);

@@ -15,12 +15,9 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 
 /** Follows the library calls that the catalogue describes. */
 final class CatalogueCalls implements LibrarySemantics {
-
-  private static final Set<String> SENDS = Set.of("send", "sendDefault");
 
   private final Catalogue catalogue;
   private final EffectReporter reporter;
@@ -65,14 +62,6 @@ final class CatalogueCalls implements LibrarySemantics {
         found ->
             new CatalogueCall(invocation, rules.get().receiver(), reporter, interceptors)
                 .execute(found));
-  }
-
-  @Override
-  public void observe(Invocation invocation) {
-    if (SENDS.contains(invocation.method())
-        && catalogue.isMarked("kafka-sender", invocation.typeName())) {
-      reporter.sendsToKafka(invocation);
-    }
   }
 
   private static boolean isFollowed(TypeRules rules, Invocation invocation) {

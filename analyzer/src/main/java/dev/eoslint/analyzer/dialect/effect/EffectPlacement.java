@@ -15,7 +15,6 @@ import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.DatabaseCommit;
 import dev.eoslint.analyzer.model.Effect;
-import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -24,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Puts an effect where it belongs: into the transaction that is open for certain, or else into the
@@ -74,17 +72,6 @@ final class EffectPlacement implements EffectSink {
   /** Adds the actions, now that all code has run. */
   void finish() {
     pending.forEach(Runnable::run);
-  }
-
-  @Override
-  public List<Site> kafkaTransactions(Invocation invocation) {
-    return Stream.concat(
-            invocation.frame().scopes().stream()
-                .filter(ScopeFact.class::isInstance)
-                .map(ScopeFact.class::cast),
-            open(invocation).stream().map(InTransaction::scope))
-        .map(ScopeFact::begin)
-        .toList();
   }
 
   /** What is left open when its loop ends was given up by an exception or a fenced producer. */

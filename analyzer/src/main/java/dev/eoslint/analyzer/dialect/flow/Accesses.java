@@ -81,7 +81,7 @@ final class Accesses {
                 : effect.map(known -> noun(known, call)).orElse("the database write"),
             repetition,
             relational,
-            "",
+            meanings.databaseAt(place),
             Outages.of(client, relational, handled),
             !reads && call.filter(known -> returnsStatus(known, name)).isPresent(),
             check

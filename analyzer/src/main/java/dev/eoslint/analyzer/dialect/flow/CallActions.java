@@ -41,6 +41,7 @@ final class CallActions {
           Map.entry("position", Client.POSITION),
           Map.entry("committed", Client.COMMITTED),
           Map.entry("assignment", Client.ASSIGNMENT),
+          Map.entry("partitionsFor", Client.PARTITIONS_FOR),
           Map.entry("beginningOffsets", Client.BEGINNING_OFFSETS),
           Map.entry("endOffsets", Client.END_OFFSETS),
           Map.entry("pause", Client.PAUSE),
@@ -59,8 +60,6 @@ final class CallActions {
           "abortTransaction",
           Client.ABORT,
           "flush",
-          Client.FLUSH,
-          "close",
           Client.FLUSH);
 
   private final FlowCode code;
@@ -97,6 +96,7 @@ final class CallActions {
         .or(() -> Accesses.at(place, call, events, journal.trace().meanings()))
         .or(() -> call.flatMap(this::marker))
         .or(() -> unseen(call, events))
+        .or(() -> call.flatMap(known -> rejecting(known, events)))
         .or(
             () ->
                 call.filter(
@@ -118,16 +118,28 @@ final class CallActions {
   Optional<Meaning> closeOf(String type, List<Event> events) {
     Optional<JavaType> closed = Optional.of(JavaType.library(type));
     if (KafkaTypes.isProducer(closed)) {
-      return Optional.of(
-          new Meaning(
-              "Producer.close",
-              Client.FLUSH,
-              first(events, event -> event.calls("close") && !isOfConsumer(event))));
+      Optional<Event> close = first(events, event -> event.calls("close") && !isOfConsumer(event));
+      return Optional.of(new Meaning("Producer.close", closing(close), close));
     }
     return first(
             events, event -> event.calls("close") && code.loop().isPresent() && isOfConsumer(event))
         .filter(event -> KafkaTypes.isConsumer(closed) || type.isEmpty())
         .map(event -> new Meaning("Consumer.close", Client.CLOSE, Optional.of(event)));
+  }
+
+  /** The search has one transactional producer, so only the close of this flow's own aborts. */
+  private Client closing(Optional<Event> close) {
+    return close
+                .flatMap(event -> event.as(Event.ClientCall.class))
+                .filter(
+                    producer ->
+                        code.events(event -> event.calls("beginTransaction"))
+                            .flatMap(begin -> begin.as(Event.ClientCall.class).stream())
+                            .allMatch(begin -> begin.object() == producer.object()))
+                .isPresent()
+            && code.has(event -> event.calls("beginTransaction"))
+        ? Client.CLOSE_TRANSACTIONAL
+        : Client.FLUSH;
   }
 
   private static Optional<Event> first(List<Event> events, Predicate<Event> filter) {
@@ -159,7 +171,10 @@ final class CallActions {
     Optional<Event> event = first(events, each -> each.calls(call.method()));
     Optional<Client> action = Optional.empty();
     if (KafkaTypes.isProducer(type)) {
-      action = Optional.ofNullable(OF_PRODUCER.get(call.method()));
+      action =
+          call.method().equals("close")
+              ? Optional.of(closing(event))
+              : Optional.ofNullable(OF_PRODUCER.get(call.method()));
     } else if (SpringTypes.isTemplate(call.type()) && call.method().equals("flush")) {
       action = Optional.of(Client.FLUSH);
     } else if (KafkaTypes.isConsumer(type) && call.method().equals("<init>")) {
@@ -292,6 +307,17 @@ final class CallActions {
     return Optional.of(new Meaning(call.name(), action, Optional.empty()));
   }
 
+  /** A handler shows that the unknown computations in its block can refuse a record. */
+  private static Optional<Meaning> rejecting(Call call, List<Event> events) {
+    boolean unknown =
+        call.type().startsWith("java.util.function.")
+            || events.stream().anyMatch(event -> event.what() instanceof Event.Unseen);
+    return Failures.rejectionsAmong(call.frame().handled()).stream()
+        .filter(exception -> unknown)
+        .findFirst()
+        .map(exception -> new Meaning(call.name(), new Step.Parse(exception), Optional.empty()));
+  }
+
   private static boolean passesOn(Call call) {
     return call.method().equals("forward")
         ? call.type().isEmpty() || call.type().endsWith("Context")
@@ -327,7 +353,7 @@ final class CallActions {
     return Optional.of(
         new Meaning(
             unseen.map(Event.Unseen::call).or(() -> call.map(Call::name)).orElse(""),
-            new Step.Unseen(command, Outages.ofUnknown(handled)),
+            new Step.Unseen(command, Outages.ofUnknown(handled), Failures.rejectionsAmong(handled)),
             event.or(() -> first(events, Event::isWork))));
   }
 }

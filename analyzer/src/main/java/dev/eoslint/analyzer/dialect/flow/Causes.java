@@ -7,6 +7,20 @@ import dev.eoslint.analyzer.checker.program.Step;
 final class Causes {
   private Causes() {}
 
+  /** Code that only sends has no offsets: it loses what its caller takes for done. */
+  static String describeForSender(Violation violation) {
+    return switch (violation.cause()) {
+      case HAND_OFF, OUT_OF_ORDER ->
+          "The method returns while the send still waits for another thread.";
+      case BUFFERED -> "The method returns while the record is only in a buffer in memory.";
+      case EARLY_COMMIT, COMMIT_IN_DATABASE_TRANSACTION, UNPROCESSED ->
+          "The method can return before its work is permanent.";
+      case COMMIT_AFTER_FAILURE, SWALLOWED, SWALLOWED_IN_TRANSACTION, NOT_RECOVERED, NOT_REWOUND ->
+          "The method returns normally after a failure, so its caller does not repeat it.";
+      default -> describe(violation);
+    };
+  }
+
   static String describe(Violation violation) {
     return switch (violation.cause()) {
       case EARLY_COMMIT -> "The offset is committed before the work of its record is permanent.";

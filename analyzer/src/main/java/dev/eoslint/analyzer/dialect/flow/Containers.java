@@ -21,7 +21,9 @@ final class Containers {
         flow.claims().stream()
             .filter(
                 claim ->
-                    claim.fact() == Claim.Commit.BEFORE_PROCESSING
+                    (claim.fact() == Claim.Commit.BEFORE_PROCESSING
+                            || (claim.fact() == Claim.Commit.REGARDLESS_OF_PROCESSING
+                                && delivery.proxyFork().isEmpty()))
                         && delivery.commit() == Delivery.Commit.ON_RETURN)
             .findFirst();
     boolean transactional =
@@ -31,7 +33,14 @@ final class Containers {
     // The offsets count only once the transaction commits, whenever they are acknowledged.
     Commit commit =
         switch (transactional ? Delivery.Commit.ON_RETURN : delivery.commit()) {
-          case ON_RETURN -> early.isPresent() ? Commit.BEFORE_CALL : Commit.ON_RETURN;
+          case ON_RETURN ->
+              early
+                  .map(
+                      claim ->
+                          claim.fact() == Claim.Commit.BEFORE_PROCESSING
+                              ? Commit.BEFORE_CALL
+                              : Commit.AT_ANY_TIME)
+                  .orElse(Commit.ON_RETURN);
           case ON_ACKNOWLEDGMENT -> Commit.ON_ACKNOWLEDGMENT;
           case IMMEDIATELY -> Commit.IMMEDIATELY;
         };

@@ -54,9 +54,6 @@ record Event(int order, What what, Site site, Frame frame, List<Frame> starters)
     PERHAPS_IN_TRANSACTION,
   }
 
-  /** A call that may wait for futures, with the plain sends and the values that they come from. */
-  record Wait(Set<Site> sends, Set<Integer> sources) implements What {}
-
   /**
    * A call whose code is not seen.
    *
@@ -89,8 +86,7 @@ record Event(int order, What what, Site site, Frame frame, List<Frame> starters)
   /** Events without details. */
   enum Plain implements What {
     READS_RECORD,
-    /** Enters a method without statements, which is what a syntax error can leave of it. */
-    ENTERS_EMPTY_METHOD,
+
     /** Puts record data into a queue for another thread. */
     ENQUEUES,
   }

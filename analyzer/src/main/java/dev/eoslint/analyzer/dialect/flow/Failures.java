@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.flow;
 
+import dev.eoslint.analyzer.checker.program.Exceptions;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -45,18 +47,22 @@ final class Failures {
     return BAD_RECORD.matcher(exception).matches() || isOfDuplicate(exception);
   }
 
+  /** Returns the caught exceptions that say that a record is not acceptable. */
+  static List<String> rejectionsAmong(Set<String> handled) {
+    return handled.stream()
+        .map(Exceptions::nameOf)
+        .filter(
+            name -> name.equals("IllegalArgumentException") || BAD_RECORD.matcher(name).matches())
+        .sorted()
+        .toList();
+  }
+
   static boolean isOfDuplicate(String exception) {
     return DUPLICATE.matcher(exception).matches();
   }
 
   static boolean isOfFuture(String exception) {
     return Set.of("ExecutionException", "TimeoutException", "InterruptedException")
-        .contains(exception);
-  }
-
-  /** Returns whether it asks the thread to stop. */
-  static boolean isStopSignal(String exception) {
-    return Set.of("WakeupException", "InterruptedException", "InterruptException")
         .contains(exception);
   }
 }

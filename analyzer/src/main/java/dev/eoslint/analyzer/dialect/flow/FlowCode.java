@@ -1,16 +1,15 @@
 package dev.eoslint.analyzer.dialect.flow;
 
+import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FlowFact;
+import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,7 +23,6 @@ final class FlowCode {
   private final Optional<PollLoop> loop;
   private final List<Site> stated;
   private final List<Event> events = new ArrayList<>();
-  private final Set<Integer> detached = new HashSet<>();
 
   FlowCode(FlowFact flow, Journal journal, Optional<PollLoop> loop) {
     this.flow = flow;
@@ -33,11 +31,8 @@ final class FlowCode {
     this.stated = flow.outputs().stream().map(FlowFact.Output::site).toList();
   }
 
-  void add(Event event, boolean onOtherThread) {
+  void add(Event event) {
     events.add(event);
-    if (onOtherThread) {
-      detached.add(event.order());
-    }
   }
 
   FlowFact flow() {
@@ -56,16 +51,14 @@ final class FlowCode {
     return events.stream().filter(filter);
   }
 
-  /** Returns the matching events without their repetitions in later rounds of a loop. */
-  Stream<Event> firstVisits(Predicate<Event> filter) {
-    Map<List<Object>, Event> first = new LinkedHashMap<>();
-    events(filter)
-        .forEach(event -> first.putIfAbsent(List.of(event.site(), event.frame().path()), event));
-    return first.values().stream();
-  }
-
   boolean has(Predicate<Event> filter) {
     return events.stream().anyMatch(filter);
+  }
+
+  Stream<ClientFact> producersAt(Site send) {
+    return events(event -> event.isSend() && event.site().equals(send))
+        .flatMap(event -> event.step().stream())
+        .flatMap(step -> ((Operation.Send) step.operation()).producer().stream());
   }
 
   boolean onlyProduces() {

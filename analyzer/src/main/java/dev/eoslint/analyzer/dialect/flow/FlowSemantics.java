@@ -11,7 +11,6 @@ import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.HashSet;
@@ -21,8 +20,6 @@ import java.util.Set;
 /** Writes the journal. It answers no call and changes no state. */
 record FlowSemantics(Journals journals, ClientCalls clients, UnseenCalls unseen)
     implements LibrarySemantics, FrameworkModel {
-
-  private static final Set<String> WAITS = Set.of("get", "join", "block", "blockLast", "resultNow");
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
@@ -35,11 +32,7 @@ record FlowSemantics(Journals journals, ClientCalls clients, UnseenCalls unseen)
     journal.standsAt(call.frame());
     journal.calls().add(call);
     clients.describe(call).forEach(what -> journal.add(what, call.site(), call.frame()));
-    if (WAITS.contains(call.method()) && call.arguments().size() != 1) {
-      call.receiver()
-          .map(receiver -> futuresIn(receiver, call.state()))
-          .ifPresent(wait -> journal.add(wait, call.site(), call.frame()));
-    }
+
     if (journal.mayConsume(call.frame())) {
       UnseenCalls.functionGivenTo(call)
           .ifPresent(what -> journal.add(what, call.site(), call.frame()));
@@ -58,7 +51,7 @@ record FlowSemantics(Journals journals, ClientCalls clients, UnseenCalls unseen)
   }
 
   /** The future of a plain send is an object that the send creates. Others carry its step. */
-  private static Event.Wait futuresIn(AbstractValue value, State state) {
+  private static Set<Site> sendsIn(AbstractValue value, State state) {
     Set<Site> sends = new HashSet<>();
     for (int id : Sources.reachable(value, state)) {
       state
@@ -66,17 +59,7 @@ record FlowSemantics(Journals journals, ClientCalls clients, UnseenCalls unseen)
           .flatMap(LibraryObject::creation)
           .ifPresent(sends::add);
     }
-    return new Event.Wait(sends, Sources.of(value, state));
-  }
-
-  @Override
-  public Optional<Frame.EnclosingScope> around(MethodSymbol method, Frame frame) {
-    Method declared = method.declaration();
-    if (!declared.isGenerated()
-        && declared.body().filter(body -> body.statements().isEmpty()).isPresent()) {
-      journals.current().add(Event.Plain.ENTERS_EMPTY_METHOD, declared.nameSite(), frame);
-    }
-    return Optional.empty();
+    return sends;
   }
 
   @Override
@@ -101,7 +84,7 @@ record FlowSemantics(Journals journals, ClientCalls clients, UnseenCalls unseen)
   public void onEscape(AbstractValue value, State state, Frame frame, Engine engine) {
     Journal journal = journals.current();
     if (!journal.events().isEmpty()) {
-      journal.handsOut(futuresIn(value, state));
+      journal.handsOut(sendsIn(value, state), Sources.of(value, state));
     }
   }
 }

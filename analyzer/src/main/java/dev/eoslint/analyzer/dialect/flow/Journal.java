@@ -88,9 +88,9 @@ final class Journal {
   }
 
   /** Notes the futures that the entry point returns or gives to unseen code. */
-  void handsOut(Event.Wait futures) {
-    returnedSends.addAll(futures.sends());
-    returnedSources.addAll(futures.sources());
+  void handsOut(Set<Site> sends, Set<Integer> sources) {
+    returnedSends.addAll(sends);
+    returnedSources.addAll(sources);
   }
 
   void givesUp(MethodSymbol root) {

@@ -12,7 +12,6 @@ import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Claim.Confirmation;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Grounds;
-import dev.eoslint.analyzer.model.GuardedSend;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Value;
@@ -48,8 +47,7 @@ record Outputs(FlowCode code, Search search) {
 
   private FlowFact.Output output(
       Event send, Value topic, Optional<ClientFact> producer, Outcome outcome) {
-    Grounds found = outcome.grounds().and(search.of(send));
-    Grounds grounds = found.shows(Grounds.Harm.LOSS) ? found : found.and(skippedByGuard(send));
+    Grounds grounds = outcome.grounds().and(search.of(send));
     return new FlowFact.Output(send.site(), topic, producer, outcome.claim(), grounds);
   }
 
@@ -224,26 +222,5 @@ record Outputs(FlowCode code, Search search) {
         send.site(),
         "The sources do not show that this send uses the producer of the container's transaction.",
         "Build the template and the transaction manager on one producer factory, and inject the template by name.");
-  }
-
-  /** The search does not run every check that the effect dialect knows, such as one of a flag. */
-  private Grounds skippedByGuard(Event send) {
-    return Grounds.all(
-        code.events(event -> event.isAt(send.site(), send.frame().path()))
-            .flatMap(event -> event.as(Event.Judged.class).stream())
-            .flatMap(judged -> judged.action().get().stream())
-            .filter(GuardedSend.class::isInstance)
-            .map(GuardedSend.class::cast)
-            .filter(
-                guarded ->
-                    code.isTransactional()
-                        || guarded.order() != GuardedSend.Order.WITH_ENCLOSING_DATABASE_COMMIT)
-            .map(
-                guarded ->
-                    Grounds.broken(
-                        Grounds.Harm.LOSS,
-                        guarded.check(),
-                        "After a crash, '%s' finds the record marked and skips a send that never took effect."
-                            .formatted(guarded.call()))));
   }
 }

@@ -50,9 +50,7 @@ final class Ownership {
       if (!assign(event, loops, codeOf)) {
         journal
             .listener()
-            .ifPresentOrElse(
-                flow -> codeOf.apply(flow).add(event, event.frame().detachments() > 0),
-                () -> unowned.add(event));
+            .ifPresentOrElse(flow -> codeOf.apply(flow).add(event), () -> unowned.add(event));
       }
     }
     return Stream.of(loops.stream(), others.values().stream(), producer(unowned, journal).stream())
@@ -67,14 +65,9 @@ final class Ownership {
     for (Frame frame : frames) {
       List<FlowCode> around =
           loops.stream().filter(code -> code.loop().orElseThrow().holds(event, frame)).toList();
-      for (FlowCode code : around) {
-        code.add(
-            event,
-            event.frame().detachments() > code.loop().orElseThrow().poll().frame().detachments());
-      }
+      around.forEach(code -> code.add(event));
       Optional<FlowFact> enclosing = around.isEmpty() ? enclosing(frame) : Optional.empty();
-      enclosing.ifPresent(
-          flow -> codeOf.apply(flow).add(event, event.frame().detachments() > frame.detachments()));
+      enclosing.ifPresent(flow -> codeOf.apply(flow).add(event));
       if (!around.isEmpty() || enclosing.isPresent()) {
         return true;
       }
@@ -182,7 +175,7 @@ final class Ownership {
                       facts.flows().add(root.declaration().nameSite(), origin),
                       journal,
                       Optional.empty());
-              events.forEach(event -> code.add(event, false));
+              events.forEach(code::add);
               return code;
             });
   }

@@ -6,8 +6,7 @@ import dev.eoslint.analyzer.checker.program.Container.Failure;
 import dev.eoslint.analyzer.checker.program.Container.Outcome;
 import dev.eoslint.analyzer.checker.program.Program;
 import dev.eoslint.analyzer.checker.program.Step;
-import dev.eoslint.analyzer.dialect.inject.Handlers;
-import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.dialect.delivery.Relays;
 import dev.eoslint.analyzer.engine.lowering.Lowering;
 import dev.eoslint.analyzer.engine.record.Recording.Root;
 import dev.eoslint.analyzer.facts.ClientFact;
@@ -15,7 +14,6 @@ import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.model.SettingValue;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +25,16 @@ import java.util.stream.Stream;
 final class Programs {
   private static final Set<String> INITIALIZERS = Set.of("init", "open");
 
-  /** A program, with the event behind each of its steps that has one. */
-  record Described(Program program, Map<Step, Event> events, Role role) {}
+  /** The methods of Flink's functions, operators and sink writers, with their arity. */
+  private static final Set<String> BEFORE_CHECKPOINT =
+      Set.of("snapshotState/1", "snapshotState/2", "prepareSnapshotPreBarrier/1", "flush/1");
+
+  /**
+   * A program, with the event behind each of its steps that has one.
+   *
+   * @param checkpoints whether its engine lets it write or store its buffers before each commit
+   */
+  record Described(Program program, Map<Step, Event> events, Role role, boolean checkpoints) {}
 
   /** What a program is to its flow. */
   enum Role {
@@ -90,7 +96,7 @@ final class Programs {
         .map(
             root -> {
               Commit commit =
-                  code.has(event -> event.isSend() && isRelay(event))
+                  code.has(event -> event.isSend() && Relays.isRelay(event.step().orElseThrow()))
                       ? Commit.SCHEDULE
                       : Commit.CALLER;
               return describe(
@@ -101,23 +107,6 @@ final class Programs {
                   false,
                   Role.PIPELINE);
             });
-  }
-
-  /** A job without parameters can only get what it sends from the rows that it reads. */
-  private static boolean isRelay(Event send) {
-    Set<Integer> queries = send.step().orElseThrow().queries();
-    Frame frame = send.frame();
-    boolean overRows =
-        frame.iterations().stream()
-            .anyMatch(loop -> !Collections.disjoint(loop.sources(), queries));
-    return frame.entered().stream()
-        .filter(
-            method ->
-                method.declaration().parameters().isEmpty() && Handlers.threads(method).isEmpty())
-        .anyMatch(
-            job ->
-                overRows
-                    || (Handlers.isOne(job) && (!queries.isEmpty() || !frame.loops().isEmpty())));
   }
 
   private static Optional<Described> listener(FlowCode code, Delivery delivery) {
@@ -248,6 +237,16 @@ final class Programs {
             container,
             autoCommit,
             code.loop().filter(loop -> isSet(loop, "max.poll.records", "500", "1")).isPresent());
-    return new Described(program, marks.events(), role);
+    boolean checkpoints =
+        role == Role.USER_CODE
+            && roots.get(0).frame().type().lineage().stream()
+                .flatMap(type -> type.declaration().methods().stream())
+                .filter(
+                    method ->
+                        BEFORE_CHECKPOINT.contains(
+                            method.name() + "/" + method.parameters().size()))
+                .flatMap(method -> method.body().stream())
+                .anyMatch(body -> !body.statements().isEmpty());
+    return new Described(program, marks.events(), role, checkpoints);
   }
 }

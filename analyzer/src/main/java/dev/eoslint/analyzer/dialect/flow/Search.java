@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -48,6 +49,7 @@ final class Search {
     Stream<Violation> violations() {
       return result.violations().stream()
           .filter(each -> isPipeline() || each.cause().loses())
+          .filter(each -> !described.checkpoints() || each.cause() != Violation.Cause.BUFFERED)
           .filter(each -> !confirmsInCallback || each.cause() != Violation.Cause.UNCONFIRMED_SEND)
           .map(
               each ->
@@ -124,8 +126,13 @@ final class Search {
     return violations().filter(each -> isAt(each.step(), event));
   }
 
-  static boolean isAt(Step step, Event event) {
-    return event.isAt(step.site(), step.path());
+  /** What happens on subscription has the path of the subscriber, and its step that of the call. */
+  boolean isAt(Step step, Event event) {
+    return event.isAt(step.site(), step.path())
+        || (step.lazy()
+            && parts.stream()
+                .map(part -> part.described().events().get(step))
+                .anyMatch(seen -> seen != null && event.isAt(seen.site(), seen.frame().path())));
   }
 
   /** Returns the guard of an effect, unless some run repeats the effect for all that. */
@@ -145,10 +152,37 @@ final class Search {
         .findFirst();
   }
 
-  boolean reaches(Event event) {
+  /** Returns the name of the call at {@code site}, for people. */
+  String nameAt(Site site) {
+    return reachedAt(site).map(Step::name).findFirst().orElse("contains");
+  }
+
+  /**
+   * Returns the commit of the consumer that causes a violation, if the poll loop does not hold it.
+   */
+  Optional<Step> consumerCommitOutsideLoop(Violation violation) {
+    return reachedAt(violation.site())
+        .filter(
+            step ->
+                step.action() == Step.Client.COMMIT || step.action() == Step.Client.COMMIT_ASYNC)
+        .filter(
+            step ->
+                violation.cause().loses() && !code.has(event -> event.site().equals(step.site())))
+        .findFirst();
+  }
+
+  boolean isSeek(Site site) {
+    return reachedAt(site).anyMatch(step -> step.action() == Step.Client.SEEK);
+  }
+
+  private Stream<Step> reachedAt(Site site) {
     return parts.stream()
         .flatMap(part -> part.result().reached().stream())
-        .anyMatch(step -> step.site().equals(event.site()));
+        .filter(step -> step.site().equals(site));
+  }
+
+  boolean reaches(Event event) {
+    return reachedAt(event.site()).findAny().isPresent();
   }
 
   /** Returns what bears on one send, effect or unseen call. */
@@ -214,6 +248,15 @@ final class Search {
                     Grounds.assumed(
                         code.flow().entry(),
                         "A send is made again unless its callback has stored that it succeeded."));
+    Stream<Grounds> checkpoints =
+        parts.stream()
+            .filter(part -> part.described().checkpoints())
+            .flatMap(part -> part.result().violations().stream())
+            .filter(each -> each.cause() == Violation.Cause.BUFFERED)
+            .map(
+                each ->
+                    Grounds.assumed(
+                        each.site(), "Each checkpoint writes this buffer or stores it in state."));
     Stream<Grounds> bounds =
         Stream.of(fits && parts.stream().allMatch(part -> part.result().complete()))
             .filter(complete -> !complete)
@@ -225,7 +268,8 @@ final class Search {
                         "The search for failures did not get through this pipeline within its bounds.",
                         "Move the processing of records into smaller methods."));
     return Grounds.all(
-        Stream.of(ofSteps, doubts, bounds, malformed, callbacks).flatMap(each -> each));
+        Stream.of(ofSteps, doubts, bounds, malformed, callbacks, checkpoints)
+            .flatMap(each -> each));
   }
 
   /** One commit or handler can lose a record in several ways, of which the first says enough. */
@@ -284,11 +328,13 @@ final class Search {
 
   private Grounds grounds(Violation violation) {
     Site site = violation.site();
-    if (violation.cause() == Violation.Cause.MARKED_LATE
-        && violation.step().action() instanceof Step.Access access
-        && access.repetition() == Step.Repetition.UNDECIDED) {
+    if (passesGuardOfUndecidedEffect(violation)) {
       return Grounds.broken(
-          Harm.REPETITION, site, Causes.describe(violation), violation.counterexample());
+          Harm.REPETITION,
+          site,
+          "The duplicate check does not keep every retry from running '%s' again."
+              .formatted(violation.step().name()),
+          violation.counterexample());
     } else if (violation.cause() == Violation.Cause.RETRIES_EXHAUSTED) {
       return Grounds.assumed(
           site,
@@ -310,7 +356,11 @@ final class Search {
             .map(
                 effect ->
                     "'%s' has no idempotency key: %s.".formatted(effect.call(), effect.reason()))
-            .orElseGet(() -> Causes.describe(violation));
+            .orElseGet(
+                () ->
+                    code.onlyProduces()
+                        ? Causes.describeForSender(violation)
+                        : Causes.describe(violation));
     return violation
         .doubt()
         .map(
@@ -329,6 +379,17 @@ final class Search {
                     site,
                     text,
                     violation.counterexample()));
+  }
+
+  private boolean passesGuardOfUndecidedEffect(Violation violation) {
+    return !violation.cause().loses()
+        && violation.step().action() instanceof Step.Access access
+        && access.repetition() == Step.Repetition.UNDECIDED
+        && (violation.cause() == Violation.Cause.MARKED_LATE
+            || code.events(event -> isAt(violation.step(), event))
+                .flatMap(event -> Accesses.effectOf(event).stream())
+                .flatMap(effect -> effect.evidence().stream())
+                .anyMatch(IdempotencyEvidence::accepted));
   }
 
   private boolean isHarmfulToRepeat(Step step) {

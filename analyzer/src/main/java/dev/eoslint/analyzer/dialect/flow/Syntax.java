@@ -10,12 +10,9 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Questions about the source code around an event. */
 final class Syntax {
-
-  private static final Set<String> SIZES = Set.of("isEmpty", "size", "count");
 
   private Syntax() {}
 
@@ -78,44 +75,5 @@ final class Syntax {
     List<Statement> found = new ArrayList<>();
     new TreeWalk(found::add, expression -> {}).visit(code);
     return found;
-  }
-
-  /** Returns whether a condition only asks if there is anything, as {@code !offsets.isEmpty()}. */
-  static boolean asksForEmptiness(Expression condition) {
-    if (condition instanceof Expression.Unary unary) {
-      return asksForEmptiness(unary.operand());
-    } else if (condition instanceof Expression.Binary binary) {
-      return Set.of("&&", "||").contains(binary.operator())
-          ? asksForEmptiness(binary.left()) && asksForEmptiness(binary.right())
-          : binary.right() instanceof Expression.Literal literal
-              && ((literal.kind() == Expression.LiteralKind.NULL
-                      && binary.left() instanceof Expression.Name)
-                  || (literal.text().equals("0") && asksForEmptiness(binary.left())));
-    }
-    return condition instanceof Expression.Call call && SIZES.contains(call.name());
-  }
-
-  /** Returns whether every path through {@code code} throws or ends the process. */
-  static boolean alwaysThrows(Statement code) {
-    return endsByThrowing(code)
-        && statementsIn(code).stream()
-            .noneMatch(
-                each ->
-                    each instanceof Statement.Return
-                        || each instanceof Statement.Continue
-                        || each instanceof Statement.Break);
-  }
-
-  private static boolean endsByThrowing(Statement code) {
-    if (code instanceof Statement.Block block) {
-      return block.statements().stream().anyMatch(Syntax::endsByThrowing);
-    } else if (code instanceof Statement.If choice) {
-      return endsByThrowing(choice.whenTrue())
-          && choice.whenFalse().filter(Syntax::endsByThrowing).isPresent();
-    } else if (code instanceof Statement.ExpressionStatement only) {
-      return only.expression() instanceof Expression.Call call
-          && Set.of("exit", "halt").contains(call.name());
-    }
-    return code instanceof Statement.Throw;
   }
 }

@@ -4,13 +4,11 @@ import dev.eoslint.analyzer.dialect.kafka.api.GroupMetadata;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.kafka.consumer.PipelineJoining;
 import dev.eoslint.analyzer.dialect.kafka.consumer.PlainLoops;
-import dev.eoslint.analyzer.dialect.kafka.consumer.RebalanceCommits;
 import dev.eoslint.analyzer.dialect.kafka.consumer.RebalanceListeners;
 import dev.eoslint.analyzer.dialect.kafka.consumer.Rounds;
 import dev.eoslint.analyzer.dialect.kafka.consumer.StartupPolls;
 import dev.eoslint.analyzer.dialect.kafka.consumer.StaticMembers;
 import dev.eoslint.analyzer.dialect.kafka.consumer.Subscriptions;
-import dev.eoslint.analyzer.dialect.kafka.offsets.BatchEnds;
 import dev.eoslint.analyzer.dialect.kafka.offsets.ConsumerCommits;
 import dev.eoslint.analyzer.dialect.kafka.transaction.CountedBatches;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ConsumerTypestate;
@@ -49,24 +47,19 @@ final class ConsumerSemantics {
   private final FactCollector facts;
   private final Subscriptions subscriptions;
   private final PlainLoops loops;
-  private final RebalanceCommits rebalances;
-  private final StartupPolls startupPolls;
+
   private final RebalanceListeners listeners;
   private final ConsumerCommits commits;
+  private final StartupPolls startupPolls;
 
   ConsumerSemantics(FactCollector facts) {
     this.facts = facts;
     this.subscriptions = new Subscriptions(facts);
     this.loops = new PlainLoops(facts);
-    this.rebalances = new RebalanceCommits(facts);
-    this.listeners = new RebalanceListeners(facts, rebalances);
-    this.commits = new ConsumerCommits(facts, loops, rebalances);
-    this.startupPolls = new StartupPolls(facts);
-  }
 
-  /** Notes a call of any library. */
-  void called(Invocation invocation) {
-    rebalances.called(invocation);
+    this.listeners = new RebalanceListeners(facts);
+    this.commits = new ConsumerCommits(facts, loops);
+    this.startupPolls = new StartupPolls(facts);
   }
 
   void resultDropped(AbstractValue result, Site call, State state) {
@@ -139,14 +132,14 @@ final class ConsumerSemantics {
         facts.client(consumer).ifPresent(ClientFact::markSubscribing);
         subscribe(consumer, Subscription.GROUP, state);
         Subscriptions.remember(consumer, invocation);
-        RebalanceCommits.forget(consumer, state);
+
         invocation.argument(1).ifPresent(listener -> listeners.run(consumer, listener, invocation));
         setBack(consumer, state);
       }
       case "assign" -> {
         addTopics(consumer, invocation);
         subscribe(consumer, Subscription.CODE, state);
-        RebalanceCommits.forget(consumer, state);
+
         setBack(consumer, state);
       }
       case "seek", "seekToBeginning", "seekToEnd" -> {
@@ -154,12 +147,8 @@ final class ConsumerSemantics {
         invocation.givenObjects().stream()
             .forEach(offset -> state.changeStatuses(offset, Typestate::afterUnseenUse));
       }
-      case "unsubscribe" -> {
-        rebalances.mayRevoke(consumer, invocation);
-        setBack(consumer, state);
-      }
+      case "unsubscribe" -> setBack(consumer, state);
       case "close" -> {
-        rebalances.mayRevoke(consumer, invocation);
         StaticMembers.closed(consumer, invocation);
         setBack(consumer, state);
       }
@@ -203,9 +192,7 @@ final class ConsumerSemantics {
   /** Setting a consumer back after an abort is no way of keeping positions. */
   private void setsPosition(int consumer, State state) {
     boolean afterAbort =
-        PipelineJoining.polls(consumer, state).stream()
-            .anyMatch(
-                poll -> poll.round().aborted().isPresent() || poll.round().rewound().isPresent());
+        PipelineJoining.polls(consumer, state).stream().anyMatch(poll -> poll.round().aborted());
     if (!afterAbort && !isAborted(state)) {
       facts.client(consumer).ifPresent(ClientFact::markKeepingPositions);
     }
@@ -224,7 +211,6 @@ final class ConsumerSemantics {
   }
 
   private void poll(int consumer, Invocation invocation) {
-    rebalances.mayRevoke(consumer, invocation);
 
     subscriptions.polls(consumer, invocation);
     CountedBatches.polls(consumer, invocation);
@@ -276,8 +262,7 @@ final class ConsumerSemantics {
     return switch (invocation.method()) {
       case "groupMetadata" -> groupMetadata(consumers, invocation);
       case "partitionsFor" -> partitionsOf(invocation);
-      case "position" -> BatchEnds.value(sources, invocation);
-      case "committed", "assignment" -> AbstractValue.derivedFrom(sources);
+      case "position", "committed", "assignment" -> AbstractValue.derivedFrom(sources);
       default -> AbstractValue.opaque();
     };
   }

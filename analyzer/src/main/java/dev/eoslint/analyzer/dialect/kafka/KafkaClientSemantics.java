@@ -10,7 +10,6 @@ import dev.eoslint.analyzer.dialect.kafka.consumer.RecordParameters;
 import dev.eoslint.analyzer.dialect.kafka.consumer.ShareConsumers;
 import dev.eoslint.analyzer.dialect.kafka.consumer.StaticMembers;
 import dev.eoslint.analyzer.dialect.kafka.consumer.StopSignals;
-import dev.eoslint.analyzer.dialect.kafka.offsets.BatchEnds;
 import dev.eoslint.analyzer.dialect.kafka.offsets.NextOffsets;
 import dev.eoslint.analyzer.dialect.kafka.offsets.OffsetSemantics;
 import dev.eoslint.analyzer.dialect.kafka.producer.BeanMethods;
@@ -224,11 +223,6 @@ public final class KafkaClientSemantics implements LibrarySemantics {
   }
 
   @Override
-  public void leavesEarly(AbstractValue elements, Site loop, State state) {
-    BatchEnds.leavesEarly(elements, loop, state);
-  }
-
-  @Override
   public Optional<AbstractValue> call(Invocation invocation) {
     Abandonment.noteWaiting(invocation);
     StopSignals.note(invocation);
@@ -241,7 +235,6 @@ public final class KafkaClientSemantics implements LibrarySemantics {
       return Optional.of(AbstractValue.opaque());
     }
     loops.notePassedOn(invocation);
-    consumers.called(invocation);
     HeldRecords.called(invocation);
     StaticMembers.called(invocation);
     waits.called(invocation);

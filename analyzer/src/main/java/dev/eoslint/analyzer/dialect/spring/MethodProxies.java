@@ -49,10 +49,10 @@ final class MethodProxies implements FrameworkModel {
     }
   }
 
-  MethodProxies(KafkaManagers managers, FactCollector facts) {
+  MethodProxies(KafkaManagers managers, Databases databases, FactCollector facts) {
     this.managers = managers;
     this.facts = facts;
-    facts.flows().adviseWith(new ProxyAdvice(managers));
+    facts.flows().adviseWith(new ProxyAdvice(managers, databases));
   }
 
   @Override

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Describes the proxies of {@link MethodProxies} to the crash checker. */
-record ProxyAdvice(KafkaManagers managers) implements Adviser {
+record ProxyAdvice(KafkaManagers managers, Databases databases) implements Adviser {
   @Override
   public List<Advice> around(
       MethodSymbol method, Frame frame, Function<MethodSymbol, Routine> lower) {
@@ -63,7 +63,7 @@ record ProxyAdvice(KafkaManagers managers) implements Adviser {
               case "NOT_SUPPORTED" -> Propagation.SUSPEND;
               default -> Propagation.JOIN;
             },
-            "",
+            kafka ? "" : databases.ofManager(ProxyAnnotations.managerName(annotation)),
             classes(annotation, "rollbackFor", "rollbackOn", "rollbackForClassName"),
             classes(annotation, "noRollbackFor", "dontRollbackOn", "noRollbackForClassName")));
   }

@@ -31,6 +31,7 @@ final class SpringApplication implements DialectSession {
 
   private final ModuleContext module;
   private final SpringBeans beans;
+  private final Databases databases;
   private final ProducerFactories producers;
   private final AutoConfiguration boot;
   private final Deliveries deliveries;
@@ -41,6 +42,7 @@ final class SpringApplication implements DialectSession {
   SpringApplication(ModuleContext module) {
     this.module = module;
     this.beans = new SpringBeans(module);
+    this.databases = new Databases(beans, module.facts());
     this.producers = new ProducerFactories(module.facts());
     this.boot = new AutoConfiguration(beans, module.configurations(), producers, module.facts());
     this.deliveries = new Deliveries(module, beans, boot.beanFactory());
@@ -58,6 +60,7 @@ final class SpringApplication implements DialectSession {
         new BoundFactories(beans, boot, producers, module.facts()),
         new SpringKafkaSemantics(module, producers),
         new EventSemantics(beans),
+        databases,
         PropertiesLoading.opener("org.springframework.core.io.ClassPathResource"));
   }
 
@@ -67,7 +70,7 @@ final class SpringApplication implements DialectSession {
         calls,
         new SpringFrameworkModel(
             boot.beanFactory(), new BoundSettings(beans, module.configurations())),
-        new MethodProxies(new KafkaManagers(beans, module), module.facts()));
+        new MethodProxies(new KafkaManagers(beans, module), databases, module.facts()));
   }
 
   @Override

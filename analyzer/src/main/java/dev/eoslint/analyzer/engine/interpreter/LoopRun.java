@@ -95,7 +95,6 @@ final class LoopRun {
     if (again) {
       leaveAfterLastRound();
     }
-    noteEarlyEnds(round.exits().returned());
   }
 
   /** Executes one round; returns whether another one can follow. */
@@ -115,7 +114,7 @@ final class LoopRun {
     boolean ended = interpreter.statements().execute(loop.body(), iterating());
     boolean again = resume(label, ended);
     List<State> broken = round.exits().takeBreaks(Exits.NEAREST);
-    noteEarlyEnds(broken);
+
     leaving.addAll(broken);
     if (!again) {
       return false;
@@ -169,16 +168,6 @@ final class LoopRun {
     if (leftByJumpsOnly
         && loop.condition().filter(each -> Conditions.isSetElsewhere(each, round)).isPresent()) {
       leaving.add(round.state().fork());
-    }
-  }
-
-  private void noteEarlyEnds(List<State> states) {
-    if (loop.kind() == Statement.LoopKind.FOR_EACH) {
-      for (State state : states) {
-        interpreter
-            .semantics()
-            .forEach(semantics -> semantics.leavesEarly(elements, loop.site(), state));
-      }
     }
   }
 

@@ -104,8 +104,7 @@ final class Calls {
     }
     parts.add(new Op.Invoke(site, receiver, call.arguments(), call.targets()));
     String type = method.owner().qualifiedName();
-    parts.add(
-        new Op.Call(site, type, "flush", receiver, List.of(), step, List.of(), false, List.of()));
+    parts.add(Parts.flush(site, type, receiver, step));
     return Parts.block(parts);
   }
 

@@ -25,9 +25,16 @@ final class Expressions {
 
   /** Lowers an expression whose value is dropped. */
   Op forEffect(Expression expression, Scope scope) {
-    return expression instanceof Expression.Unary unary && isStep(unary)
-        ? step(unary, scope)
-        : lower(expression, scope);
+    if (expression instanceof Expression.Unary unary && isStep(unary)) {
+      return step(unary, scope);
+    }
+    Op lowered = lower(expression, scope);
+    // Code that does not ask whether a wait has timed out takes its limit to be long enough.
+    return lowered instanceof Op.Call wait
+            && wait.step() == null
+            && Libraries.TIMED_WAITS.contains(wait.method())
+        ? Parts.call(wait.site(), wait.type(), wait.method(), wait.receiver(), List.of())
+        : lowered;
   }
 
   Op lower(Expression expression, Scope scope) {
@@ -164,7 +171,18 @@ final class Expressions {
             && (variable(sum.left()).equals(target) || variable(sum.right()).equals(target));
     boolean outlives =
         !(target instanceof Op.Local local) || scope.outliving().contains(local.name());
-    return new Op.Assign(site, target, value, adds && outlives);
+    Op assignment = new Op.Assign(site, target, value, adds && outlives);
+    return target instanceof Op.Field field && field.owner() instanceof Op.Local entity
+        ? session
+            .marks
+            .stepAt(written.site(), scope.path())
+            .map(
+                write ->
+                    Parts.block(
+                        List.of(
+                            assignment, Parts.flush(site, field.slot().owner(), entity, write))))
+            .orElse(assignment)
+        : assignment;
   }
 
   /** What is assigned is no constant, whatever the interpreter read in its few rounds. */

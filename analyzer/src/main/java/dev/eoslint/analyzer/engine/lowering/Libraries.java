@@ -15,6 +15,7 @@ final class Libraries {
           "add addAll addFirst addLast offer offerFirst offerLast push put putAll putIfAbsent"
               + " putFirst putLast merge compute computeIfAbsent");
   static final Set<String> TAKING = words("poll pollFirst take takeFirst drainTo removeFirst pop");
+  static final Set<String> TIMED_WAITS = words("await awaitTermination awaitQuiescence");
   static final Set<String> SETTING = words("set lazySet getAndSet compareAndSet");
   private static final Set<String> OTHER_CHANGES =
       words(

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.lowering;
 import dev.eoslint.analyzer.checker.program.Advice;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Routine;
+import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -113,6 +114,11 @@ final class Parts {
       return Op.NOTHING;
     }
     return parts.size() == 1 ? parts.get(0) : new Op.Block(List.copyOf(parts));
+  }
+
+  /** Returns the write that follows from the change of a managed entity. */
+  static Op flush(Site site, String type, Op entity, Step write) {
+    return new Op.Call(site, type, "flush", entity, List.of(), write, List.of(), false, List.of());
   }
 
   /** Returns a call of which nothing is known beyond what is written. */

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Entries by site, name and calling context. All of a generated method shares one site. */
 final class ByPlace<T> {
@@ -27,10 +26,6 @@ final class ByPlace<T> {
 
   Optional<T> exact(Site site, String name, List<CallStep> path) {
     return Optional.ofNullable(of(site).get(new Context(name, path)));
-  }
-
-  Stream<T> all(Site site) {
-    return of(site).values().stream();
   }
 
   Optional<T> closest(Site site, List<CallStep> path) {

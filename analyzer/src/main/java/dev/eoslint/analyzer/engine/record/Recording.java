@@ -74,11 +74,6 @@ public final class Recording {
     return List.copyOf(roots);
   }
 
-  /** Returns the code that a library ran directly during a call, in order. */
-  public List<Root> ranAt(Site call) {
-    return calls.all(call).flatMap(visit -> visit.ran().stream()).map(Visit.Run::code).toList();
-  }
-
   /** Returns the code that a library ran directly with {@code scope} newly added to the frame. */
   public List<Root> ranIn(Frame.EnclosingScope scope) {
     return scoped.stream().filter(run -> run.added().contains(scope)).map(Scoped::code).toList();

@@ -50,11 +50,6 @@ public record CompositeSemantics(List<LibrarySemantics> parts) implements Librar
   }
 
   @Override
-  public void leavesEarly(AbstractValue elements, Site loop, State state) {
-    parts.forEach(part -> part.leavesEarly(elements, loop, state));
-  }
-
-  @Override
   public void resultDropped(AbstractValue result, Site call, State state, Frame frame) {
     parts.forEach(part -> part.resultDropped(result, call, state, frame));
   }

@@ -69,15 +69,6 @@ public interface LibrarySemantics {
   default void executionEnds(State state, Optional<String> exception, int detachments) {}
 
   /**
-   * Says that a jump leaves the loop over a collection before its end.
-   *
-   * @param elements what the loop goes through
-   * @param loop the loop
-   * @param state the state behind the jump, which may be changed
-   */
-  default void leavesEarly(AbstractValue elements, Site loop, State state) {}
-
-  /**
    * Says that a statement consists of a call and nothing else, so that its result is dropped.
    *
    * @param call the call

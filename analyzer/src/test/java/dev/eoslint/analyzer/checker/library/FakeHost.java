@@ -143,6 +143,11 @@ final class FakeHost implements Host {
   }
 
   @Override
+  public boolean timesOut(Op.Call call) {
+    return false;
+  }
+
+  @Override
   public void awaitTasks() {
     awaitUntil(() -> false);
   }

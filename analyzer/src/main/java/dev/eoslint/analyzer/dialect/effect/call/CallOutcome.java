@@ -72,6 +72,10 @@ public final class CallOutcome {
         () -> AbstractValue.derivedFrom(Sources.ofAll(operands, invocation.state())));
   }
 
+  public boolean waitsAsCheck() {
+    return waits && isCheck();
+  }
+
   /** Returns whether the result is that of a check, which later steps must not replace. */
   public boolean isCheck() {
     return returned.flatMap(AbstractValue::reply).isPresent();

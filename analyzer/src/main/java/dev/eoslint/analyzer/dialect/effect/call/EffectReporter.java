@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.dialect.effect.guard.GuardLedger;
-import dev.eoslint.analyzer.dialect.effect.guard.GuardedSends;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
@@ -24,7 +23,6 @@ public final class EffectReporter {
 
   private final EffectSink sink;
   private final GuardLedger ledger = new GuardLedger();
-  private final GuardedSends sends = new GuardedSends(ledger);
 
   public EffectReporter(EffectSink sink) {
     this.sink = sink;
@@ -84,22 +82,13 @@ public final class EffectReporter {
     if (write.kind() != Write.Kind.COLUMN) {
       StoreLog.writes(write, invocation);
     }
-    ledger.add(write, call, sink.kafkaTransactions(invocation), invocation);
-  }
-
-  /** Says that {@code invocation} hands a record to a Kafka producer. */
-  public void sendsToKafka(Invocation invocation) {
-    sends
-        .add(invocation, sink.kafkaTransactions(invocation))
-        .ifPresent(verdict -> sink.place(verdict, invocation));
+    ledger.add(write, call, invocation);
   }
 
   /** Says that {@code invocation} commits what was written to a relational database. */
   public void commits(String call, Invocation invocation) {
     List<Effect> writes = PendingWrites.take(invocation.state());
-    if (sink.kafkaTransactions(invocation).isEmpty()) {
-      sends.committedOutsideKafka(writes);
-    }
+
     if (!writes.isEmpty()) {
       sink.commits(
           new DatabaseCommit(

@@ -4,8 +4,6 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.DatabaseCommit;
 import dev.eoslint.analyzer.model.Effect;
-import dev.eoslint.analyzer.model.Site;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -26,9 +24,6 @@ public interface EffectSink {
    * @param verdict yields the action, if there is one, once all code has run
    */
   void place(Supplier<Optional<? extends Action>> verdict, Invocation invocation);
-
-  /** Returns where the Kafka transactions begin that are open around {@code invocation}. */
-  List<Site> kafkaTransactions(Invocation invocation);
 
   /**
    * Says that a database commits.

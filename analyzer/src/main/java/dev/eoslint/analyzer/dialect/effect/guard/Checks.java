@@ -24,12 +24,8 @@ public final class Checks {
   private static final JavaType QUESTION = JavaType.library("result of a check");
   private static final String PROGRESS = "progress";
 
-  /**
-   * Kept on an object of its own, because the engine owns the typestate of the question.
-   *
-   * @param marked whether the store was written after the check found nothing
-   */
-  private record Progress(int question, Check check, boolean marked) implements Typestate {}
+  /** Kept on an object of its own, because the engine owns the typestate of the question. */
+  private record Progress(int question, Check check) implements Typestate {}
 
   private Checks() {}
 
@@ -78,7 +74,7 @@ public final class Checks {
                 Optional.of(check.site()),
                 Map.of(PROGRESS, new AbstractValue.Reference(progress))));
     state.setStatus(question, Answer.open());
-    state.setStatus(progress, new Progress(question, check, false));
+    state.setStatus(progress, new Progress(question, check));
     return question;
   }
 
@@ -97,23 +93,6 @@ public final class Checks {
 
   static List<Check> made(State state) {
     return progress(state).map(Progress::check).distinct().toList();
-  }
-
-  static void mark(Check check, State state) {
-    state.changeAllStatuses(
-        status ->
-            status instanceof Progress progress && progress.check.equals(check)
-                ? new Progress(progress.question, check, true)
-                : status);
-  }
-
-  /** Returns whether the latest run of {@code check} was followed by a mark on every path. */
-  static boolean isMarked(Check check, State state) {
-    List<Progress> runs = progress(state).filter(each -> each.check.equals(check)).toList();
-    return !runs.isEmpty()
-        && runs.stream()
-            .filter(run -> run.question == runs.get(runs.size() - 1).question)
-            .allMatch(Progress::marked);
   }
 
   /** Returns the guards of a call: those of its path, and the filters that its data passed. */

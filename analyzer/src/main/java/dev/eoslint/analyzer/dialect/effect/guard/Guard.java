@@ -11,13 +11,6 @@ import java.util.Optional;
  */
 record Guard(Check check, Site condition, boolean taken, Optional<Boolean> found) {
 
-  boolean isOppositeOf(Guard other) {
-    return check.equals(other.check)
-        && (condition.equals(other.condition)
-            ? taken != other.taken
-            : found.isPresent() && other.found.isPresent() && !found.equals(other.found));
-  }
-
   /** Whether the code runs for rows that exist, as after looking up the customer of an order. */
   boolean requiresRow() {
     return check.kind() == Check.Kind.LOOKUP && check.constant().isEmpty() && found.orElse(false);

@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
-import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -22,8 +21,8 @@ import java.util.function.Supplier;
  */
 public final class GuardLedger {
 
-  /** A write, and where it happened. */
-  record Entry(Write write, Position position) {}
+  /** A write, and the branches that lead to it. */
+  private record Entry(Write write, List<Guard> guards) {}
 
   /** An insert on this path that fails for a retry, and so stops all that follows. */
   private record Barrier(IdempotencyEvidence evidence) implements Typestate {}
@@ -34,22 +33,19 @@ public final class GuardLedger {
   private final Map<UnitOfWork, IdempotencyEvidence> rolledBackBy = new HashMap<>();
 
   /** Records a write, which {@code call} names for messages. */
-  public void add(Write write, String call, List<Site> kafkaTransactions, Invocation invocation) {
+  public void add(Write write, String call, Invocation invocation) {
     State state = invocation.state();
     if (write.kind() == Write.Kind.UNIQUE_ROW) {
       rejectsRetry(write, call, invocation);
     } else if (write.kind() == Write.Kind.DELETE) {
       Replacements.addDeletion(write.store(), call, invocation);
     }
-    Entry entry = new Entry(write, Position.of(invocation, kafkaTransactions));
+    Entry entry = new Entry(write, Checks.guardsOf(invocation));
     written.add(write.store());
-    taken.addAll(entry.position.guards());
+    taken.addAll(entry.guards);
     for (Check check : Checks.made(state)) {
       if (write.affects(check)) {
         writesAfter.computeIfAbsent(check, key -> new LinkedHashSet<>()).add(entry);
-        if (marks(entry, check)) {
-          Checks.mark(check, state);
-        }
       }
     }
   }
@@ -70,14 +66,6 @@ public final class GuardLedger {
     if (store.isRelational()) {
       UnitOfWork.around(insert.frame()).ifPresent(unit -> rolledBackBy.putIfAbsent(unit, evidence));
     }
-  }
-
-  /** Returns whether the write makes {@code check} treat the record as a duplicate. */
-  static boolean marks(Entry entry, Check check) {
-    return check.kind() == Check.Kind.CLAIM
-        ? entry.position.site().equals(check.site())
-        : entry.position.guards().stream()
-            .anyMatch(guard -> guard.check().equals(check) && entry.write.reverses(guard));
   }
 
   /** Returns whether an insert into {@code domain} on this path fails for a retry. */
@@ -127,16 +115,14 @@ public final class GuardLedger {
     } else if (guard.requiresRow()) {
       return writesAfter(check).stream()
           .anyMatch(
-              entry ->
-                  entry.write.kind() == Write.Kind.DELETE
-                      && entry.position.guards().contains(guard));
+              entry -> entry.write.kind() == Write.Kind.DELETE && entry.guards.contains(guard));
     }
     // An inbox may be filled by another entry point, such as a record interceptor.
     return !writesAfter(check).isEmpty()
         || (check.store().isNamedLikeInbox() && written.stream().anyMatch(check.store()::mayBe));
   }
 
-  Set<Entry> writesAfter(Check check) {
+  private Set<Entry> writesAfter(Check check) {
     return writesAfter.getOrDefault(check, Set.of());
   }
 

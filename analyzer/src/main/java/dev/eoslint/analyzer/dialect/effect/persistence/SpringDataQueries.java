@@ -31,7 +31,8 @@ final class SpringDataQueries {
     Optional<Annotation> query = method.flatMap(symbol -> annotation(symbol, "Query"));
     if (query.isEmpty()) {
       return Optional.empty();
-    } else if (annotation(method.get(), "Modifying").isEmpty()) {
+    } else if (annotation(method.get(), "Modifying").isEmpty()
+        && !writes(query.get(), method.get(), invocation)) {
       return Optional.of(ask(repository, invocation));
     }
     Draft draft = Draft.empty();
@@ -55,6 +56,17 @@ final class SpringDataQueries {
             typed(invocation.derivedResult(), method, invocation),
             reporter,
             invocation));
+  }
+
+  /**
+   * Micronaut Data needs no annotation for a statement that writes, nor does one with RETURNING.
+   */
+  private static boolean writes(Annotation query, MethodSymbol method, Invocation invocation) {
+    return query
+        .member("value")
+        .flatMap(text -> evaluated(text, method, invocation).text())
+        .filter(text -> new StatementShape(text).writes())
+        .isPresent();
   }
 
   /** Returns the result of a method that reads. */

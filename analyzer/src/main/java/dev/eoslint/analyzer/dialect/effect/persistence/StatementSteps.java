@@ -125,6 +125,10 @@ public final class StatementSteps {
     outcome.report(kind, judgement);
     outcome.returns(
         sql.access(kind.domain(), outcome.call(), outcome.result(), reporter, invocation));
+    if (outcome.waitsAsCheck()) {
+      // The answer replaces the publisher that would have carried the effect to its subscriber.
+      reporter.happens(kind, outcome.call(), judgement, invocation);
+    }
   }
 
   private void inTransaction(Step step) {

@@ -32,6 +32,10 @@ public final class StatementShape {
     return words.contains("update");
   }
 
+  public boolean writes() {
+    return inserts() || deletes() || words.indexOf("update") == 0;
+  }
+
   public boolean deletes() {
     return words.indexOf("delete") == 0;
   }

@@ -15,11 +15,9 @@ import java.util.Optional;
 public final class RebalanceListeners {
 
   private final FactCollector facts;
-  private final RebalanceCommits commits;
 
-  public RebalanceListeners(FactCollector facts, RebalanceCommits commits) {
+  public RebalanceListeners(FactCollector facts) {
     this.facts = facts;
-    this.commits = commits;
   }
 
   /** Runs a rebalance listener; one that is not seen may set positions of its own. */
@@ -33,7 +31,7 @@ public final class RebalanceListeners {
       hear(assigned, listener, invocation);
     }
     for (MethodSymbol revoked : instance.get().type().methods("onPartitionsRevoked", 1)) {
-      commits.during(() -> hear(revoked, listener, invocation), consumer, invocation);
+      hear(revoked, listener, invocation);
     }
   }
 

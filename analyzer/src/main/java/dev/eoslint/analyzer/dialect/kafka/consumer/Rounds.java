@@ -8,7 +8,6 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -64,22 +63,6 @@ public final class Rounds {
       }
     }
     return false;
-  }
-
-  /**
-   * Returns the transactions that were aborted or are left open, and process records that the
-   * consumer {@code id} still stands behind.
-   */
-  public static List<ScopeFact> uncommitted(int id, State state) {
-    return PipelineJoining.polls(id, state).stream()
-        .map(ConsumerTypestate.Polled::round)
-        .filter(
-            round ->
-                round.outcome() == Round.Outcome.ABORTED
-                    || round.transaction().filter(scope -> isOpen(scope, state)).isPresent())
-        .flatMap(round -> round.uncommitted().stream())
-        .distinct()
-        .toList();
   }
 
   /** Returns whether the transaction of {@code round} has ended, and not with a commit for sure. */

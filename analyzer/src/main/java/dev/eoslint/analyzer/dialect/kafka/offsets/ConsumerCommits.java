@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.kafka.offsets;
 
 import dev.eoslint.analyzer.dialect.kafka.consumer.PipelineJoining;
 import dev.eoslint.analyzer.dialect.kafka.consumer.PlainLoops;
-import dev.eoslint.analyzer.dialect.kafka.consumer.RebalanceCommits;
 import dev.eoslint.analyzer.dialect.kafka.consumer.Rounds;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ConsumerTypestate;
 import dev.eoslint.analyzer.dialect.kafka.typestate.OpenTransactions;
@@ -20,12 +19,10 @@ public final class ConsumerCommits {
 
   private final FactCollector facts;
   private final PlainLoops loops;
-  private final RebalanceCommits rebalances;
 
-  public ConsumerCommits(FactCollector facts, PlainLoops loops, RebalanceCommits rebalances) {
+  public ConsumerCommits(FactCollector facts, PlainLoops loops) {
     this.facts = facts;
     this.loops = loops;
-    this.rebalances = rebalances;
   }
 
   /** Notes that {@code consumer} commits offsets. */
@@ -38,11 +35,8 @@ public final class ConsumerCommits {
         .forEach(
             transaction ->
                 transaction.scope().add(OpenTransactions.relativeTo(commit, transaction)));
-    boolean ofPosition = !PlainLoops.givesOffsets(invocation);
-    if (ofPosition) {
-      rebalances.commitsPosition(consumer, invocation);
-    }
-    noteBesideTransaction(consumer, ofPosition, invocation);
+
+    noteBesideTransaction(consumer, invocation);
     Rounds.change(consumer, invocation.state(), round -> round.committedAt(invocation.site()));
     boolean readsAgain =
         PipelineJoining.polls(consumer, invocation.state()).stream()
@@ -53,25 +47,21 @@ public final class ConsumerCommits {
   }
 
   /**
-   * A position that the code has set is not that of the records in the transaction. After the loop
-   * that polls, a commit of what transactions have committed changes nothing.
+   * A position that the code has set is not that of the records in the transaction. What a commit
+   * after the loop does is left to the crash checker.
    */
-  private void noteBesideTransaction(int consumer, boolean ofPosition, Invocation commit) {
+  private void noteBesideTransaction(int consumer, Invocation commit) {
     State state = commit.state();
     List<ConsumerTypestate.Polled> polls = PipelineJoining.polls(consumer, state);
     boolean behindLoop =
         polls.stream().noneMatch(poll -> commit.frame().loops().containsAll(poll.loops()));
-    if (behindLoop && ofPosition) {
-      Rounds.uncommitted(consumer, state)
-          .forEach(scope -> note(PollingFault.Kind.COMMITS_UNCOMMITTED, consumer, scope, commit));
-    } else if (!behindLoop) {
+    if (!behindLoop) {
       polls.stream()
           .map(ConsumerTypestate.Polled::round)
           .filter(round -> !round.positioned())
           .filter(round -> !givesUp(round, commit))
           .flatMap(round -> round.transaction().stream())
-          .forEach(
-              scope -> note(PollingFault.Kind.COMMITS_BESIDE_TRANSACTION, consumer, scope, commit));
+          .forEach(scope -> note(consumer, scope, commit));
     }
   }
 
@@ -81,11 +71,15 @@ public final class ConsumerCommits {
         && commit.frame().conditions().stream().anyMatch(commit.engine()::isThreshold);
   }
 
-  private void note(PollingFault.Kind kind, int consumer, ScopeFact scope, Invocation commit) {
+  private void note(int consumer, ScopeFact scope, Invocation commit) {
     facts
         .protocol()
         .addCommitBeside(
-            new PollingFault(kind, commit.site(), scope.begin(), commit.frame().path()),
+            new PollingFault(
+                PollingFault.Kind.COMMITS_BESIDE_TRANSACTION,
+                commit.site(),
+                scope.begin(),
+                commit.frame().path()),
             consumer,
             scope);
   }

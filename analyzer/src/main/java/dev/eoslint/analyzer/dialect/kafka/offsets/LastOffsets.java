@@ -8,10 +8,11 @@ import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.model.AheadOffsets;
 import dev.eoslint.analyzer.model.PollingFault;
 import java.util.Set;
 
-/** Offsets of the last processed record where the offset of the next one is needed. */
+/** Offsets that are not the last processed one plus one, by the way they are computed. */
 final class LastOffsets {
 
   private LastOffsets() {}
@@ -34,6 +35,26 @@ final class LastOffsets {
                   new PollingFault(
                       PollingFault.Kind.OFFSET_OF_LAST_RECORD,
                       last.creation(),
+                      invocation.site(),
+                      invocation.frame().path()));
+        }
+      }
+    }
+  }
+
+  /** Notes the offsets that {@code invocation} sends to a transaction and that skip records. */
+  static void sent(Invocation invocation, FactCollector facts) {
+    State state = invocation.state();
+    for (int object :
+        Sources.reachable(invocation.argument(0).orElseGet(AbstractValue::opaque), state)) {
+      for (Typestate status : state.statuses(object)) {
+        if (status instanceof OffsetTypestate.SkippingOffset skipping) {
+          facts
+              .consuming()
+              .addAheadOffsets(
+                  new AheadOffsets(
+                      AheadOffsets.Kind.RECORDS_SKIPPED,
+                      skipping.creation(),
                       invocation.site(),
                       invocation.frame().path()));
         }

@@ -32,7 +32,7 @@ public final class OffsetSemantics {
     if (invocation.calls(KafkaTypes.CONSUMER_RECORD, "offset")) {
       return Optional.of(offset(invocation));
     } else if (invocation.calls(KafkaTypes.CONSUMER_RECORDS, "nextOffsets")) {
-      return Optional.of(BatchEnds.value(invocation.derivedResult().sources(), invocation));
+      return Optional.of(AbstractValue.derivedFrom(invocation.derivedResult().sources()));
     } else if (invocation.calls(KafkaTypes.GROUP_METADATA, "groupId")) {
       return Optional.of(AbstractValue.ofType(JavaType.library("java.lang.String")));
     } else if (invocation.creates(KafkaTypes.OFFSET_AND_METADATA)) {
@@ -84,11 +84,7 @@ public final class OffsetSemantics {
                 attributes));
     if (invocation.argument(0).filter(offset -> isOffsetOfRecord(offset, state)).isPresent()) {
       state.setStatus(object, new OffsetTypestate.LastOffset(invocation.site()));
-    } else if (invocation
-        .argument(0)
-        .filter(offset -> BatchEnds.isOne(offset, state))
-        .isPresent()) {
-      state.setStatus(object, new OffsetTypestate.PositionOffset(invocation.site()));
+
     } else if (invocation.argument(0).filter(offset -> skips(offset, state)).isPresent()) {
       state.setStatus(object, new OffsetTypestate.SkippingOffset(invocation.site()));
     }

@@ -33,13 +33,11 @@ public final class OffsetTransfers {
   private final FactCollector facts;
   private final PipelineJoining pipelines;
   private final ShareConsumers shareConsumers;
-  private final BatchEnds batchEnds;
 
   public OffsetTransfers(FactCollector facts) {
     this.facts = facts;
     this.pipelines = new PipelineJoining(facts);
     this.shareConsumers = new ShareConsumers(facts);
-    this.batchEnds = new BatchEnds(facts);
   }
 
   public void send(int producer, Invocation invocation) {
@@ -61,7 +59,7 @@ public final class OffsetTransfers {
       }
     }
     List<Integer> polled = polling.stream().distinct().toList();
-    batchEnds.sent(polled, invocation);
+    LastOffsets.sent(invocation, facts);
     if (polled.isEmpty() && metadata.isEmpty()) {
       open.forEach(transaction -> shareConsumers.noteOffsetsBeside(transaction, invocation));
     }

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.kafka.transaction;
 
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaExceptions;
-import dev.eoslint.analyzer.dialect.kafka.consumer.PipelineJoining;
 import dev.eoslint.analyzer.dialect.kafka.consumer.Rounds;
 import dev.eoslint.analyzer.dialect.kafka.producer.ShortLivedProducers;
 import dev.eoslint.analyzer.dialect.kafka.typestate.FatalError;
@@ -134,27 +133,16 @@ public final class TransactionCalls {
         if (open.caught().isEmpty()) {
           open.scope().markEndingOtherwise();
         }
-        noteAbortedLoops(open, state);
+
         boolean rejoins = isAfterFailedOffsets(open);
         Rounds.processedIn(open, state)
             .forEach(
                 consumer ->
                     Rounds.change(
-                        consumer,
-                        state,
-                        round -> rejoins ? round.setBack() : round.abortedAt(invocation.site())));
+                        consumer, state, round -> rejoins ? round.setBack() : round.abort()));
       }
     }
     complete(producer, ProducerCall.Kind.ABORT, invocation);
-  }
-
-  private void noteAbortedLoops(InTransaction open, State state) {
-    if (open.caught().isEmpty()) {
-      open.scope().consumers().stream()
-          .flatMap(consumer -> PipelineJoining.polls(consumer, state).stream())
-          .flatMap(poll -> poll.round().leftEarly().stream())
-          .forEach(facts.consuming()::addAbortedLoop);
-    }
   }
 
   /** A consumer that lost its partitions starts anew from the committed offsets by itself. */

@@ -15,18 +15,6 @@ public sealed interface OffsetTypestate extends Typestate {
   }
 
   /**
-   * Offset metadata of a position of the consumer, which is past all polled records.
-   *
-   * @param creation what makes it
-   */
-  record PositionOffset(Site creation) implements OffsetTypestate {
-    @Override
-    public Typestate afterUnseenUse() {
-      return new Unseen();
-    }
-  }
-
-  /**
    * Offset metadata with an offset that is more than one past that of a record.
    *
    * @param creation what makes it

@@ -10,19 +10,15 @@ import java.util.Optional;
  * @param transaction the transaction that processes them
  * @param outcome what became of that transaction
  * @param committed a commit of the consumer itself
- * @param aborted the abort after which the consumer is past records that must be read again
- * @param rewound the abort after which the consumer was set back
+ * @param aborted whether a transaction with them has been aborted and none has committed since
  * @param positioned whether the consumer was set to a position since the poll
- * @param leftEarly the loop that sends results of them, when it was left before its end
  */
 public record Round(
     Optional<ScopeFact> transaction,
     Outcome outcome,
     Optional<Site> committed,
-    Optional<Site> aborted,
-    Optional<Site> rewound,
-    boolean positioned,
-    Optional<Site> leftEarly) {
+    boolean aborted,
+    boolean positioned) {
 
   /** What became of a transaction. */
   public enum Outcome {
@@ -32,74 +28,31 @@ public record Round(
   }
 
   public static Round fresh() {
-    return new Round(
-        Optional.empty(),
-        Outcome.OPEN,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        false,
-        Optional.empty());
+    return new Round(Optional.empty(), Outcome.OPEN, Optional.empty(), false, false);
   }
 
   public Round in(ScopeFact scope) {
-    return new Round(
-        Optional.of(scope), Outcome.OPEN, committed, aborted, rewound, positioned, leftEarly);
+    return new Round(Optional.of(scope), Outcome.OPEN, committed, aborted, positioned);
   }
 
   public Round committedAt(Site site) {
-    return new Round(
-        transaction, outcome, Optional.of(site), aborted, rewound, positioned, leftEarly);
+    return new Round(transaction, outcome, Optional.of(site), aborted, positioned);
   }
 
-  /** A consumer that was set back already stands where it should. */
-  public Round abortedAt(Site site) {
-    Optional<Site> abort = Optional.of(site);
-    return new Round(
-        transaction,
-        Outcome.ABORTED,
-        committed,
-        positioned ? Optional.empty() : abort,
-        positioned ? abort : Optional.empty(),
-        positioned,
-        leftEarly);
+  public Round abort() {
+    return new Round(transaction, Outcome.ABORTED, committed, true, positioned);
   }
 
   public Round succeeded() {
-    return new Round(
-        transaction,
-        Outcome.COMMITTED,
-        committed,
-        Optional.empty(),
-        rewound,
-        positioned,
-        leftEarly);
+    return new Round(transaction, Outcome.COMMITTED, committed, aborted && positioned, positioned);
   }
 
   /** The close of the producer aborts the transaction. */
   public Round closed() {
-    return new Round(
-        transaction, Outcome.ABORTED, committed, aborted, rewound, positioned, leftEarly);
+    return new Round(transaction, Outcome.ABORTED, committed, aborted, positioned);
   }
 
   public Round setBack() {
-    return new Round(
-        transaction,
-        outcome,
-        committed,
-        Optional.empty(),
-        aborted.isPresent() ? aborted : rewound,
-        true,
-        Optional.empty());
-  }
-
-  public Round leftAt(Site loop) {
-    return new Round(
-        transaction, outcome, committed, aborted, rewound, positioned, Optional.of(loop));
-  }
-
-  /** Returns the transaction that certainly or perhaps does not commit what was polled. */
-  public Optional<ScopeFact> uncommitted() {
-    return transaction.filter(scope -> outcome != Outcome.COMMITTED && !positioned);
+    return new Round(transaction, outcome, committed, aborted, true);
   }
 }

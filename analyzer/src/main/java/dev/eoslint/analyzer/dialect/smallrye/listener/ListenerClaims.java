@@ -148,7 +148,9 @@ record ListenerClaims(ListenerRun run, FlowFact flow) {
     Site setting = run.channel().siteOf(CommitStrategy.KEY);
     if (signature.acknowledgment() == Signature.Acknowledgment.PRE_PROCESSING) {
       flow.state(
-          Claim.Commit.BEFORE_PROCESSING, site, "The record is acknowledged before the call.");
+          Claim.Commit.REGARDLESS_OF_PROCESSING,
+          site,
+          "The record is acknowledged before the call, and its offset is committed at some later time.");
     } else if (strategy == CommitStrategy.LATEST && StrategyHazards.unordered(run).isPresent()) {
       flow.state(
           Claim.Commit.REGARDLESS_OF_PROCESSING,

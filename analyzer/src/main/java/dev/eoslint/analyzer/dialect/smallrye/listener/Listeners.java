@@ -115,7 +115,8 @@ public final class Listeners {
     interpreter.runRoot(signature.method(), List.of(pipeline, run));
     // Only the run shows whether the listener commits in a transaction, or rejects records.
     facts.trace().deliveredBy(delivery(run));
-    facts.trace().handling().awaitsResult(run.awaitsResult());
+    // The result is subscribed to even where the acknowledgment does not wait for it.
+    facts.trace().handling().awaitsResult(true);
     facts.trace().handling().retries(false);
     new StrategyHazards(run, channels).find().forEach(facts::addHazard);
     new ListenerClaims(run, flow).state();

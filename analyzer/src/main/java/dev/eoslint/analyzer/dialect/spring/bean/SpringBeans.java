@@ -29,6 +29,8 @@ public final class SpringBeans {
   private static final String BEAN = "org.springframework.context.annotation.Bean";
   private static final Set<String> QUALIFIERS = Set.of("Qualifier", "Named", "Resource");
 
+  private static final Set<String> STEREOTYPES = Set.of("Component", "Service", "Named");
+
   private final JavaProject project;
   private final ComponentScan componentScan;
   private final Deferred<List<Bean>> beans = new Deferred<>(this::scan);
@@ -121,6 +123,17 @@ public final class SpringBeans {
         .toList();
   }
 
+  /** Returns the name of the bean of an annotated class. */
+  public static String nameOf(TypeSymbol component) {
+    String simple = component.declaration().name();
+    return component.declaration().annotations().stream()
+        .filter(annotation -> STEREOTYPES.contains(annotation.simpleName()))
+        .flatMap(annotation -> AnnotationValue.of(annotation, "value", component).stream())
+        .flatMap(value -> value.text().stream())
+        .findFirst()
+        .orElse(Character.toLowerCase(simple.charAt(0)) + simple.substring(1));
+  }
+
   /** Returns the beans that are declared as one of {@code types} or as a subtype in the project. */
   public List<Bean> ofType(Set<String> types) {
     return matching(
@@ -135,6 +148,26 @@ public final class SpringBeans {
   /** Returns the beans whose declared type has a name with this ending. */
   public List<Bean> endingWith(String ending) {
     return matching(bean -> bean.type().name().endsWith(ending));
+  }
+
+  public List<Bean> declaredIn(TypeSymbol configuration) {
+    return matching(bean -> bean.method().owner().equals(configuration));
+  }
+
+  /** Returns the beans of the application that a bean method gets as arguments. */
+  public Stream<Bean> injectedInto(Bean bean) {
+    TypeSymbol owner = bean.method().owner();
+    return bean.method().declaration().parameters().stream()
+        .flatMap(
+            parameter ->
+                qualifier(parameter.annotations(), owner)
+                    .flatMap(AnnotationValue::text)
+                    .flatMap(name -> unique(matching(other -> other.answersTo(name))))
+                    .or(
+                        () ->
+                            new InjectionPoint(parameter, owner)
+                                .choose(this, BeanType.of(parameter.type(), owner)))
+                    .stream());
   }
 
   /** Returns the beans called {@code name}. Conditions allow more than one. */

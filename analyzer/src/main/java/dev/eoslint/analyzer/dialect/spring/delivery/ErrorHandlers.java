@@ -55,8 +55,11 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
 
   Found find(ListenerContainer container, Execution at) {
     Optional<AnnotationValue> own = container.annotation().member("errorHandler");
-    if (own.isPresent()) {
-      return found(own.get().text().flatMap(name -> create(beans.named(name), at)), true, at);
+    Optional<AbstractValue> ofListener =
+        own.flatMap(AnnotationValue::text).flatMap(name -> named(name, at));
+    if (own.isPresent()
+        && ofListener.filter(handler -> ProjectHandlers.rethrows(handler, at)).isEmpty()) {
+      return found(ofListener, true, at);
     }
     Optional<Site> retryTopics =
         container
@@ -82,6 +85,17 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
             .or(() -> container.transactional() ? afterRollback(container, at) : Optional.empty());
     boolean ambiguous = container.configuredByBoot() && mayHaveBean();
     return found(handler, handler.isPresent() || ambiguous, at);
+  }
+
+  private Optional<AbstractValue> named(String name, Execution at) {
+    return create(beans.named(name), at)
+        .or(
+            () ->
+                Stream.of("KafkaListenerErrorHandler", "ConsumerAwareListenerErrorHandler")
+                    .flatMap(type -> beans.components(type).stream())
+                    .filter(type -> SpringBeans.nameOf(type).equals(name))
+                    .findFirst()
+                    .map(type -> at.engine().singleton(type, at.state(), at.frame())));
   }
 
   /** A subclass of the project, or a type that cannot be resolved, is only known by its name. */

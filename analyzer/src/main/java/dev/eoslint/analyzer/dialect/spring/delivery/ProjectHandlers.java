@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.spring.delivery;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.engine.record.Recording;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -17,6 +18,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -73,6 +75,28 @@ final class ProjectHandlers {
         .findFirst()
         .<AbstractValue>map(parameter -> AbstractValue.ofType(type.resolve(parameter.type())))
         .orElseGet(() -> at.engine().evaluate(argument, type, at.state(), at.frame()));
+  }
+
+  /** Returns whether the handler of a listener passes each failure on to the container. */
+  static boolean rethrows(AbstractValue handler, Execution at) {
+    List<Statement> bodies = new ArrayList<>();
+    if (at.state().object(handler, Closure.class).map(Closure::code).orElse(null)
+        instanceof Expression.Lambda lambda) {
+      bodies.add(lambda.body());
+    }
+    at.state().object(handler, Instance.class).stream()
+        .flatMap(object -> object.type().declaration().methods().stream())
+        .filter(method -> method.name().equals("handleError"))
+        .forEach(method -> method.body().ifPresent(bodies::add));
+    return !bodies.isEmpty() && bodies.stream().allMatch(ProjectHandlers::alwaysThrows);
+  }
+
+  private static boolean alwaysThrows(Statement body) {
+    List<Statement> all = new ArrayList<>();
+    new TreeWalk(all::add, expression -> {}).visit(body);
+    return body instanceof Statement.Block block
+        && block.statements().stream().anyMatch(Statement.Throw.class::isInstance)
+        && all.stream().noneMatch(Statement.Return.class::isInstance);
   }
 
   /**

@@ -49,7 +49,7 @@ public final class FirCones {
             producer.send(new ProducerRecord<>("cones", record.key(), record.value()));
             if (++count % 1_000 == 0) {
               producer.sendOffsetsToTransaction(next(buffer, count), consumer.groupMetadata());
-              producer.commitTransaction(); // expect: offsets-not-in-transaction
+              producer.commitTransaction();
               producer.beginTransaction();
             }
           }

@@ -47,7 +47,7 @@ public final class SugarBook {
                     }
                     sugar.send(new ProducerRecord<>("sugar", item.key(), String.valueOf(weight / 10)));
                 }
-                sugar.sendOffsetsToTransaction(batch.nextOffsets(), cane.groupMetadata()); // expect: offsets-ahead-of-processing
+                sugar.sendOffsetsToTransaction(batch.nextOffsets(), cane.groupMetadata());
                 sugar.commitTransaction();
             }
         }

@@ -1,0 +1,160 @@
+package dev.eoslint.analyzer.dialect.spring;
+
+import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans.Bean;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.CalledNames;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.facts.CallMeanings.Place;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.source.Deferred;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Tells the databases of an application apart by their {@code DataSource} beans, if it has several.
+ * A transaction manager covers only the calls on its own one.
+ *
+ * <p>Source: {@code DataSourceUtils.getConnection}, which binds connections by data source.
+ */
+final class Databases implements LibrarySemantics {
+  /** A template may wrap another, and a manager has its data source from a factory. */
+  private static final int LONGEST_CHAIN = 3;
+
+  private static final Set<String> TEMPLATES =
+      Set.of(
+          "org.springframework.jdbc.core.JdbcTemplate",
+          "org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate");
+
+  private final SpringBeans beans;
+  private final FactCollector facts;
+  private final Deferred<Boolean> several = new Deferred<>(this::findSeveral);
+  private final Deferred<Map<String, String>> byPackage = new Deferred<>(this::findRepositories);
+
+  Databases(SpringBeans beans, FactCollector facts) {
+    this.beans = beans;
+    this.facts = facts;
+  }
+
+  /**
+   * A data source that is built on another one, as a proxy or a router is, hides which is meant.
+   */
+  private boolean findSeveral() {
+    List<Bean> sources = beans.endingWith("DataSource");
+    return sources.size() > 1
+        && sources.stream()
+            .noneMatch(
+                source ->
+                    source.isConditional() || partsOf(source).anyMatch(Databases::isDataSource));
+  }
+
+  /**
+   * Returns the database of the manager with this name, or of the default one; empty if unknown.
+   */
+  String ofManager(Optional<AnnotationValue> name) {
+    if (!several.get()) {
+      return "";
+    }
+    List<Bean> managers =
+        name.isEmpty()
+            ? beans.endingWith("TransactionManager")
+            : name.get().text().map(beans::named).orElseGet(List::of);
+    return SpringBeans.unique(managers).flatMap(bean -> of(bean, LONGEST_CHAIN)).orElse("");
+  }
+
+  private Optional<String> of(Bean bean, int links) {
+    if (isDataSource(bean)) {
+      return Optional.of(bean.site().toString());
+    }
+    List<String> found =
+        partsOf(bean)
+            .filter(part -> links > 0)
+            .flatMap(part -> of(part, links - 1).stream())
+            .distinct()
+            .toList();
+    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+  }
+
+  private static boolean isDataSource(Bean bean) {
+    return bean.type().name().endsWith("DataSource");
+  }
+
+  /** Returns the beans that a bean method is given, and those whose methods it calls. */
+  private Stream<Bean> partsOf(Bean bean) {
+    Set<String> called = CalledNames.in(bean.method().declaration());
+    return Stream.concat(
+        beans.injectedInto(bean),
+        beans.declaredIn(bean.method().owner()).stream()
+            .filter(other -> !other.equals(bean))
+            .filter(other -> called.contains(other.method().declaration().name())));
+  }
+
+  private Map<String, String> findRepositories() {
+    Map<String, String> found = new LinkedHashMap<>();
+    for (var type : beans.typesMentioning("EnableJpaRepositories")) {
+      type.declaration()
+          .annotation("EnableJpaRepositories")
+          .ifPresent(
+              enabled -> {
+                Optional<AnnotationValue> manager =
+                    AnnotationValue.of(enabled, "transactionManagerRef", type);
+                Stream.of("value", "basePackages")
+                    .flatMap(member -> AnnotationValue.of(enabled, member, type).stream())
+                    .flatMap(value -> value.elements().stream())
+                    .flatMap(value -> value.text().stream())
+                    .filter(base -> manager.isPresent())
+                    .forEach(base -> found.put(base + ".", ofManager(manager)));
+              });
+    }
+    return found;
+  }
+
+  @Override
+  public boolean followsBeansOf(String qualifiedName) {
+    return TEMPLATES.contains(qualifiedName) && several.get();
+  }
+
+  @Override
+  public Optional<AbstractValue> call(Invocation invocation) {
+    return Optional.empty();
+  }
+
+  @Override
+  public void observe(Invocation call) {
+    if (several.get()) {
+      ofTemplate(call)
+          .or(() -> ofRepository(call.typeName()))
+          .ifPresent(
+              database ->
+                  facts.trace().meanings().goesTo(Place.of(call.site(), call.frame()), database));
+    }
+  }
+
+  private Optional<String> ofTemplate(Invocation call) {
+    return call.receiverAs(LibraryObject.class)
+        .filter(template -> TEMPLATES.contains(template.type().name()))
+        .flatMap(LibraryObject::creation)
+        .flatMap(
+            creation ->
+                beans.ofType(TEMPLATES).stream()
+                    .filter(bean -> bean.method().declaration().site().contains(creation))
+                    .findFirst())
+        .flatMap(bean -> of(bean, LONGEST_CHAIN));
+  }
+
+  private Optional<String> ofRepository(String type) {
+    List<String> found =
+        byPackage.get().entrySet().stream()
+            .filter(entry -> type.startsWith(entry.getKey()))
+            .map(Map.Entry::getValue)
+            .toList();
+    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+  }
+}
