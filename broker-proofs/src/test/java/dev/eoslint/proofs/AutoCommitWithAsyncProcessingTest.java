@@ -14,14 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class AutoCommitWithAsyncProcessingTest {
 
-  private static final Run WRONG =
-      Run.working(
-          Wrong::new,
-          program -> (from, work, running) -> program.work(from, work::accept, running));
-  private static final Run REPAIRED =
-      Run.working(
-          Repaired::new,
-          program -> (from, work, running) -> program.work(from, work::accept, running));
+  private static final Run WRONG = Run.working(Wrong::new, program -> program::work);
+  private static final Run REPAIRED = Run.working(Repaired::new, program -> program::work);
 
   @Test
   void theRecordsAreLost(Broker broker) {

@@ -15,7 +15,6 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -56,7 +55,7 @@ public final class Repaired implements AutoCloseable {
           String converted = conversion.apply(record.value());
           producer.send(new ProducerRecord<>(to, record.key(), converted));
         }
-      } catch (IllegalArgumentException | SerializationException e) {
+      } catch (IllegalArgumentException e) {
         producer.abortTransaction();
         rewind(records);
         continue;

@@ -14,7 +14,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -55,7 +54,7 @@ public final class Wrong implements AutoCloseable {
           String converted = conversion.apply(record.value());
           producer.send(new ProducerRecord<>(to, record.key(), converted));
         }
-      } catch (IllegalArgumentException | SerializationException e) {
+      } catch (IllegalArgumentException e) {
         producer.abortTransaction();
         continue;
       }

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -17,11 +18,6 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Waits for the work on all records before it commits. */
 public final class Repaired implements AutoCloseable {
-
-  /** What is done with each value. */
-  public interface Work {
-    void process(String value);
-  }
 
   private final KafkaConsumer<String, String> consumer;
   private final ExecutorService pool = Executors.newSingleThreadExecutor();
@@ -35,13 +31,13 @@ public final class Repaired implements AutoCloseable {
     consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
   }
 
-  public void work(String from, Work work, BooleanSupplier running) {
+  public void work(String from, Consumer<String> work, BooleanSupplier running) {
     consumer.subscribe(List.of(from));
     while (running.getAsBoolean()) {
       ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(100));
       List<Future<?>> tasks = new ArrayList<>();
       for (ConsumerRecord<String, String> record : records) {
-        tasks.add(pool.submit(() -> work.process(record.value())));
+        tasks.add(pool.submit(() -> work.accept(record.value())));
       }
       await(tasks);
       consumer.commitSync();

@@ -6,6 +6,7 @@ import java.util.Properties;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -14,11 +15,6 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Gives the records away and polls on. */
 public final class Wrong implements AutoCloseable {
-
-  /** What is done with each value. */
-  public interface Work {
-    void process(String value);
-  }
 
   private final KafkaConsumer<String, String> consumer;
   private final ExecutorService pool = Executors.newSingleThreadExecutor();
@@ -32,12 +28,12 @@ public final class Wrong implements AutoCloseable {
     consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
   }
 
-  public void work(String from, Work work, BooleanSupplier running) {
+  public void work(String from, Consumer<String> work, BooleanSupplier running) {
     consumer.subscribe(List.of(from));
     while (running.getAsBoolean()) {
       ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(100));
       for (ConsumerRecord<String, String> record : records) {
-        pool.submit(() -> work.process(record.value()));
+        pool.submit(() -> work.accept(record.value()));
       }
     }
   }
