@@ -6,21 +6,30 @@ import dev.eoslint.oracle.program.Program;
 import dev.eoslint.oracle.runner.Observation;
 import dev.eoslint.rules.BuiltInRules;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** How far eoslint agrees with the runs of some programs. */
 record Figures(List<Comparison> comparisons) {
 
-  static Figures of(List<Program> programs, List<Observation> observations) throws IOException {
+  static Figures of(List<Program> programs, List<Observation> observations) {
     Linter linter = new Linter(BuiltInRules.ruleSet());
-    List<Comparison> comparisons = new ArrayList<>();
-    for (int i = 0; i < programs.size(); i++) {
-      comparisons.add(Comparison.of(programs.get(i), observations.get(i), linter));
+    return new Figures(
+        IntStream.range(0, programs.size())
+            .parallel()
+            .mapToObj(i -> compare(programs.get(i), observations.get(i), linter))
+            .toList());
+  }
+
+  private static Comparison compare(Program program, Observation observation, Linter linter) {
+    try {
+      return Comparison.of(program, observation, linter);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
     }
-    return new Figures(List.copyOf(comparisons));
   }
 
   Figures where(Predicate<Comparison> condition) {

@@ -12,9 +12,6 @@ import org.junit.jupiter.api.Test;
 
 class GoalsTest {
 
-  /** The goal is none. This ceiling holds what is reached; docs/guarantees.md names the causes. */
-  private static final int TOO_STRONG_PERCENT = 2;
-
   @Test
   void quickBatchMeetsTheGoals() throws IOException {
     assertGoals(1, 100);
@@ -38,7 +35,7 @@ class GoalsTest {
             figures.where(c -> c.tooStrong() || c.sinkTooStrong()).comparisons().stream()
                 .map(Comparison::describe))
         .as(table)
-        .hasSizeLessThanOrEqualTo(count * TOO_STRONG_PERCENT / 100);
+        .isEmpty();
     assertThat(10 * harmful.withFinding().size())
         .as(table)
         .isGreaterThanOrEqualTo(9 * harmful.size());

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** What a {@code KafkaConsumer} does, with faults. */
 final class StandInConsumer {
 
-  /** The first empty poll lets a program flush what it holds. */
-  private static final int EMPTY_POLLS_AT_END = 2;
+  /** The first empty poll lets a program flush what it holds, and the second one try that again. */
+  private static final int EMPTY_POLLS_AT_END = 3;
 
   private final Life life;
   private final Broker.Member member;
