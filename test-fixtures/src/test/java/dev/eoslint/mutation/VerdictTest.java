@@ -16,8 +16,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Each change to a pipeline gives the verdict that it should, for the reason that it should. */
+@Execution(ExecutionMode.CONCURRENT)
 final class VerdictTest {
 
   private final CompleteLinter linter = new CompleteLinter();

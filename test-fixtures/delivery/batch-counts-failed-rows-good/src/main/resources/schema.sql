@@ -1,0 +1,1 @@
+CREATE TABLE parcel_location (barcode VARCHAR(40) PRIMARY KEY, depot VARCHAR(40));

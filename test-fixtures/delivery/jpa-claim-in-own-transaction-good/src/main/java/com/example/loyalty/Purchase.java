@@ -1,0 +1,3 @@
+package com.example.loyalty;
+
+public record Purchase(String eventId, String memberId, int points) {}

@@ -1,0 +1,3 @@
+package com.example.seats;
+
+public record SeatAssigned(String ticketId, String seat) {}

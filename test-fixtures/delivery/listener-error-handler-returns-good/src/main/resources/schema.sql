@@ -1,0 +1,1 @@
+CREATE TABLE seats (ticket_id VARCHAR(40) PRIMARY KEY, seat VARCHAR(8));

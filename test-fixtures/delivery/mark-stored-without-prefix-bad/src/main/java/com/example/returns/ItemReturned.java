@@ -1,0 +1,3 @@
+package com.example.returns;
+
+public record ItemReturned(String eventId, String sku, int quantity) {}

@@ -1,0 +1,3 @@
+package com.example.clearing;
+
+public record Transfer(String transferId, String payer, String payee, long cents) {}

@@ -1,0 +1,20 @@
+package com.example.payouts;
+
+import io.micronaut.retry.annotation.Retryable;
+import jakarta.inject.Singleton;
+import java.util.UUID;
+
+@Singleton
+public class PayoutService {
+  private final BankClient bank;
+
+  PayoutService(BankClient bank) {
+    this.bank = bank;
+  }
+
+  @Retryable(attempts = "3", delay = "500ms")
+  public void pay(Payout payout) {
+    String requestKey = UUID.randomUUID().toString();
+    bank.transfer(requestKey, new BankTransfer(payout.iban(), payout.cents()));
+  }
+}

@@ -1,0 +1,6 @@
+package com.example.payouts;
+
+import io.micronaut.serde.annotation.Serdeable;
+
+@Serdeable
+public record BankTransfer(String iban, long cents) {}

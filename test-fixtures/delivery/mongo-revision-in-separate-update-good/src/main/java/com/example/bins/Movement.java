@@ -1,0 +1,3 @@
+package com.example.bins;
+
+public record Movement(String binId, long revision, int delta) {}

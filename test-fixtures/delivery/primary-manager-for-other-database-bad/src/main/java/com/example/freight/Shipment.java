@@ -1,0 +1,3 @@
+package com.example.freight;
+
+public record Shipment(String eventId, String customerId, long freightCents) {}

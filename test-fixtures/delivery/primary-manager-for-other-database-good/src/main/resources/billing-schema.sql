@@ -1,0 +1,2 @@
+CREATE TABLE billed_events (event_id VARCHAR(64) PRIMARY KEY);
+CREATE TABLE customers (id VARCHAR(64) PRIMARY KEY, open_cents BIGINT NOT NULL);

@@ -1,0 +1,1 @@
+CREATE TABLE audit_log (id VARCHAR(120) PRIMARY KEY, body TEXT);

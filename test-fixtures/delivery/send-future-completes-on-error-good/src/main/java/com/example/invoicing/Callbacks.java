@@ -1,0 +1,17 @@
+package com.example.invoicing;
+
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.producer.Callback;
+import org.apache.kafka.clients.producer.RecordMetadata;
+
+final class Callbacks {
+  static Callback completing(CompletableFuture<RecordMetadata> future) {
+    return (metadata, exception) -> {
+      if (exception == null) {
+        future.complete(metadata);
+      } else {
+        future.completeExceptionally(exception);
+      }
+    };
+  }
+}

@@ -1,0 +1,3 @@
+package com.example.refunds;
+
+public record RefundApproved(String refundId, String paymentId, long cents) {}
