@@ -42,7 +42,10 @@ public class AdTracker {
         try (OutputStream out = connection.getOutputStream()) {
             out.write(click.value().getBytes(StandardCharsets.UTF_8));
         }
-        connection.getResponseCode();
+        int status = connection.getResponseCode();
         connection.disconnect();
+        if (status >= 300) {
+            throw new IOException("The advertiser answered " + status);
+        }
     }
 }

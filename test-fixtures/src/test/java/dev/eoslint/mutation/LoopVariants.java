@@ -68,7 +68,7 @@ final class LoopVariants {
             replace("offsets.put(", "offsets.putIfAbsent(")),
         new Variant(
             "offset for a fixed partition",
-            AT_LEAST_ONCE,
+            NONE,
             "without the offset of its record",
             replace("each.topic(), each.partition()", "each.topic(), 0")),
         new Variant(

@@ -15,10 +15,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Run it longer with {@code -Dedits=2000}, and on other edits with {@code -Dseed=7}. */
+@Tag("slow")
 class RandomEditsTest {
 
   private static final int EDITS = Integer.getInteger("edits", 80);

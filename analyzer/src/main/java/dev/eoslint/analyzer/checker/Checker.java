@@ -60,12 +60,12 @@ public final class Checker {
     List<Scenario> explored = new ArrayList<>();
     for (int index = 0; index < routes.size() && judge.withinBudget(); index++) {
       Route route = routes.get(index);
-      if (lives.isCheap() || covering.contains(route)) {
+      if (isWorthExploring(route, covering)) {
         Scenario scenario = lives.scenario(route);
         Run run = lives.run(scenario);
         run.choices().forEach(choice -> branch(route, choice, covering));
         judge.faultless(scenario, run);
-        if (histories.add(run.events())) {
+        if (explored.stream().noneMatch(other -> lives.run(other).events().equals(run.events()))) {
           explore(scenario, run);
           explored.add(scenario);
         }
@@ -75,11 +75,24 @@ public final class Checker {
     for (Scenario scenario : explored) {
       if (lives.isCheap()
           && scenario.input().firstPoll() > 2
-          && scenario.route().dependsOnContent()) {
+          && scenario.route().dependsOn(Choice.Kind.CONTENT)) {
         Scenario alike = scenario.with(scenario.input().allAlike());
         explore(alike, lives.run(alike));
       }
     }
+  }
+
+  /** Most branches of a large program only compute, as a run on one record shows at less cost. */
+  private boolean isWorthExploring(Route route, Set<Route> covering) {
+    if (!lives.isCheap() && !covering.contains(route)) {
+      return false;
+    }
+    Run alone = lives.run(lives.alone(route.settlingAs(route)));
+    if (histories.add(alone.events()) || lives.isCheap() || route.dependsOn(Choice.Kind.LOAD)) {
+      return true;
+    }
+    alone.choices().forEach(choice -> branch(route, choice, covering));
+    return false;
   }
 
   private void branch(Route route, Choice choice, Set<Route> covering) {

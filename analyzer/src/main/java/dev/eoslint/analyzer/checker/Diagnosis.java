@@ -47,7 +47,7 @@ record Diagnosis(History history, Step step, int record) {
       return blameWithItsOther(Cause.MARKED_EARLY, history.at(found));
     } else if (found >= 0
         && history.first(delivered, found, is(Kind.FAILED)) >= 0
-        && history.first(found, end, is(Kind.FAILED)) < 0) {
+        && history.first(found, end, is(Kind.FAILED).or(is(Kind.STARTED, record, step))) < 0) {
       return blameWithItsOther(Cause.MARKED_EARLY, history.at(found));
     }
     int commit = passed < 0 ? Math.max(0, delivered) : passed;
@@ -60,6 +60,10 @@ record Diagnosis(History history, Step step, int record) {
    * Work that has begun on another thread or in a transaction, and has not failed by the commit.
    */
   private Optional<Blame> unfinished(int delivered, int end, int commit) {
+    int timedOut = history.first(delivered, end, is(Kind.TIMED_OUT));
+    if (timedOut >= 0 && history.first(timedOut, end, is(Kind.CAUGHT)) >= 0) {
+      return Optional.empty();
+    }
     int sent = history.last(delivered, end, is(Kind.STARTED, record, step).and(with(Detail.NONE)));
     if (sent >= 0 && history.first(sent, end, is(Kind.FAILED, record)) < 0) {
       return Optional.of(blame(Cause.UNCONFIRMED_SEND, sent, commit));
@@ -198,7 +202,10 @@ record Diagnosis(History history, Step step, int record) {
     boolean repeatedCommit =
         history.first(first, last, is(Kind.FAILED).and(with(Detail.AFTER_EFFECT))) >= 0
             && history.first(first, last, is(Kind.DELIVERED, record)) < 0;
-    if (repeatedCommit || history.at(first).detail() != Detail.IN_KAFKA_TRANSACTION) {
+    if (repeatedCommit && history.at(first).detail() == Detail.IN_KAFKA_TRANSACTION) {
+      return blame(
+          Cause.RECOMMITTED, Math.max(first, history.first(first, last, is(Kind.CAUGHT))), first);
+    } else if (repeatedCommit || history.at(first).detail() != Detail.IN_KAFKA_TRANSACTION) {
       return blame(Cause.REDELIVERED, first, -1);
     }
     int restart =

@@ -97,7 +97,8 @@ final class Judge {
       Blame blame = refined(harm, scenario, run);
       List<Object> key = List.of(blame.cause(), blame.site(), harm.step());
       Violation known = violations.get(key);
-      if (known == null || mayBeSettled(known, run)) {
+      if ((known == null || (mayBeSettled(known, run) && !needsNoFault(harm, scenario)))
+          && !tellsCaller(harm, scenario, run)) {
         Optional<Site> doubt = doubt(harm, scenario, run);
         if (known == null || doubt.isEmpty()) {
           violations.put(
@@ -168,6 +169,11 @@ final class Judge {
                                 && event.concerns(harm.record()))
                     .map(Event::site))
             .findFirst();
+
+    if (harm.blame().cause() == Cause.REDELIVERED && harm.step().action() instanceof Step.Send) {
+      // Outside a transaction, no condition keeps a crash from repeating a send.
+      return unknown;
+    }
     return unknown.or(
         () ->
             run.choices().stream()
@@ -178,6 +184,13 @@ final class Judge {
                             && avoids(harm, scenario.with(scenario.route().against(choice))))
                 .map(Choice::site)
                 .findFirst());
+  }
+
+  /** A sender that answers otherwise after a failure has told its caller, who tries again. */
+  private boolean tellsCaller(Harm harm, Scenario scenario, Run run) {
+    return !lives.consumes()
+        && harm.blame().cause() == Cause.SWALLOWED
+        && run.resultDiffersFrom(lives.run(lives.scenario(scenario.route())), harm.record());
   }
 
   /**
@@ -237,9 +250,31 @@ final class Judge {
             && !lives.run(lives.scenario(scenario.route())).asks(choice.symbol()));
   }
 
+  /** Such a harm has been weighed in the run without faults, which meets all its conditions. */
+  private boolean needsNoFault(Harm harm, Scenario scenario) {
+    return !scenario.faults().isEmpty()
+        && lives.harms(scenario.withoutFaults()).stream()
+            .anyMatch(
+                same ->
+                    same.step().equals(harm.step())
+                        && same.blame().cause() == harm.blame().cause()
+                        && same.blame().site().equals(harm.blame().site()));
+  }
+
+  private static long aborts(List<Event> events) {
+    return events.stream()
+        .filter(History.is(Event.Kind.ABORTED).and(History.with(Event.Detail.IN_KAFKA_TRANSACTION)))
+        .count();
+  }
+
   private boolean avoids(Harm harm, Scenario other) {
     Run run = lives.run(other);
     // Code that aborts expects failures that are not fatal, whichever those are.
+    if (harm.blame().cause() == Cause.UNPROCESSED
+        && aborts(run.events()) > aborts(harm.history().events())) {
+      // The code asks whether the poll is complete, and may always know the right answer.
+      return true;
+    }
     boolean fatal = harm.blame().cause() == Cause.NOT_REWOUND && run.end() == Run.End.THREW;
     return !fatal
         && lives.expect(other.route()).counts().containsKey(harm.step())

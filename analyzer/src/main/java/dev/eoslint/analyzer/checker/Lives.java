@@ -90,7 +90,7 @@ final class Lives {
         program.container().isPresent()
                 && left.committed().get(subject.partition()) > subject.offset()
                 && !crashed.input().alike()
-                && crashed.route().dependsOnContent()
+                && crashed.route().dependsOn(Choice.Kind.CONTENT)
             ? crashed
                 .with(scenario(crashed.route().without(Choice.Kind.CONTENT)).route())
                 .after(left.without(subject.index()))

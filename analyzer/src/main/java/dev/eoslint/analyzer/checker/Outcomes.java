@@ -169,7 +169,9 @@ final class Outcomes {
     Map<Step, Integer> counts = History.counts(history.events(), record);
     counts.forEach(
         (step, count) -> {
-          if (count > expected.counts().getOrDefault(step, count) && !redelivered.contains(step)) {
+          if (count > expected.counts().getOrDefault(step, count)
+              && step.mayHarmWhenRepeated()
+              && !redelivered.contains(step)) {
             add(
                 new Harm(
                     new Diagnosis(history, step, record).ofRepetition(), step, record, history));

@@ -70,6 +70,8 @@ public record Violation(
     MARKED_LATE,
     /** A retry repeats a send inside its transaction. */
     RETRIED_IN_TRANSACTION,
+    /** A commit has timed out although it took effect, and its transaction is run again. */
+    RECOMMITTED,
     /** A rebalance delivers records again that are still in the open transaction or its buffer. */
     REASSIGNED,
     /** A transaction commits output without the offset of its record. */

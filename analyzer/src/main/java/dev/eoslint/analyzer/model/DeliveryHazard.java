@@ -144,6 +144,8 @@ public sealed interface DeliveryHazard {
       /** A redelivery repeats a database write in spite of its duplicate check. */
       GUARD_DEFEATED,
       RETRIED_IN_TRANSACTION,
+      /** A transaction is run again after its commit has timed out. */
+      RECOMMITTED,
       OFFSET_LEFT_OUT,
       REPLAYED
     }

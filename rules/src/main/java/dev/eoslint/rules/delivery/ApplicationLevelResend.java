@@ -33,6 +33,7 @@ public final class ApplicationLevelResend implements Rule {
         problemsOf(application),
         application,
         ProvenHarm.Kind.RETRIED_IN_TRANSACTION,
+        ProvenHarm.Kind.RECOMMITTED,
         ProvenHarm.Kind.REPLAYED);
   }
 

@@ -195,6 +195,13 @@ public final class ProvenHarms {
               "The first attempt is not rolled back, so both copies are committed.",
               "Retry only the call that fails and send after it, or abort and retry the whole transaction.",
               FAILS);
+      case RECOMMITTED ->
+          at(
+              harm,
+              "The transaction is run again after its commit has timed out.",
+              "That commit may have taken effect, so the output is written twice.",
+              "Call commitTransaction() again, or seek to the committed offsets and poll anew.",
+              "sends the output");
       case OFFSET_LEFT_OUT ->
           at(
                   harm,

@@ -70,6 +70,9 @@ public interface Host {
   /** Returns whether {@code call}, a wait with a time limit, gives up now. */
   boolean timesOut(Op.Call call);
 
+  /** Returns a limit on a number of records, or 1 where the search has the records exceed it. */
+  Val limit(Val limit, Site site);
+
   /** Runs all pending tasks, but completes no send that they do not wait for. */
   void awaitTasks();
 

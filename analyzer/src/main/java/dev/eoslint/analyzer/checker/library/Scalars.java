@@ -28,7 +28,9 @@ final class Scalars {
           numbers || (left instanceof Data && left.equals(right))
               ? Num.constant(Order.natural(left, right))
               : null;
-      case "max", "min" -> numbers ? extreme(call.method().equals("max"), left, right) : null;
+      case "max" -> numbers ? extreme(true, left, right) : null;
+      case "min" ->
+          numbers ? extreme(false, limiting(right, left, call), limiting(left, right, call)) : null;
       case "sum", "addExact" -> operands == 2 ? Operands.operate(call, "+", left, right) : null;
       case "requireNonNull", "checkNotNull", "toIntExact" -> receiver == null ? left : null;
       case "requireNonNullElse" -> left.equals(Val.NULL) ? right : left;
@@ -77,6 +79,12 @@ final class Scalars {
     return (left instanceof Offset || right instanceof Offset) && value == (int) value
         ? new Offset((int) value)
         : chosen;
+  }
+
+  private static Val limiting(Val size, Val limit, LibraryCall call) {
+    return size instanceof Num number && number.origin() == Val.Origin.SIZE
+        ? call.host().limit(limit, call.op().site())
+        : limit;
   }
 
   private static boolean isBox(String type) {

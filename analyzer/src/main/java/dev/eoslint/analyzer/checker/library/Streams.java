@@ -49,7 +49,10 @@ final class Streams {
         items.forEach(each -> Operands.applyTo(call, 0, each));
         yield items;
       }
-      case "limit" -> items.subList(0, Operands.position(call.argument(0), size, size));
+      case "limit" ->
+          items.subList(
+              0,
+              Operands.position(call.host().limit(call.argument(0), call.op().site()), size, size));
       case "skip" -> items.subList(Operands.position(call.argument(0), 0, size), size);
       case "distinct" -> new Sequence(Sequence.Kind.SET, items).elements();
       case "sorted" -> Order.sorted(call, call.argument(0), items);

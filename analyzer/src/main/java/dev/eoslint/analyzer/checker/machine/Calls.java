@@ -14,10 +14,13 @@ import dev.eoslint.analyzer.checker.value.Promise;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Site;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Performs the calls that leave the program: steps, library models, and unknown code. */
 final class Calls {
@@ -25,6 +28,8 @@ final class Calls {
       Set.of("run", "call", "accept", "apply", "get", "test");
 
   private final Machine machine;
+  private final Map<List<Object>, Step> firstSends = new HashMap<>();
+  private @Nullable Response connection;
 
   Calls(Machine machine) {
     this.machine = machine;
@@ -48,6 +53,9 @@ final class Calls {
               onNext.accept(perform(step, new LibraryCall(op, receiver, List.of(), machine.host)));
       return Library.call(new LibraryCall(op, request, call.arguments(), machine.host))
           .orElse(Val.NULL);
+    } else if (step != null && step.action() instanceof Step.Parse parse) {
+      machine.run.reached.add(step);
+      mayReject(step, machine.recordsOf(call.derived()), List.of(parse.exception()));
     } else if (step != null && !isModelled(step, call)) {
       return step.lazy()
           ? (Publisher) onNext -> onNext.accept(subscribed(step, call))
@@ -55,7 +63,7 @@ final class Calls {
     }
     Val result =
         builtIn(call)
-            .or(() -> Exchange.of(call).filter(made -> !made.equals(receiver)))
+            .or(() -> Exchange.of(call))
             .or(() -> machine.jdbc.call(call))
             .or(() -> Library.call(call))
             .orElseGet(() -> unknown(call));
@@ -105,8 +113,13 @@ final class Calls {
     if (action instanceof Step.Client client) {
       return machine.consumer.call(client, step, call);
     } else if (action instanceof Step.Send send) {
-      machine.run.operands.put(List.of(step, records), call.derived().symbol());
-      return machine.sends.send(send, step, records, call);
+      // A handler that calls the same code with the same data repeats the first send.
+      Step same =
+          firstSends.computeIfAbsent(
+              List.of(step.site(), send, Data.of("", call.arguments())), key -> step);
+      Step done = machine.strand.handlers > 0 && records != 0 ? same : step;
+      machine.run.operands.put(List.of(done, records), call.derived().symbol());
+      return machine.sends.send(send, done, records, call);
     } else if (action instanceof Step.Access access) {
       Optional<Exchange> exchange = Exchange.of(call);
       if (exchange.isPresent()) {
@@ -115,21 +128,31 @@ final class Calls {
       return call.method().endsWith("Async")
           ? machine.scheduler.spawn(
               step.site(), false, () -> machine.stores.access(access, step, call))
-          : machine.stores.access(access, step, call);
+          : connected(call, machine.stores.access(access, step, call));
     } else if (action instanceof Step.Unseen unseen) {
       machine.mayThrow(Fault.Kind.THROWS, step, records, unseen.failures());
       mayReject(step, records, unseen.rejections());
       Val result = unknown(call);
       machine.done(step, records, machine.strand.handlers > 0);
       return Data.of("unseen", result).with(Data.OPAQUE);
-    } else if (action instanceof Step.Parse parse) {
-      mayReject(step, records, List.of(parse.exception()));
+
     } else if (action == Step.Marker.KEY) {
       machine.stores.keyNextRequest(call.argument(1));
     } else if (call.derived().records() != 0 && machine.strand.handlers == 0) {
       machine.done(step, records, false);
     }
     return call.derived();
+  }
+
+  /**
+   * The request of a {@code URLConnection} is made by one call, and later ones ask for its status.
+   */
+  private Val connected(LibraryCall call, Val result) {
+    if (result instanceof Response response && call.type().endsWith("URLConnection")) {
+      connection = response;
+      return response.answer(call.method());
+    }
+    return result;
   }
 
   private void mayReject(Step step, int records, List<String> exceptions) {
@@ -147,6 +170,10 @@ final class Calls {
       return Optional.of(ofFailure(failure, method));
     } else if (receiver instanceof Response response) {
       return Optional.of(response.answer(method));
+    } else if (connection != null
+        && call.type().endsWith("URLConnection")
+        && method.startsWith("get")) {
+      return Optional.of(connection.answer(method));
     } else if (method.equals("<init>")
         && (call.type().endsWith("Exception") || call.type().endsWith("Error"))) {
       return Optional.of(
@@ -245,7 +272,13 @@ final class Calls {
         && !op.detaches()) {
       return machine.host.apply(receiver, call.arguments(), op);
     }
-    if (op.method().equals("run") && machine.consumer.isInRebalanceListener()) {
+    if (machine.consumer.isInRebalanceListener()
+        && receiver != null
+        && call.arguments().isEmpty()
+        && (op.method().equals("run")
+            || !(op.type().isEmpty()
+                || op.type().startsWith("java.")
+                || op.type().startsWith("org.apache.kafka.")))) {
       // A hook that runs here may well complete the work or seek back.
       machine.doubt(op.site(), Run.Doubt.UNKNOWN_CALL);
     }

@@ -248,7 +248,7 @@ final class ConsumerModel {
   List<Rec> fetch(Site poll) {
     lastPoll = poll;
     machine.run.traits.add(Run.Trait.POLLS);
-    machine.scheduler.runUntil(() -> false);
+    machine.scheduler.passTime();
     boolean first = polls++ == 0 && !machine.scenario.restart();
     List<Rec> records =
         input.records().stream()
@@ -258,7 +258,7 @@ final class ConsumerModel {
                     each.offset() >= position[each.partition()]
                         && !paused.contains(new Partition(each.partition())))
             .sorted(Comparator.comparingInt(Rec::partition))
-            .limit(machine.program.pollsOneRecord() ? 1 : Long.MAX_VALUE)
+            .limit(machine.program.largestPoll() == 1 ? 1 : Long.MAX_VALUE)
             .toList();
     if (sought && !records.isEmpty()) {
       // A seek drops what was fetched, and the partitions come back one by one.

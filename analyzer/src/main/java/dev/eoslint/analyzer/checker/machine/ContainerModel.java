@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.checker.program.Container.Commit;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Thrown;
@@ -15,7 +16,6 @@ import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Rec;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -35,6 +35,10 @@ final class ContainerModel {
   private final Map<Site, Integer> queued = new LinkedHashMap<>();
   private int acknowledged;
   private boolean rejected;
+  private List<Rec> current = List.of();
+
+  /** The records that are not delivered again although their call has failed. */
+  private int settled;
 
   ContainerModel(Machine machine) {
     this.machine = machine;
@@ -72,6 +76,7 @@ final class ContainerModel {
 
   private void rewind(List<Rec> records, Container container) {
     records.stream()
+        .filter(record -> (settled & 1 << record.index()) == 0)
         .sorted(Comparator.comparingInt(Rec::offset).reversed())
         .forEach(
             record ->
@@ -99,17 +104,19 @@ final class ContainerModel {
       commit(set, container.site(), Event.Detail.BY_CONTAINER);
     }
     rejected = false;
+    current = records;
     try {
-      Val argument = container.batch() ? Values.list(List.copyOf(records)) : records.get(0);
+
       Val result =
           machine.routines.enter(
               listener,
               Data.named("this"),
-              Collections.nCopies(listener.parameters().size(), argument));
+              listener.parameters().stream()
+                  .map(name -> argument(name, records, container))
+                  .toList());
       machine.run.results.put(set, Data.of("result", result));
-      if (container.awaitsResult()) {
-        Values.await(result, machine.host);
-      }
+      Val outcome = container.awaitsResult() ? Values.await(result, machine.host) : result;
+      passOn(outcome, set, container);
       if (rejected) {
         throw new Thrown(Failure.of(Exceptions.UNCHECKED));
       }
@@ -117,6 +124,33 @@ final class ContainerModel {
       return true;
     } catch (Thrown thrown) {
       return fail(set, container, transaction);
+    }
+  }
+
+  private static Val argument(String parameter, List<Rec> records, Container container) {
+    Container.Header header = container.signature().parameters().get(parameter);
+    List<Val> values =
+        records.stream().map(record -> header == null ? record : valueOf(header, record)).toList();
+    return container.batch() ? Values.list(values) : values.get(0);
+  }
+
+  private static Val valueOf(Container.Header header, Rec record) {
+    return switch (header) {
+      case TOPIC -> Data.named("topic");
+      case PARTITION -> new Val.Partition(record.partition());
+      case OFFSET -> new Val.Offset(record.offset());
+    };
+  }
+
+  /** For no result, an empty one or a refusal, nothing is passed on. */
+  private void passOn(Val result, int records, Container container) {
+    Step output = container.signature().output();
+    if (output != null
+        && !result.equals(Val.NULL)
+        && !result.equals(Val.FALSE)
+        && !(result instanceof Aggregate all && all.elements().isEmpty())) {
+      machine.run.reached.add(output);
+      machine.done(output, records, false);
     }
   }
 
@@ -180,6 +214,14 @@ final class ContainerModel {
     Optional<Container> container = machine.program.container();
     int set = call.derived().records() == 0 ? machine.strand.records : call.derived().records();
     if (answer == Step.Client.REJECT) {
+      if (call.argument(0) instanceof Val.Num index
+          && container.filter(Container::batch).isPresent()) {
+        // nack(index, sleep) commits the records before that index.
+        List<Rec> before =
+            current.subList(0, (int) Math.max(0, Math.min(current.size(), index.value())));
+        settled |= ConsumerModel.setOf(before);
+        queued.merge(step.site(), ConsumerModel.setOf(before), (a, b) -> a | b);
+      }
       rejected = true;
       acknowledged &= ~set;
     } else if (container.isPresent()

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides the conditions that cannot be computed, as the route of the scenario says. */
 final class Decisions {
+  /** A smaller number is more likely one of attempts or threads. */
+  private static final int SMALLEST_LIMIT = 10;
+
   private final Machine machine;
   private final Map<Long, Boolean> usual = new HashMap<>();
   private final Map<Long, Boolean> latest = new HashMap<>();
@@ -55,6 +58,21 @@ final class Decisions {
     return latest.getOrDefault(symbol, false);
   }
 
+  /** A few records stand for a whole poll, which may or may not exceed a limit below its size. */
+  Val limit(Val limit, Site site) {
+    boolean exceedable =
+        limit instanceof Val.Num number
+            && number.origin() == Val.Origin.CONSTANT
+            && number.value() >= SMALLEST_LIMIT
+            && number.value() < machine.program.largestPoll()
+            && machine.program.container().isEmpty()
+            && machine.strand.records == 0
+            && machine.run.struck.isEmpty();
+    return exceedable && decide(Data.at(site).with(Data.LOAD), site, false)
+        ? Val.Num.constant(1)
+        : limit;
+  }
+
   private boolean chosen(Data data, Site site, boolean usualOutcome) {
     Choice.Kind kind = kindOf(data);
     Scenario scenario = machine.scenario;
@@ -74,7 +92,10 @@ final class Decisions {
   }
 
   private static Choice.Kind kindOf(Data data) {
-    if (data.is(Data.OPAQUE)) {
+    if (data.is(Data.OPAQUE)
+        || (data.is(Data.BULK)
+            && !data.is(Data.ANSWER | Data.LOAD | Data.CHANGED)
+            && (data.fields() & Data.WHOLE) != 0)) {
       return Choice.Kind.OPAQUE;
     } else if (data.records() != 0) {
       return Choice.Kind.CONTENT;

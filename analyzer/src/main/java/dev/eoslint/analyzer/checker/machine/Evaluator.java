@@ -179,7 +179,16 @@ final class Evaluator {
     if (op.operator().equals("!")) {
       return Operators.not(left);
     } else if (!op.operator().equals("&&") && !op.operator().equals("||")) {
-      return Operators.apply(op.operator(), left, evaluate(op.right(), at), op.site());
+      Val right = evaluate(op.right(), at);
+      boolean counted =
+          op.operator().equals("<")
+              && left instanceof Val.Num count
+              && count.origin() == Val.Origin.COUNTER;
+      return Operators.apply(
+          op.operator(),
+          left,
+          counted ? machine.decisions.limit(right, op.site()) : right,
+          op.site());
     }
     boolean decisive = op.operator().equals("||");
     Boolean known = Decisions.known(left);

@@ -22,6 +22,8 @@ public record Fault(Kind kind, @Nullable Step step, int records, String detail) 
     OUTAGE,
     /** The record cannot be parsed, however often it is delivered. */
     MALFORMED,
+    /** A task of a pool takes so long that only a wait for it sees it end. */
+    STALLS,
     /** A wait with a time limit ends before what it waits for. */
     TIMES_OUT,
     SHUTDOWN,

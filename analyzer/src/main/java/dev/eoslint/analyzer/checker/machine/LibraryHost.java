@@ -156,6 +156,11 @@ record LibraryHost(Machine machine) implements Host {
   }
 
   @Override
+  public Val limit(Val limit, Site site) {
+    return machine.decisions.limit(limit, site);
+  }
+
+  @Override
   public void awaitTasks() {
     machine.scheduler.completeTasks();
   }

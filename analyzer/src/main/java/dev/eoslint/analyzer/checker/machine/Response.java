@@ -13,10 +13,16 @@ record Response(boolean successful, Data body) implements Val.Composite {
 
   Val answer(String method) {
     return switch (method) {
-      case "statusCode", "code", "getCode", "getStatusCode", "getStatus" ->
+      case "statusCode", "code", "getCode", "getStatusCode", "getStatus", "getResponseCode" ->
           successful ? new Num(200, Origin.SUCCESS) : Num.constant(503);
       case "isSuccessful" -> Val.of(successful);
       case "getStatusLine" -> this;
+      case "getInputStream" -> {
+        if (!successful) {
+          throw new Thrown(Failure.of("IOException"));
+        }
+        yield body;
+      }
       case "createError" ->
           (Publisher)
               onNext -> {

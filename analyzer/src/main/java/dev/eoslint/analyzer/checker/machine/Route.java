@@ -20,8 +20,8 @@ public record Route(Map<Long, Choice> choices, Map<Long, Choice> steady) {
     return new Route(changed, steady);
   }
 
-  public boolean dependsOnContent() {
-    return choices.values().stream().anyMatch(choice -> choice.kind() == Choice.Kind.CONTENT);
+  public boolean dependsOn(Choice.Kind kind) {
+    return choices.values().stream().anyMatch(choice -> choice.kind() == kind);
   }
 
   public Route without(Choice.Kind kind) {

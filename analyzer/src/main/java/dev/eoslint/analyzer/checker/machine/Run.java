@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -152,6 +153,10 @@ public final class Run {
   public boolean answersOtherwise(Run other, int records) {
     Data result = results.get(records);
     return result != null && result.records() != 0 && !result.equals(other.results.get(records));
+  }
+
+  public boolean resultDiffersFrom(Run other, int records) {
+    return !Objects.equals(results.get(records), other.results.get(records));
   }
 
   /** Returns whether a step was given other data for these records than in {@code other}. */

@@ -28,13 +28,17 @@ public record Scenario(
 
   /** Returns the route that a set of records takes. */
   public Route routeOf(int records) {
-    return input.routes(records) || !route.dependsOnContent()
+    return input.routes(records) || !route.dependsOn(Choice.Kind.CONTENT)
         ? route
         : route.without(Choice.Kind.CONTENT);
   }
 
   public Scenario with(Input other) {
     return new Scenario(other, route, faults, start, restart, manualCommit);
+  }
+
+  public Scenario withoutFaults() {
+    return new Scenario(input, route, List.of(), start, restart, manualCommit);
   }
 
   public Scenario withOnly(Fault fault) {

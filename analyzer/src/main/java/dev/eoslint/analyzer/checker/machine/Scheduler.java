@@ -23,7 +23,8 @@ final class Scheduler {
   private enum Kind {
     SEND,
     ORDERED_TASK,
-    TASK
+    TASK,
+    STALLED_TASK
   }
 
   Scheduler(Machine machine) {
@@ -36,10 +37,15 @@ final class Scheduler {
     int handlers = machine.strand.handlers;
     boolean startsUp = !machine.run.shows(Run.Trait.POLLS);
     machine.log(Event.Kind.SPAWNED, site, records);
+    boolean stalls =
+        !ordered
+            && records == 1
+            && machine.program.container().isEmpty()
+            && machine.strikes(new Fault(Fault.Kind.STALLS, null, records, site.toString()));
     pending.add(
         new Pending(
             promise,
-            ordered ? Kind.ORDERED_TASK : Kind.TASK,
+            ordered ? Kind.ORDERED_TASK : stalls ? Kind.STALLED_TASK : Kind.TASK,
             () ->
                 onOtherThread(
                     records, handlers, site, () -> complete(promise, site, startsUp, task))));
@@ -102,11 +108,21 @@ final class Scheduler {
     }
   }
 
+  /** Runs what ends by itself while the thread polls. */
+  void passTime() {
+    while (pending.stream().anyMatch(each -> each.kind() != Kind.STALLED_TASK)) {
+      runUntil(() -> false, Kind.ORDERED_TASK);
+      runUntil(() -> false, Kind.TASK);
+      runUntil(() -> false, Kind.SEND);
+    }
+  }
+
   void runUntil(BooleanSupplier done) {
     while (!pending.isEmpty() && !done.getAsBoolean()) {
       runUntil(done, Kind.ORDERED_TASK);
       runUntil(done, Kind.TASK);
       runUntil(done, Kind.SEND);
+      runUntil(done, Kind.STALLED_TASK);
     }
   }
 
@@ -141,5 +157,6 @@ final class Scheduler {
   void completeTasks() {
     runUntil(() -> false, Kind.ORDERED_TASK);
     runUntil(() -> false, Kind.TASK);
+    runUntil(() -> false, Kind.STALLED_TASK);
   }
 }

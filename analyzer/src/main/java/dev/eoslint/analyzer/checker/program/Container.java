@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.checker.program;
 
 import dev.eoslint.analyzer.model.Site;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What calls a pipeline's code with records, commits their offsets and takes its exceptions.
@@ -11,6 +13,7 @@ import dev.eoslint.analyzer.model.Site;
  * @param awaitsResult whether a returned future or publisher is part of the processing
  * @param ordersAcknowledgments whether an offset is held back until all earlier ones are
  *     acknowledged
+ * @param signature what the code is given and what becomes of its result
  */
 public record Container(
     Site site,
@@ -19,7 +22,25 @@ public record Container(
     boolean batch,
     boolean awaitsResult,
     boolean ordersAcknowledgments,
-    Failure failure) {
+    Failure failure,
+    Signature signature) {
+  /**
+   * The parameters and the result of the code.
+   *
+   * @param parameters those that get something other than the record, by their names
+   * @param output the send of the result, if the framework passes that on
+   */
+  public record Signature(Map<String, Header> parameters, @Nullable Step output) {
+    public static final Signature PLAIN = new Signature(Map.of(), null);
+  }
+
+  /** A coordinate of a record. */
+  public enum Header {
+    TOPIC,
+    PARTITION,
+    OFFSET
+  }
+
   /** Returns whether it moves on past a record that keeps failing. */
   public boolean givesUp() {
     return failure.outcome() != Outcome.REDELIVERED;

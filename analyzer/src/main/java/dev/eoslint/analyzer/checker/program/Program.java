@@ -7,7 +7,7 @@ import java.util.Optional;
  *
  * @param container absent for a poll loop, which drives itself
  * @param autoCommit whether the consumer of a poll loop commits by itself
- * @param pollsOneRecord whether {@code max.poll.records} is 1
+ * @param largestPoll its {@code max.poll.records}
  */
 public record Program(
-    Code code, Optional<Container> container, boolean autoCommit, boolean pollsOneRecord) {}
+    Code code, Optional<Container> container, boolean autoCommit, int largestPoll) {}

@@ -32,6 +32,13 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
         || (action instanceof Access access && access.repetition() != Repetition.READS);
   }
 
+  public boolean mayHarmWhenRepeated() {
+    return action instanceof Send
+        || (action instanceof Access access
+            && (access.repetition() == Repetition.ADDS
+                || access.repetition() == Repetition.UNDECIDED));
+  }
+
   /** What a step does. */
   public sealed interface Action {}
 

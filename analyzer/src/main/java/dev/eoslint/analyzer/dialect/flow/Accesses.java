@@ -34,8 +34,18 @@ final class Accesses {
         .map(Effect.class::cast);
   }
 
+  /**
+   * Returns the access at a place, if there is one.
+   *
+   * @param seesPositions whether the search sees every seek, and so need not take an upsert of
+   *     offsets for something that stops a redelivery
+   */
   static Optional<CallActions.Meaning> at(
-      Place place, Optional<Call> call, List<Event> events, CallMeanings meanings) {
+      Place place,
+      Optional<Call> call,
+      List<Event> events,
+      CallMeanings meanings,
+      boolean seesPositions) {
     // Of several effects of one call, such as a load and a save, the write matters.
     Optional<Event> event =
         events.stream()
@@ -66,6 +76,14 @@ final class Accesses {
           Optional.of(
               new Step.Write(write.map(Step.Write::store).orElse(store), Change.INSERT_UNIQUE));
     }
+    if (seesPositions && check.isPresent() && repetition == Repetition.ABSORBED) {
+      write =
+          write.map(
+              known ->
+                  known.change() == Change.INSERT_UNIQUE
+                      ? new Step.Write(known.store(), Change.PUT)
+                      : known);
+    }
     String name = effect.map(Effect::call).or(() -> call.map(Call::name)).orElse("the setter");
     Set<String> handled =
         event
@@ -83,7 +101,7 @@ final class Accesses {
             relational,
             meanings.databaseAt(place),
             Outages.of(client, relational, handled),
-            !reads && call.filter(known -> returnsStatus(known, name)).isPresent(),
+            call.filter(known -> returnsStatus(known, name)).isPresent(),
             check
                 .map(
                     known ->
@@ -147,7 +165,8 @@ final class Accesses {
 
   private static boolean returnsStatus(Call call, String name) {
     String type = call.type();
-    return (type.equals("java.net.http.HttpClient") && call.method().startsWith("send"))
+    return (type.endsWith("URLConnection") && !call.method().equals("getInputStream"))
+        || (type.equals("java.net.http.HttpClient") && call.method().startsWith("send"))
         || ((type.startsWith("okhttp3.") || name.contains("OkHttp") || name.startsWith("Call."))
             && call.method().equals("execute"))
         || (type.matches("org\\.apache\\.(http|hc)\\..*")

@@ -66,6 +66,7 @@ final class CallActions {
   private final Journal journal;
   private final Programs.Role role;
   private final boolean onlyObserves;
+  private final boolean seesPositions;
 
   /** What a call does, and the event that shows it. */
   record Meaning(String name, Step.Action action, Optional<Event> event) {}
@@ -74,6 +75,14 @@ final class CallActions {
     this.code = code;
     this.journal = journal;
     this.role = role;
+    this.seesPositions =
+        code.loop()
+            .flatMap(PollLoop::consumer)
+            .filter(
+                consumer ->
+                    !consumer.keepsPositions()
+                        || journal.events().stream().anyMatch(event -> event.calls("seek")))
+            .isPresent();
     this.onlyObserves =
         role == Programs.Role.PIPELINE
             && !code.onlyProduces()
@@ -93,7 +102,7 @@ final class CallActions {
         .map(send -> send(send, call, events))
         .or(() -> call.flatMap(known -> client(known, place.site(), events)))
         .or(() -> acknowledgment(call, events))
-        .or(() -> Accesses.at(place, call, events, journal.trace().meanings()))
+        .or(() -> Accesses.at(place, call, events, journal.trace().meanings(), seesPositions))
         .or(() -> call.flatMap(this::marker))
         .or(() -> unseen(call, events))
         .or(() -> call.flatMap(known -> rejecting(known, events)))

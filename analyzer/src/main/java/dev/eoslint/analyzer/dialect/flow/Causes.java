@@ -61,6 +61,8 @@ final class Causes {
               .formatted(violation.step().name());
       case RETRIED_IN_TRANSACTION ->
           "A retry sends the record again inside the same transaction, and both copies commit.";
+      case RECOMMITTED ->
+          "A commit that timed out may have taken effect, and the retry commits the output again.";
       case REASSIGNED ->
           "A rebalance delivers records again whose transaction is not committed yet, so it holds their output twice.";
       case OFFSET_LEFT_OUT ->

@@ -16,7 +16,8 @@ import java.util.Optional;
 final class Containers {
   private Containers() {}
 
-  static Container of(FlowFact flow, Delivery delivery, Handling handling) {
+  static Container of(
+      FlowFact flow, Delivery delivery, Handling handling, Container.Signature signature) {
     Optional<Claim> early =
         flow.claims().stream()
             .filter(
@@ -51,7 +52,8 @@ final class Containers {
         handling.batch() || delivery.batchElement().isPresent(),
         handling.awaitsResult() || delivery.awaitsResult() || transactional,
         delivery.ordersAcknowledgments(),
-        failure(flow, delivery, handling));
+        failure(flow, delivery, handling),
+        signature);
   }
 
   /** A handler that is not known is taken to do what the default one does. */

@@ -17,7 +17,9 @@ record Effects(FlowCode code, Search search, FlowFacts flows) {
   }
 
   private void add(Effect effect, Event event, FlowFact flow) {
-    if (effect.isUnguarded()) {
+    if (effect.isUnguarded()
+        || (effect.repetition() == Effect.Repetition.ADDS_OR_FAILS
+            && effect.evidence().isEmpty())) {
       search
           .guardOf(event)
           .ifPresent(

@@ -86,6 +86,8 @@ record Event(int order, What what, Site site, Frame frame, List<Frame> starters)
   /** Events without details. */
   enum Plain implements What {
     READS_RECORD,
+    /** Enters a method without statements, which is what a syntax error can leave of it. */
+    ENTERS_EMPTY_METHOD,
 
     /** Puts record data into a queue for another thread. */
     ENQUEUES,

@@ -21,7 +21,7 @@ final class Failures {
 
   private static final Pattern BAD_RECORD =
       Pattern.compile(
-          ".*(Json|Jackson|Pars|Format|Mapping|Validation|Deserializ|InvalidProtocolBuffer).*");
+          ".*(Json|Jackson|Pars|Format|(?<!Pid)Mapping|Validation|Deserializ|InvalidProtocolBuffer).*");
 
   private static final Pattern DUPLICATE =
       Pattern.compile(

@@ -96,13 +96,18 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
         && violation.cause().loses()
         && violation.cause() != Cause.DROPPED
         && !code.onlyProduces()
-        && code.has(
-            event ->
-                (event.isSend() || event.is(Operation.Basic.DATABASE_WRITE))
-                    && !event.frame().handlesException()
-                    && search
-                        .violationsOf(event)
-                        .noneMatch(other -> other.cause() == violation.cause()));
+        && (hasOutputOfEngine()
+            || code.has(
+                event ->
+                    (event.isSend() || event.is(Operation.Basic.DATABASE_WRITE))
+                        && !event.frame().handlesException()
+                        && search
+                            .violationsOf(event)
+                            .noneMatch(other -> other.cause() == violation.cause())));
+  }
+
+  private boolean hasOutputOfEngine() {
+    return search.pipeline().isEmpty() && !code.flow().outputs().isEmpty();
   }
 
   private static boolean isMinor(Effect effect) {

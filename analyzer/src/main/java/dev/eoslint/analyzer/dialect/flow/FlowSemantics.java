@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.HashSet;
@@ -60,6 +61,17 @@ record FlowSemantics(Journals journals, ClientCalls clients, UnseenCalls unseen)
           .ifPresent(sends::add);
     }
     return sends;
+  }
+
+  /** The flow must list such a method among its code, so that a gap in its file bears on it. */
+  @Override
+  public Optional<Frame.EnclosingScope> around(MethodSymbol method, Frame frame) {
+    Method declared = method.declaration();
+    if (!declared.isGenerated()
+        && declared.body().filter(body -> body.statements().isEmpty()).isPresent()) {
+      journals.current().add(Event.Plain.ENTERS_EMPTY_METHOD, declared.nameSite(), frame);
+    }
+    return Optional.empty();
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.engine.lowering.Lowering;
 import dev.eoslint.analyzer.engine.record.Recording.Root;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.Delivery;
+import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.SettingValue;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 
 /** Describes a flow as the programs that the crash checker runs. */
 final class Programs {
+  private static final int DEFAULT_POLL = 500;
   private static final Set<String> INITIALIZERS = Set.of("init", "open");
 
   /** The methods of Flink's functions, operators and sink writers, with their arity. */
@@ -67,7 +69,7 @@ final class Programs {
 
   private static Optional<Described> loop(FlowCode code, PollLoop loop) {
     Event poll = loop.poll();
-    boolean autoCommit = isSet(loop, "enable.auto.commit", "true", "true");
+    boolean autoCommit = setting(loop, "enable.auto.commit", "true").is("true");
     return loop.site()
         .flatMap(site -> threadOf(poll, code))
         .map(
@@ -81,13 +83,21 @@ final class Programs {
                     Role.PIPELINE));
   }
 
-  private static boolean isSet(PollLoop loop, String key, String byDefault, String value) {
+  private static SettingValue setting(PollLoop loop, String key, String byDefault) {
     return SettingValue.of(
-            loop.consumer().map(ClientFact::configs).orElse(List.of()),
-            key,
-            byDefault,
-            loop.poll().site())
-        .is(value);
+        loop.consumer().map(ClientFact::configs).orElse(List.of()),
+        key,
+        byDefault,
+        loop.poll().site());
+  }
+
+  /** A size from outside is taken to be small enough for every limit in the code. */
+  private static int largestPoll(PollLoop loop) {
+    return setting(loop, "max.poll.records", String.valueOf(DEFAULT_POLL))
+        .text()
+        .filter(text -> text.matches("\\d{1,9}"))
+        .map(Integer::parseInt)
+        .orElse(2);
   }
 
   private static Optional<Described> sender(FlowCode code) {
@@ -110,7 +120,7 @@ final class Programs {
   }
 
   private static Optional<Described> listener(FlowCode code, Delivery delivery) {
-    Container container = Containers.of(code.flow(), delivery, code.journal().trace().handling());
+
     return declaredRoot(code)
         .map(
             root ->
@@ -118,7 +128,12 @@ final class Programs {
                     code,
                     code.journal(),
                     List.of(root),
-                    Optional.of(container),
+                    Optional.of(
+                        Containers.of(
+                            code.flow(),
+                            delivery,
+                            code.journal().trace().handling(),
+                            Signatures.ofListener(code, root))),
                     false,
                     Role.PIPELINE));
   }
@@ -195,7 +210,7 @@ final class Programs {
                 code,
                 code.journal(),
                 roots,
-                Optional.of(repeating(root.site(), Commit.ON_RETURN)),
+                Optional.of(ofFunction(code, root)),
                 false,
                 Role.USER_CODE));
       }
@@ -220,7 +235,27 @@ final class Programs {
         /* batch= */ false,
         /* awaitsResult= */ true,
         /* ordersAcknowledgments= */ false,
-        new Failure(site, true, Outcome.REDELIVERED, false));
+        new Failure(site, true, Outcome.REDELIVERED, false),
+        Container.Signature.PLAIN);
+  }
+
+  /**
+   * A reactive chain subscribes to the result of a function, and a topology or job passes it on.
+   */
+  private static Container ofFunction(FlowCode code, Root function) {
+    Flow.Kind kind = code.flow().origin().kind();
+    if (kind != Flow.Kind.TOPOLOGY && kind != Flow.Kind.JOB) {
+      return repeating(function.site(), Commit.ON_RETURN);
+    }
+    return new Container(
+        function.site(),
+        Commit.ON_RETURN,
+        /* transactional= */ false,
+        /* batch= */ false,
+        /* awaitsResult= */ false,
+        /* ordersAcknowledgments= */ false,
+        new Failure(function.site(), true, Outcome.REDELIVERED, false),
+        Signatures.ofFunction(function));
   }
 
   private static Described describe(
@@ -236,7 +271,7 @@ final class Programs {
             Lowering.lower(journal.trace().recording(), roots, marks),
             container,
             autoCommit,
-            code.loop().filter(loop -> isSet(loop, "max.poll.records", "500", "1")).isPresent());
+            code.loop().map(Programs::largestPoll).orElse(DEFAULT_POLL));
     boolean checkpoints =
         role == Role.USER_CODE
             && roots.get(0).frame().type().lineage().stream()

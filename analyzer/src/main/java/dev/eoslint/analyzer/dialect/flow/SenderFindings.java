@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.DeliveryHazard.SplitWrite;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -23,7 +24,6 @@ record SenderFindings(FlowCode code, Search search, FactCollector facts) {
   private static final Set<String> RELYING =
       Set.of("TransactionalEventListener", "Retryable", "Retry");
 
-  /** What a caller learns of a swallowed failure is not seen, so only silent sends are reported. */
   void report(Violation violation) {
     if (violation.cause() == Cause.UNCONFIRMED_SEND
         && code.producersAt(violation.site())
@@ -41,11 +41,27 @@ record SenderFindings(FlowCode code, Search search, FactCollector facts) {
           .add(
               violation,
               reliedOn ? ProvenHarm.Kind.UNCONFIRMED_SEND : ProvenHarm.Kind.UNOBSERVED_SEND);
+    } else if (violation.cause() == Cause.SWALLOWED
+        && violation.isOfSend()
+        && followsWrite(violation)) {
+      new Harms(code, search, facts).add(violation, ProvenHarm.Kind.UNCONFIRMED_SEND);
     } else if (violation.cause() == Cause.RETRIED_IN_TRANSACTION) {
       new Harms(code, search, facts).add(violation, ProvenHarm.Kind.RETRIED_IN_TRANSACTION);
     } else if (violation.cause() == Cause.MARKED_EARLY && violation.isOfSend()) {
       ofRelay(violation).ifPresent(facts::addHazard);
     }
+  }
+
+  /** The send announces a change, and nothing after it records whether that has happened. */
+  private boolean followsWrite(Violation lost) {
+    List<Step> writes =
+        code.events(event -> event.is(Operation.Basic.DATABASE_WRITE))
+            .flatMap(event -> event.step().stream())
+            .toList();
+    return !writes.isEmpty()
+        && code.events(event -> event.isSend() && search.isAt(lost.step(), event))
+            .flatMap(event -> event.step().stream())
+            .allMatch(send -> writes.stream().allMatch(send::follows));
   }
 
   /** Names the mistake of a sender that settles a row whose record Kafka does not have yet. */

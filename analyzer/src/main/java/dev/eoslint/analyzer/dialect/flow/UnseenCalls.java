@@ -41,7 +41,7 @@ final class UnseenCalls {
   /** What collections, optionals, futures and string builders are asked to do. */
   private static final Pattern OF_CONTAINERS =
       Pattern.compile(
-          "add(All|Callback)?|put(All|IfAbsent)?|remove(If|All)?|forEach(Remaining)?|ifPresent(OrElse)?|orElse(Throw|Get)?"
+          "add(All|Callback)?|put(All|IfAbsent)?|remove(If|All)?|retainAll|forEach(Remaining)?|ifPresent(OrElse)?|orElse(Throw|Get)?"
               + "|append|sort|clear|close|merge|compute.*|interrupt|whenComplete|exceptionally|then[A-Z].*|join|get"
               + "|stream|filter|collect|setRollbackOnly|forward|acknowledge|ack|nack|record|stop|end|incrementAndGet|getAndIncrement|addAndGet");
 

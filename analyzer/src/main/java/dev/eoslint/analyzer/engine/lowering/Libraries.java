@@ -75,6 +75,7 @@ final class Libraries {
         || switch (call.type()) {
           case "java.lang.System", "java.lang.Runtime" ->
               method.equals("exit") || method.equals("halt");
+          case "java.sql.Connection" -> method.equals("commit") || method.equals("rollback");
           case "java.lang.Thread" -> Set.of("start", "join", "interrupt").contains(method);
           case "org.apache.kafka.clients.consumer.OffsetAndMetadata" ->
               method.equals(Method.CONSTRUCTOR);

@@ -148,6 +148,11 @@ final class FakeHost implements Host {
   }
 
   @Override
+  public Val limit(Val limit, Site site) {
+    return limit;
+  }
+
+  @Override
   public void awaitTasks() {
     awaitUntil(() -> false);
   }

@@ -54,6 +54,8 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
   private static final String EXPONENTIAL = "org.springframework.util.backoff.ExponentialBackOff";
   private static final Set<String> BACK_OFFS =
       Set.of(FIXED, EXPONENTIAL, SpringTypes.KAFKA + "support.ExponentialBackOffWithMaxRetries");
+  private static final Set<String> OUTAGES =
+      Set.of("Exception", "RuntimeException", "DataAccessException", "RestClientException");
   static final Set<String> CALLBACKS =
       Set.of(
           "accept",
@@ -82,8 +84,31 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
       case "setCommonErrorHandler", "setErrorHandler" -> remember(HANDLER, call);
       case "setAfterRollbackProcessor" -> remember(AFTER_ROLLBACK, call);
       case "setMaxAttempts", "setMaxElapsedTime" -> remember(BOUNDED, call);
+      case "addNotRetryableExceptions" -> giveUpOutages(call);
       default -> {}
     }
+  }
+
+  /** A handler that does not retry an outage gives a good record up at its first failure. */
+  private static void giveUpOutages(Invocation call) {
+    boolean ofOutage =
+        call.arguments().stream()
+            .flatMap(type -> type.text().stream())
+            .anyMatch(name -> OUTAGES.contains(name.substring(name.lastIndexOf('.') + 1)));
+    Execution at = Execution.of(call);
+    call.receiver()
+        .filter(handler -> ofOutage)
+        .filter(
+            handler ->
+                at.attribute(handler, MEANS)
+                    .flatMap(AbstractValue::text)
+                    .equals(Optional.of(Means.NO_RECOVERER.name())))
+        .ifPresent(
+            handler ->
+                at.setAttribute(
+                    handler,
+                    MEANS,
+                    AbstractValue.known(Means.LOGGING_HANDLER.name(), call.site())));
   }
 
   private static void remember(String attribute, Invocation setter) {

@@ -24,7 +24,7 @@ public final class InvoiceStreams {
     settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
 
     StreamsBuilder builder = new StreamsBuilder();
-    builder.<String, String>stream("deliveries").foreach((key, invoice) -> WORKERS.submit(() -> register(invoice)));
+    builder.<String, String>stream("deliveries").foreach((key, invoice) -> WORKERS.submit(() -> register(invoice))); // expect: auto-commit-with-async-processing
     KafkaStreams streams = new KafkaStreams(builder.build(), settings);
     Runtime.getRuntime().addShutdownHook(new Thread(streams::close));
     streams.start();
@@ -39,7 +39,7 @@ public final class InvoiceStreams {
             .POST(HttpRequest.BodyPublishers.ofString(invoice))
             .build();
     try {
-      HTTP.send(request, HttpResponse.BodyHandlers.discarding()); // expect: failure-skipped-then-committed
+      HTTP.send(request, HttpResponse.BodyHandlers.discarding());
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     } catch (InterruptedException interrupted) {

@@ -1,0 +1,65 @@
+package dev.eoslint.analyzer.dialect.flow;
+
+import dev.eoslint.analyzer.checker.program.Container.Header;
+import dev.eoslint.analyzer.checker.program.Container.Signature;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.engine.record.Recording.Root;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Variable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a framework gives to the code of a pipeline, and what it does with the result. */
+final class Signatures {
+  private Signatures() {}
+
+  static Signature ofListener(FlowCode code, Root listener) {
+    Map<String, Header> headers = new HashMap<>();
+    listener.method().stream()
+        .flatMap(method -> method.declaration().parameters().stream())
+        .forEach(
+            parameter ->
+                headerOf(parameter).ifPresent(header -> headers.put(parameter.name(), header)));
+    boolean sendsResult =
+        code.flow().outputs().stream()
+            .anyMatch(output -> code.journal().calls().at(output.site()).findAny().isEmpty());
+    return new Signature(headers, sendsResult ? output(listener) : null);
+  }
+
+  static Signature ofFunction(Root function) {
+    return new Signature(Map.of(), output(function));
+  }
+
+  private static Step output(Root code) {
+    return new Step(
+        code.site(),
+        List.of(),
+        "the result",
+        false,
+        new Step.Send("", Step.Binding.NONE, Step.Completion.MANAGED));
+  }
+
+  /** Source: {@code KafkaHeaders}, whose constants and values both end in what they stand for. */
+  private static Optional<Header> headerOf(Variable parameter) {
+    return parameter.annotations().stream()
+        .filter(annotation -> annotation.simpleName().equals("Header"))
+        .flatMap(header -> header.member("value").or(() -> header.member("name")).stream())
+        .flatMap(name -> nameIn(name).stream())
+        .map(name -> name.toUpperCase(Locale.ROOT).replaceAll("^KAFKA_|RECEIVED_?|_?ID$", ""))
+        .flatMap(name -> Stream.of(Header.values()).filter(header -> header.name().equals(name)))
+        .findFirst();
+  }
+
+  private static Optional<String> nameIn(Expression name) {
+    if (name instanceof Expression.Select constant) {
+      return Optional.of(constant.name());
+    }
+    return name instanceof Expression.Literal literal
+        ? Optional.of(literal.text()).filter(text -> text.startsWith("kafka_"))
+        : Syntax.variableName(name);
+  }
+}

@@ -1,0 +1,3 @@
+package com.acme.scanlistener;
+
+public record Scan(String scanId, String depot) {}

@@ -1,0 +1,3 @@
+package com.acme.tarifflistener;
+
+public record Tariff(String code, long cents) {}

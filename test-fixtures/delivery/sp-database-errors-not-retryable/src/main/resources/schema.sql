@@ -1,0 +1,1 @@
+CREATE TABLE tariffs (code VARCHAR(32) PRIMARY KEY, cents BIGINT);

@@ -1,0 +1,1 @@
+CREATE TABLE bookings (id VARCHAR(64) PRIMARY KEY, status VARCHAR(16));

@@ -1,0 +1,3 @@
+package com.acme.tolllistener;
+
+public record Passage(String plate, long cents) {}

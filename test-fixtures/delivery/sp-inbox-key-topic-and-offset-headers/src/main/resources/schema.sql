@@ -1,0 +1,2 @@
+CREATE TABLE handled_events (event_id VARCHAR(200) PRIMARY KEY);
+CREATE TABLE vehicles (plate VARCHAR(16) PRIMARY KEY, owed BIGINT NOT NULL);

@@ -1,0 +1,3 @@
+package com.acme.invoicelistener;
+
+public record Invoice(String eventId, String number, long cents) {}
