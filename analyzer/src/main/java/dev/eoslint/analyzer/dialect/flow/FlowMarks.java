@@ -27,6 +27,7 @@ final class FlowMarks implements Marks {
   private final Journal journal;
   private final CallActions actions;
   private final Map<Site, Map<List<CallStep>, List<Event>>> bySite = new HashMap<>();
+  private final Map<Site, Set<List<CallStep>>> pathsBySite = new HashMap<>();
   private final Map<Place, Optional<Step>> steps = new HashMap<>();
   private final Map<List<Object>, Optional<Step>> closes = new HashMap<>();
   private final Map<Step, Event> events = new LinkedHashMap<>();
@@ -94,13 +95,7 @@ final class FlowMarks implements Marks {
 
   /** The interpreter does not run all code in every context in which the checker can reach it. */
   private Optional<Place> closest(Place asked) {
-    Set<List<CallStep>> paths =
-        new LinkedHashSet<>(bySite.getOrDefault(asked.site(), Map.of()).keySet());
-    // What happens on subscription is recorded under the path of the subscriber.
-    if (paths.stream()
-        .noneMatch(path -> journal.trace().meanings().isLazy(new Place(asked.site(), path)))) {
-      journal.calls().at(asked.site()).forEach(call -> paths.add(call.frame().path()));
-    }
+    Set<List<CallStep>> paths = pathsBySite.computeIfAbsent(asked.site(), this::pathsTo);
     return paths.contains(asked.path())
         ? Optional.of(asked)
         : paths.stream()
@@ -108,6 +103,16 @@ final class FlowMarks implements Marks {
                 Comparator.comparingLong(
                     path -> path.stream().filter(asked.path()::contains).count()))
             .map(path -> new Place(asked.site(), path));
+  }
+
+  private Set<List<CallStep>> pathsTo(Site site) {
+    Set<List<CallStep>> paths = new LinkedHashSet<>(bySite.getOrDefault(site, Map.of()).keySet());
+    // What happens on subscription is recorded under the path of the subscriber.
+    if (paths.stream()
+        .noneMatch(path -> journal.trace().meanings().isLazy(new Place(site, path)))) {
+      journal.calls().at(site).forEach(call -> paths.add(call.frame().path()));
+    }
+    return paths;
   }
 
   @Override
