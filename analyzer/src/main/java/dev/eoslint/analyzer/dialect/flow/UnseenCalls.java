@@ -11,11 +11,8 @@ import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +46,10 @@ final class UnseenCalls {
   private static final Pattern STORES =
       Pattern.compile("(add|put|remove|merge|append|record|compute)(All|If.*)?");
 
+  /** A repository or client of metrics is not among them: it stores what a pipeline is about. */
+  private static final Pattern INSTRUMENTATION =
+      Pattern.compile(".*(Logger|Metrics|(Metrics?|Meter)(Registry|Recorder|Reporter|Utils?))");
+
   private static final Set<String> RUNS_FUNCTION =
       Set.of("forEach", "ifPresent", "peek", "submit", "runAsync", "supplyAsync");
   private static final Set<String> BUILDERS = Set.of("builder", "newBuilder", "toBuilder");
@@ -58,7 +59,6 @@ final class UnseenCalls {
   private final HarmlessLibraries harmless;
   private final Catalogue catalogue;
   private final Map<String, Boolean> understood = new HashMap<>();
-  private final List<Site> builders = new ArrayList<>();
 
   UnseenCalls(HarmlessLibraries harmless, Catalogue catalogue) {
     this.harmless = harmless;
@@ -104,7 +104,7 @@ final class UnseenCalls {
     boolean getsData = !Sources.ofAll(call.arguments(), call.state()).isEmpty();
     boolean onData = !Sources.ofAll(call.receiver().stream().toList(), call.state()).isEmpty();
     return call.type().isEmpty()
-        ? onUnknownType(call.method(), getsData, onData)
+        ? onUnknownType(call.method(), getsData, onData).filter(risk -> !isInBuilderChain(call))
         : onKnownType(call, getsData, onData);
   }
 
@@ -141,7 +141,8 @@ final class UnseenCalls {
         name ->
             harmless.contains(name)
                 || (catalogue.knows(name) && !catalogue.isDeclared(name))
-                || name.endsWith("Exception"));
+                || name.endsWith("Exception")
+                || INSTRUMENTATION.matcher(name).matches());
   }
 
   private static boolean isReport(UnfollowedCall call) {
@@ -152,20 +153,25 @@ final class UnseenCalls {
                 .isEmpty());
   }
 
-  private boolean isBuilding(UnfollowedCall call) {
-    if (BUILDERS.contains(call.method())) {
-      builders.add(call.site());
-      return true;
-    }
-    boolean inChain =
-        builders.stream().anyMatch(start -> Syntax.startTogether(start, call.site()))
-            && Syntax.expressionsAround(call.site(), call.frame()).stream()
-                .anyMatch(
-                    each ->
-                        each instanceof Expression.Call later
-                            && later.name().equals("build")
-                            && Syntax.startTogether(later.site(), call.site()));
-    return inChain || call.type().filter(type -> type.simpleName().endsWith("Builder")).isPresent();
+  private static boolean isBuilding(UnfollowedCall call) {
+    return BUILDERS.contains(call.method())
+        || call.type().filter(type -> type.simpleName().endsWith("Builder")).isPresent();
+  }
+
+  /** The types along a chain of calls are not known, but its first or last link tells. */
+  private static boolean isInBuilderChain(UnfollowedCall call) {
+    return Syntax.expressionsAround(call.site(), call.frame()).stream()
+        .filter(chain -> Syntax.startTogether(chain.site(), call.site()))
+        .anyMatch(
+            chain ->
+                chain instanceof Expression.Call last
+                    && (last.name().equals("build") || startsWithNewBuilder(last)));
+  }
+
+  private static boolean startsWithNewBuilder(Expression chain) {
+    return chain instanceof Expression.Call call
+        ? call.scope().filter(UnseenCalls::startsWithNewBuilder).isPresent()
+        : chain instanceof Expression.Creation created && created.type().name().endsWith("Builder");
   }
 
   private static boolean isClient(AbstractValue value, State state) {
