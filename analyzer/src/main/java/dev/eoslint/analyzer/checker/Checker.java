@@ -73,7 +73,7 @@ public final class Checker {
     }
     // Code that handles a whole poll can harm a record at one position in it and spare the others.
     for (Scenario scenario : explored) {
-      if (lives.isCheap()
+      if ((lives.isCheap() || judge.hasLoss())
           && scenario.input().firstPoll() > 2
           && scenario.route().dependsOn(Choice.Kind.CONTENT)) {
         Scenario alike = scenario.with(scenario.input().allAlike());
@@ -117,7 +117,11 @@ public final class Checker {
     for (Fault fault : faults) {
       boolean ofSubject = fault.records() == 0 || scenario.input().routes(fault.records());
       boolean isNew = ofSubject && injected.add(fault);
-      if (isNew || (lives.isCheap() && (ofSubject || scenario.route().choices().isEmpty()))) {
+      // What a shutdown or rebalance costs depends on how much the code holds back at that time.
+      boolean meetsOtherLoad = fault.interrupts() && scenario.route().dependsOn(Choice.Kind.LOAD);
+      if (isNew
+          || meetsOtherLoad
+          || (lives.isCheap() && (ofSubject || scenario.route().choices().isEmpty()))) {
         inject(scenario.with(fault), run);
       }
     }

@@ -65,9 +65,15 @@ final class Judge {
     return !lives.isSpent();
   }
 
+  boolean hasLoss() {
+    return violations.values().stream().anyMatch(violation -> violation.cause().loses());
+  }
+
   /** Notes what the run of a route shows without any fault. */
   void faultless(Scenario scenario, Run run) {
     complete &= run.shows(Run.Trait.POLLS);
+    // A sender's loss shows when it returns, which one that sends forever does not.
+    complete &= lives.consumes() || run.end() != Run.End.STUCK;
     commits |= run.passed() != 0;
     run.inserts().forEach((store, insert) -> inserts.merge(store, insert, Run.Insert::or));
     for (Event event : run.events()) {

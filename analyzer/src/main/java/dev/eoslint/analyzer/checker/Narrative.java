@@ -18,7 +18,8 @@ import java.util.Set;
 record Narrative(History history, Step step, int record, Set<Step> marks, boolean consumes) {
   private static final int MOST_STEPS = 9;
 
-  Counterexample tell(boolean lost) {
+  Counterexample tell(Violation.Cause cause) {
+    boolean lost = cause.loses();
     List<Counterexample.Step> steps = new ArrayList<>();
     int size = history.events().size();
     int end = lost ? size : history.last(0, size, History.is(Kind.DONE, record, step)) + 1;
@@ -28,7 +29,7 @@ record Narrative(History history, Step step, int record, Set<Step> marks, boolea
       Event event = history.at(index);
       // Once the offset has passed the record, only what keeps its work from happening matters.
       if (!passed || !lost || event.kind() == Kind.CRASHED || event.kind() == Kind.FAILED) {
-        describe(event, index == start)
+        describe(event, index == start, cause)
             .filter(next -> steps.isEmpty() || !steps.get(steps.size() - 1).equals(next))
             .ifPresent(steps::add);
       }
@@ -54,7 +55,8 @@ record Narrative(History history, Step step, int record, Set<Step> marks, boolea
     return step.action() == Step.Marker.OBSERVE ? "the processing" : "'%s'".formatted(step.name());
   }
 
-  private Optional<Counterexample.Step> describe(Event event, boolean first) {
+  private Optional<Counterexample.Step> describe(
+      Event event, boolean first, Violation.Cause cause) {
     boolean own = event.concerns(record);
     boolean ofStep = own && step.equals(event.step());
     String noun = event.step() == null ? "the database commit" : nounOf(event.step());
@@ -75,7 +77,7 @@ record Narrative(History history, Step step, int record, Set<Step> marks, boolea
                       : " joins the open transaction"));
       case DONE ->
           ofStep
-              ? action(true, event, noun + " takes effect")
+              ? action(!cause.loses(), event, noun + " takes effect")
               : action(
                   own && marks.contains(event.step()), event, "the record is marked as processed");
       case FAILED ->
@@ -121,8 +123,11 @@ record Narrative(History history, Step step, int record, Set<Step> marks, boolea
               event,
               event.detail() == Detail.BY_OTHER_RECORD
                   ? "the check finds the mark of another record"
-                  : "the check takes it for a duplicate");
-      case HELD -> action(own, event, "the record is kept in memory");
+                  : cause.loses()
+                      ? "the check takes it for a duplicate"
+                      : "the earlier write is read");
+      case HELD ->
+          action(own && cause == Violation.Cause.BUFFERED, event, "the record is kept in memory");
       case SPAWNED -> action(own, event, "its work is handed to another thread");
       case KEY_SHARED -> action(own, event, "a second request has the key of the first");
       case TIMED_OUT -> step(true, Counterexample.Kind.FAULT, event, "the wait times out");

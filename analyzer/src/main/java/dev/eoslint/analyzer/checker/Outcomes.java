@@ -55,7 +55,7 @@ final class Outcomes {
               .map(Event::step)
               .filter(each -> each != null && writes.contains(each.site()))
               .collect(Collectors.toSet());
-      return new Narrative(history, step, record, marks, consumes).tell(blame.cause().loses());
+      return new Narrative(history, step, record, marks, consumes).tell(blame.cause());
     }
   }
 
@@ -179,7 +179,7 @@ final class Outcomes {
         });
     for (Step step : expected.required()) {
       if (passed
-          && !counts.containsKey(step)
+          && (!counts.containsKey(step) || lacksRound(step, record, expected, history))
           && !isKept(step, record, expected, history)
           && !isFailureRecorded(record, history)) {
         add(new Harm(blameForLoss(step, record, history), step, record, history));
@@ -201,6 +201,19 @@ final class Outcomes {
     if (passed) {
       queued(record, history).ifPresent(this::add);
     }
+  }
+
+  /** A step that runs several times for one record can lose one round and keep the others. */
+  private boolean lacksRound(Step step, int record, Expectation expected, History history) {
+    int due = expected.counts().getOrDefault(step, 0);
+    if (due < 2 || history.events().stream().noneMatch(History.is(Kind.FAILED, record, step))) {
+      return false;
+    }
+    // The counts of a run that was cut off depend on where that happened.
+    Run faultless = lives.run(scenario.withoutFaults());
+    return faultless.end() != Run.End.STUCK
+        && History.counts(history.events(), record).getOrDefault(step, 0)
+            < Math.min(due, History.counts(faultless.events(), record).getOrDefault(step, 0));
   }
 
   /**

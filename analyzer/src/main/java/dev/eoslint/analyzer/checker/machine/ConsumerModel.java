@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsumerModel {
   static final String MEMBERSHIP_LOST = "CommitFailedException";
+  static final String TIMEOUT = "TimeoutException";
   private static final int MOST_POLLS = 12;
 
   private final Machine machine;
@@ -319,7 +320,8 @@ final class ConsumerModel {
 
   private void commit(Step.Client client, Step step, LibraryCall call) {
     if (client == Step.Client.COMMIT) {
-      machine.mayThrow(Fault.Kind.THROWS, step, machine.strand.records, List.of(MEMBERSHIP_LOST));
+      machine.mayThrow(
+          Fault.Kind.THROWS, step, machine.strand.records, List.of(MEMBERSHIP_LOST, TIMEOUT));
     }
     Val first = call.argument(0);
     boolean named =

@@ -69,9 +69,22 @@ final class ContainerModel {
         }
       }
       commitQueued(container);
+      // A punctuator works for a record only if it takes that record's data from memory.
+      machine.strand = new Strand(null, 0);
       punctuators.forEach(
-          punctuator -> machine.scheduler.spawn(container.site(), true, punctuator));
+          punctuator -> machine.scheduler.spawn(container.site(), true, () -> watch(punctuator)));
     }
+  }
+
+  private Val watch(Supplier<Val> punctuator) {
+    int before = machine.run.events.size();
+    Val result = punctuator.get();
+    machine.run.events.stream()
+        .skip(before)
+        .filter(event -> event.kind() == Event.Kind.HANDLED && event.records() == 0)
+        .findFirst()
+        .ifPresent(handled -> machine.doubt(handled.site(), Run.Doubt.STORED_WORK_FAILS));
+    return result;
   }
 
   private void rewind(List<Rec> records, Container container) {

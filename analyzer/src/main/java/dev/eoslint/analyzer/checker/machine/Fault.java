@@ -35,6 +35,10 @@ public record Fault(Kind kind, @Nullable Step step, int records, String detail) 
     return step == null && (kind == Kind.THROWS || kind == Kind.OUTAGE);
   }
 
+  public boolean interrupts() {
+    return kind == Kind.SHUTDOWN || kind == Kind.WAKEUP || kind == Kind.REBALANCE;
+  }
+
   public Fault asOutage() {
     return new Fault(Kind.OUTAGE, step, records, detail);
   }

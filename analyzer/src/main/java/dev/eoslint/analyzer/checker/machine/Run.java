@@ -67,6 +67,8 @@ public final class Run {
     UNKNOWN_SEEK,
     UNKNOWN_CALL,
     UNKNOWN_TIMING,
+    /** A punctuator ends the failure of work whose records are only known to a state store. */
+    STORED_WORK_FAILS,
     /** The code only inserts a row if a check has found one in the same store. */
     INSERTS_WHAT_IT_FOUND,
     /** The producer rejects a call in its current state. */

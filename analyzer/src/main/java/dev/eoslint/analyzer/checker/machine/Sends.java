@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sends {
   private static final String FENCED = "ProducerFencedException";
-  private static final String TIMEOUT = "TimeoutException";
 
   private final Machine machine;
   private @Nullable Transaction open;
@@ -49,11 +48,13 @@ final class Sends {
         transaction == null
             ? List.of(Exceptions.KAFKA)
             : List.of(Exceptions.KAFKA, "SerializationException", Exceptions.UNCHECKED));
-    boolean fails = machine.strikes(new Fault(Fault.Kind.FAILS_LATER, step, records, TIMEOUT));
+    boolean fails =
+        machine.strikes(new Fault(Fault.Kind.FAILS_LATER, step, records, ConsumerModel.TIMEOUT));
     boolean written =
         !fails
             && transaction == null
-            && machine.strikes(new Fault(Fault.Kind.THROWS_AFTER_EFFECT, step, records, TIMEOUT));
+            && machine.strikes(
+                new Fault(Fault.Kind.THROWS_AFTER_EFFECT, step, records, ConsumerModel.TIMEOUT));
     if (transaction == null) {
       machine.log(
           new Event(Event.Kind.STARTED, step.site(), records, step, Event.Detail.NONE, null));
@@ -83,7 +84,7 @@ final class Sends {
               transaction.doomed = true;
             }
           }
-          complete(promise, fails || written ? Failure.of(TIMEOUT) : Val.NULL, call);
+          complete(promise, fails || written ? Failure.of(ConsumerModel.TIMEOUT) : Val.NULL, call);
         });
     return switch (send.completion()) {
       case BLOCKING -> Values.await(promise, machine.host);
@@ -219,7 +220,7 @@ final class Sends {
     transaction.commit(step.site(), machine);
     open = null;
     committing = true;
-    machine.mayThrow(Fault.Kind.THROWS_AFTER_EFFECT, step, records, List.of(TIMEOUT));
+    machine.mayThrow(Fault.Kind.THROWS_AFTER_EFFECT, step, records, List.of(ConsumerModel.TIMEOUT));
     committing = false;
   }
 }

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.checker.machine;
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.machine.Durable.Row;
 import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.Container.Commit;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.Step.Change;
@@ -166,12 +167,30 @@ final class Stores {
       return answer;
     } else if (gone) {
       return answer.with(Data.NO);
+    } else if (check.scalar() && !check.guards() && setsOtherColumns(row.get(), key)) {
+      return answer;
+    } else if (isWorkList(check, key)) {
+      return answer.with(Data.CHANGED);
     } else if (check.byState()
         || row.get().change() == Change.UPDATE
         || Integer.bitCount(key.records()) > 1) {
       return check.guards() || check.byState() ? answer.with(Data.CHANGED) : answer;
     }
     return answer.with(Data.YES | (check.guards() && !check.column().isEmpty() ? Data.CHANGED : 0));
+  }
+
+  /** What a relay writes takes a row out of its query, whatever the query is called. */
+  private boolean isWorkList(Step.Check check, Data key) {
+    return !check.scalar()
+        && key.fields() == 0
+        && machine.program.container().filter(it -> it.commit() == Commit.SCHEDULE).isPresent();
+  }
+
+  /** Changing a loaded entity is no mark, unless it stores what the lookup asks for. */
+  private static boolean setsOtherColumns(Row row, Data key) {
+    return !row.columns().isEmpty()
+        && row.columns().values().stream()
+            .noneMatch(value -> value instanceof Data data && (data.fields() & key.fields()) != 0);
   }
 
   /** A key that is only an offset is the same for records of different partitions. */

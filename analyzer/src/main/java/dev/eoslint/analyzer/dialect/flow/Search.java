@@ -311,6 +311,12 @@ final class Search {
               site,
               "This call gets a function with work, and the sources do not show when it runs.",
               "Do the work on the thread that gets the record.");
+      case STORED_WORK_FAILS ->
+          Grounds.open(
+              Doubt.LOSS,
+              site,
+              "A failure of the punctuator ends here, and it is not known whether its work is tried again.",
+              "Let the failure propagate.");
       case INSERTS_WHAT_IT_FOUND ->
           Grounds.open(
               Doubt.LOSS,
