@@ -1,6 +1,6 @@
 <project>
   <modelVersion>4.0.0</modelVersion>
-  <groupId>com.acme</groupId><artifactId>gaugewriter</artifactId><version>1</version>
+  <groupId>com.acme</groupId><artifactId>loop-commit-timeout-ends-the-poll</artifactId><version>1</version>
   <properties><maven.compiler.release>17</maven.compiler.release></properties>
   <dependencies>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>3.9.1</version></dependency>

@@ -114,6 +114,10 @@ record Diagnosis(History history, Step step, int record) {
         history.last(delivered, end, is(Kind.ABORTED).and(with(Detail.IN_KAFKA_TRANSACTION)));
     int caught = history.last(failed < 0 ? delivered : failed, end, is(Kind.CAUGHT));
     boolean committedByConsumer = history.at(commit).detail() != Detail.IN_KAFKA_TRANSACTION;
+    // A listener does not seek: its container would have, had the failure reached it.
+    if (caught > aborted && history.at(commit).detail() == Detail.BY_CONTAINER) {
+      aborted = -1;
+    }
     int next = history.first(aborted, history.next(aborted, is(Kind.CRASHED)), is(Kind.DELIVERED));
     if (caught >= 0 && history.at(caught).detail() == Detail.BY_CONTAINER) {
       return Optional.of(blame(Cause.DROPPED, caught, failed));

@@ -73,7 +73,8 @@ final class Judge {
   void faultless(Scenario scenario, Run run) {
     complete &= run.shows(Run.Trait.POLLS);
     // A sender's loss shows when it returns, which one that sends forever does not.
-    complete &= lives.consumes() || run.end() != Run.End.STUCK;
+    complete &=
+        lives.consumes() || run.end() != Run.End.STUCK || run.shows(Run.Trait.LISTENER_THREW);
     commits |= run.passed() != 0;
     run.inserts().forEach((store, insert) -> inserts.merge(store, insert, Run.Insert::or));
     for (Event event : run.events()) {

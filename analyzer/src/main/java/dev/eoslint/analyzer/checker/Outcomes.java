@@ -209,9 +209,10 @@ final class Outcomes {
     if (due < 2 || history.events().stream().noneMatch(History.is(Kind.FAILED, record, step))) {
       return false;
     }
-    // The counts of a run that was cut off depend on where that happened.
+    // A run that was cut off, or that delivers the record again, does not count its rounds.
     Run faultless = lives.run(scenario.withoutFaults());
     return faultless.end() != Run.End.STUCK
+        && faultless.events().stream().filter(History.is(Kind.DELIVERED, record)).count() == 1
         && History.counts(history.events(), record).getOrDefault(step, 0)
             < Math.min(due, History.counts(faultless.events(), record).getOrDefault(step, 0));
   }
@@ -298,7 +299,10 @@ final class Outcomes {
             size,
             History.is(Kind.FAILED, record)
                 .and(
-                    event -> event.step() != null && event.step().action() instanceof Step.Access));
+                    event ->
+                        event.step() != null
+                            && (event.step().action() instanceof Step.Access
+                                || event.step().action() instanceof Step.Send)));
     Run faultless = lives.run(lives.scenario(scenario.route()));
     if (run.answersOtherwise(faultless, record)
         && history.first(0, size, History.is(Kind.HANDLED, record)) >= 0) {

@@ -21,6 +21,7 @@ final class Heap {
 
   private final Machine machine;
   private final Map<Slot, Val> ambient = new HashMap<>();
+  private final Map<Integer, Map<String, Long>> changes = new HashMap<>();
   private final Set<Val> drained = Collections.newSetFromMap(new IdentityHashMap<>());
   private final IdentityHashMap<Val, Slot> signals = new IdentityHashMap<>();
 
@@ -91,7 +92,17 @@ final class Heap {
     return ambient;
   }
 
+  /** Returns a hash of what the code has assigned to the fields of the data of {@code records}. */
+  int changesFor(int records) {
+    return changes.getOrDefault(records, Map.of()).hashCode();
+  }
+
   void write(Val owner, Slot slot, Val value) {
+    if (owner instanceof Data data && data.records() != 0) {
+      changes
+          .computeIfAbsent(data.records(), records -> new HashMap<>())
+          .put(slot.name(), Data.of("", value).symbol());
+    }
     if (owner instanceof Data data && machine.stores.isLoaded(data)) {
       machine.stores.setColumn(data, slot.name(), value);
     } else if (ofData(owner, slot).isEmpty()) {

@@ -69,7 +69,8 @@ final class Stores {
     }
     int records =
         rows.size() > 1 || call.method().endsWith("Batch") ? all.records() : machine.recordsOf(all);
-    machine.run.operands.put(List.of(step, records), all.symbol());
+    machine.run.operands.put(
+        List.of(step, records), all.symbol() + machine.heap.changesFor(records));
     machine.mayThrow(Fault.Kind.THROWS, step, records, access.failures());
     if (access.returnsStatus()
         && machine.strikes(new Fault(Fault.Kind.ERROR_STATUS, step, records, ""))) {
