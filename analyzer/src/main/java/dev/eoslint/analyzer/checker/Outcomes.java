@@ -341,6 +341,11 @@ final class Outcomes {
   /** The claim guards nothing in the first delivery, and some work waits for a second one. */
   private static Optional<Harm> inverted(
       Expectation expected, int record, Map<Step, Integer> counts, History history) {
+    int size = history.events().size();
+    int redelivery = history.last(0, size, History.is(Kind.DELIVERED, record));
+    if (redelivery == history.first(0, size, History.is(Kind.DELIVERED, record))) {
+      return Optional.empty();
+    }
     Optional<Step> claim =
         expected.counts().keySet().stream()
             .filter(
@@ -352,7 +357,12 @@ final class Outcomes {
             .filter(
                 check ->
                     expected.counts().keySet().stream()
-                        .allMatch(step -> step.equals(check) || counts.getOrDefault(step, 0) > 1));
+                        .allMatch(
+                            step ->
+                                step.equals(check)
+                                    || history.first(
+                                            redelivery, size, History.is(Kind.DONE, record, step))
+                                        >= 0));
     return claim.flatMap(
         check ->
             counts.keySet().stream()

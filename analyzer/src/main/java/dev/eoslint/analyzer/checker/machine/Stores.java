@@ -285,11 +285,27 @@ final class Stores {
     requestKey = Val.NULL;
     if (transaction.isPresent()) {
       changes.forEach(transaction.get()::add);
-      transaction.get().add(step, operands.records(), machine);
+      rounds(operands, rows).forEach(records -> transaction.get().add(step, records, machine));
     } else {
       changes.forEach(change -> machine.durable = change.apply(machine.durable));
-      machine.done(step, operands.records(), machine.strand.handlers > 0);
+      rounds(operands, rows)
+          .forEach(records -> machine.done(step, records, machine.strand.handlers > 0));
     }
+  }
+
+  /** Returns the records of a call, and once more those that its batch holds twice. */
+  private static List<Integer> rounds(Data operands, List<List<Val>> rows) {
+    int seen = 0;
+    int again = 0;
+    for (List<Val> row : rows) {
+      int records =
+          row.stream()
+              .mapToInt(each -> Data.of("", each).records())
+              .reduce(0, (one, other) -> one | other);
+      again |= seen & records;
+      seen |= records;
+    }
+    return again == 0 ? List.of(operands.records()) : List.of(operands.records(), again);
   }
 
   /** Returns the write of a call that is given an entity as it was loaded, or a list of such. */

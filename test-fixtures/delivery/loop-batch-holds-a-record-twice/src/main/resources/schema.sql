@@ -1,0 +1,1 @@
+CREATE TABLE ledger (id VARCHAR(100), amount BIGINT);
