@@ -233,7 +233,7 @@ final class Search {
         parts.stream()
             .flatMap(part -> part.result().doubts().entrySet().stream())
             .filter(each -> !code.onlyProduces() || each.getValue() != Run.Doubt.OUT_OF_ORDER)
-            .map(each -> ofDoubt(each.getKey(), each.getValue()));
+            .map(each -> Causes.ofDoubt(each.getKey(), each.getValue()));
     Stream<Grounds> malformed =
         parts.stream()
             .flatMap(part -> part.result().skipsMalformed().stream())
@@ -283,53 +283,6 @@ final class Search {
                 each.doubt().isPresent(),
                 each.cause() == Violation.Cause.RETRIES_EXHAUSTED
                     || each.cause() == Violation.Cause.DROPPED));
-  }
-
-  private static Grounds ofDoubt(Site site, Run.Doubt doubt) {
-    return switch (doubt) {
-      case UNKNOWN_OFFSETS ->
-          Grounds.open(
-              Doubt.LOSS_AND_DUPLICATE,
-              site,
-              "The offsets are not seen to come from the polled records.",
-              "Use records.nextOffsets(), or the offset of each partition's last record plus one.");
-      case UNKNOWN_SEEK ->
-          Grounds.open(
-              Doubt.LOSS_AND_DUPLICATE,
-              site,
-              "The sources do not show where this seek goes.",
-              "Seek each assigned partition to its committed offset.");
-      case UNKNOWN_CALL ->
-          Grounds.open(
-              Doubt.LOSS,
-              site,
-              "The sources do not show what this call waits for or does with a failure.",
-              "Wait for the result of the work with get() or join().");
-      case UNKNOWN_TIMING ->
-          Grounds.open(
-              Doubt.LOSS,
-              site,
-              "This call gets a function with work, and the sources do not show when it runs.",
-              "Do the work on the thread that gets the record.");
-      case STORED_WORK_FAILS ->
-          Grounds.open(
-              Doubt.LOSS,
-              site,
-              "A failure of the punctuator ends here, and it is not known whether its work is tried again.",
-              "Let the failure propagate.");
-      case INSERTS_WHAT_IT_FOUND ->
-          Grounds.open(
-              Doubt.LOSS,
-              site,
-              "This row is only written if the check before it finds one, so new records may be skipped.",
-              "Skip the record if the check finds a row, and do the work otherwise.");
-      case OUT_OF_ORDER ->
-          Grounds.open(
-              Doubt.LOSS_AND_DUPLICATE,
-              site,
-              "The producer is not in a state that allows this call, so it throws.",
-              "Begin, send and commit on one path.");
-    };
   }
 
   private Grounds grounds(Violation violation) {
