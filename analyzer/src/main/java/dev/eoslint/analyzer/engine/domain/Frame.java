@@ -165,6 +165,14 @@ public record Frame(
    */
   public record Startup() implements EnclosingScope {}
 
+  /** A thread or callback that start-up code has started. */
+  public record Background() implements EnclosingScope {}
+
+  /** Returns the frame in which a container makes {@code self}, whatever code first needs it. */
+  public static Frame startup(TypeSymbol type, AbstractValue self) {
+    return root(type, Optional.empty(), self).inScope(new Startup());
+  }
+
   /** Returns whether this code runs once, before the code that it is met in. */
   public boolean isStartup() {
     return isIn(Startup.class);
@@ -193,6 +201,20 @@ public record Frame(
       }
     }
     return false;
+  }
+
+  /** Returns the scopes that do not come from a statement, such as listeners and transactions. */
+  public List<EnclosingScope> frameworkScopes() {
+    return scopes.stream()
+        .filter(
+            scope ->
+                !(scope instanceof Lock
+                    || scope instanceof Iteration
+                    || scope instanceof Repetition
+                    || scope instanceof ExceptionHandler
+                    || scope instanceof PerhapsRun
+                    || scope instanceof Awaited))
+        .toList();
   }
 
   /** Returns the loops over collections that run here, outermost first. */
@@ -288,7 +310,7 @@ public record Frame(
         concurrent,
         conditions,
         concurrent.isEmpty() ? 0 : conditionsAroundLoop,
-        List.of(),
+        isStartup() || isIn(Background.class) ? List.of(new Background()) : List.of(),
         Set.of(),
         detachments + 1,
         !concurrent.isEmpty());

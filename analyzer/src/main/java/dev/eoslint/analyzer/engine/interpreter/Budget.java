@@ -1,19 +1,23 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
+import java.util.function.Supplier;
+
 /**
- * The work that one entry point may cause, in statements and expressions.
+ * The work that one entry point may cause, in statements and expressions: a guard against
+ * pathological input.
  *
  * <p>Every entry point gets the same, whatever ran before it. Steps are counted, not timed, so
  * results do not depend on the machine.
  */
 public final class Budget {
   /** The steps of each entry point. */
-  public static final int STEPS = 30_000;
+  public static final int STEPS = 300_000;
 
   private static final int UNLIMITED = Integer.MAX_VALUE;
 
   private int taken;
   private int callLimit = UNLIMITED;
+  private boolean extended;
 
   Budget() {}
 
@@ -41,6 +45,26 @@ public final class Budget {
 
   void limitCall(int steps) {
     callLimit = taken + steps;
+    extended = false;
+  }
+
+  /** Adds to the limit of the current call, once. */
+  void extendCall(int steps) {
+    if (!extended) {
+      callLimit += steps;
+      extended = true;
+    }
+  }
+
+  /** Runs work that is done once for all calls, and so does not count against the current one. */
+  <T> T outsideOfCall(Supplier<T> work) {
+    int left = limitsCall() ? callLimit - taken : UNLIMITED;
+    boolean wasExtended = extended;
+    liftCallLimit();
+    T result = work.get();
+    callLimit = left == UNLIMITED ? UNLIMITED : taken + left;
+    extended = wasExtended;
+    return result;
   }
 
   void liftCallLimit() {
@@ -61,9 +85,5 @@ public final class Budget {
 
   int taken() {
     return taken;
-  }
-
-  void charge(int steps) {
-    taken += steps;
   }
 }

@@ -45,7 +45,7 @@ record CallEngine(Interpreter interpreter, Exits exits) implements Engine {
 
   @Override
   public AbstractValue singleton(TypeSymbol type, State state, Frame frame) {
-    return interpreter.symbolicInputs().singleton(type, state, frame);
+    return interpreter.symbolicInputs().singleton(type, state);
   }
 
   @Override

@@ -34,6 +34,8 @@ final class Closures {
       AbstractValue closure, List<AbstractValue> arguments, ExecutionContext at, Timing timing) {
     if (timing == Timing.IN_PLACE) {
       return apply(closure, arguments, at);
+    } else if (timing == Timing.ELSEWHERE && interpreter.beans().hasStarted(at.frame())) {
+      return AbstractValue.opaque();
     }
     State path = at.state().fork();
     if (timing == Timing.ELSEWHERE) {
@@ -50,8 +52,10 @@ final class Closures {
     ExecutionContext perhaps =
         timing == Timing.MAYBE ? at.with(at.frame().inScope(new Frame.PerhapsRun())) : at;
     AbstractValue result = apply(closure, arguments, perhaps.with(path));
-    if (timing == Timing.REPEATEDLY && path.isReachable()) {
-      result = AbstractValue.join(result, apply(closure, arguments, at.with(path)));
+    if (timing == Timing.REPEATEDLY && path.isReachable() && interpreter.rounds().repeat(path)) {
+      result =
+          AbstractValue.join(
+              result, interpreter.rounds().again(() -> apply(closure, arguments, at.with(path))));
     }
     at.goOn(List.of(at.state().fork(), path));
     return result;

@@ -150,7 +150,7 @@ final class Dispatch {
         !receiver.sources().isEmpty() || !(isService(type) || interpreter.framework().fills(type));
     return data
         ? new AbstractValue.Opaque(Optional.of(JavaType.of(type)), receiver.sources())
-        : interpreter.symbolicInputs().singleton(type, at.state(), at.frame());
+        : interpreter.symbolicInputs().singleton(type, at.state());
   }
 
   /** Records and enums are values; a class that only has data would be built for nothing. */

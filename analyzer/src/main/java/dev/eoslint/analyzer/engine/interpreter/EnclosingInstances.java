@@ -54,7 +54,7 @@ final class EnclosingInstances {
         .object(at.frame().self(), Instance.class)
         .map(instance -> instance.fields().get(OUTER))
         .filter(value -> isInstanceOf(value, outer, at))
-        .orElseGet(() -> interpreter.symbolicInputs().singleton(outer, at.state(), at.frame()));
+        .orElseGet(() -> interpreter.symbolicInputs().singleton(outer, at.state()));
   }
 
   private static boolean isInstanceOf(AbstractValue value, TypeSymbol type, ExecutionContext at) {

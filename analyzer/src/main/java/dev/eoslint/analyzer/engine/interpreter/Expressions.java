@@ -23,7 +23,7 @@ final class Expressions {
   }
 
   AbstractValue evaluate(Expression expression, ExecutionContext at) {
-    if (!interpreter.budget().take()) {
+    if (!interpreter.takeStep(at)) {
       return AbstractValue.opaque();
     }
     if (expression instanceof Expression.Literal literal) {

@@ -64,12 +64,12 @@ public final class FunctionRoots {
 
   /** Returns what {@code factory} makes when a container calls it at startup. */
   public AbstractValue obtain(MethodSymbol factory, State state) {
-    Frame outside = Frame.root(factory.owner(), Optional.empty(), new AbstractValue.Null());
+
     SymbolicInputs inputs = interpreter.symbolicInputs();
     AbstractValue self =
         factory.declaration().isStatic()
             ? new AbstractValue.Null()
-            : inputs.singleton(factory.owner(), state, outside);
+            : inputs.singleton(factory.owner(), state);
     Frame frame =
         Frame.root(factory.owner(), Optional.of(factory), self).inScope(new Frame.Startup());
     return interpreter

@@ -56,6 +56,7 @@ public final class Interpreter {
   private final Switches switches = new Switches(this);
 
   private final Tries tries;
+  private final Relevance relevance;
   private final CallPruning pruning;
   private final Expressions expressions = new Expressions(this);
   private final Names names = new Names(this);
@@ -73,7 +74,9 @@ public final class Interpreter {
 
   private final LaterChanges laterChanges;
   private final SymbolicInputs symbolicInputs;
-  private final InitialStates initialStates;
+  private final ConstructedBeans beans = new ConstructedBeans(this);
+  private final CallSummaries summaries = new CallSummaries(this);
+  private final LoopRounds rounds = new LoopRounds();
   private final EnumConstants enumConstants = new EnumConstants(this);
   private final EnclosingInstances enclosingInstances = new EnclosingInstances(this);
   private final ObtainedObjects obtainedObjects;
@@ -105,13 +108,13 @@ public final class Interpreter {
       Progress progress) {
     this.project = project;
     this.progress = progress;
-    this.pruning = new CallPruning(budget, callers);
+    this.relevance = new Relevance(callers);
+    this.pruning = new CallPruning(budget, relevance);
     this.semantics = List.copyOf(semantics);
     this.framework = framework;
     FieldChanges fieldChanges = new FieldChanges(framework.annotations(AnnotationRole.INITIALISER));
     this.methodRuns = new MethodRuns(this, new CallHavoc(fieldChanges));
-    this.symbolicInputs = new SymbolicInputs(this, fieldChanges);
-    this.initialStates = new InitialStates(symbolicInputs, budget);
+    this.symbolicInputs = new SymbolicInputs(this, fieldChanges, beans);
     this.tries = new Tries(this, this.semantics);
     this.laterChanges = new LaterChanges(fieldChanges, this.semantics);
     this.callTargets = new CallTargets(project, this.semantics, framework);
@@ -155,17 +158,12 @@ public final class Interpreter {
   }
 
   private void follow(MethodSymbol method, List<Frame.EnclosingScope> scopes) {
-    Frame outside = Frame.root(method.owner(), Optional.empty(), new AbstractValue.Null());
     boolean known = entered.contains(method);
-    State state =
-        method.declaration().isStatic()
-            ? new State()
-            : initialStates.withInstanceOf(method.owner(), outside);
-    pruning.reset();
+    State state = new State();
     AbstractValue self =
         method.declaration().isStatic()
             ? new AbstractValue.Null()
-            : symbolicInputs.singleton(method.owner(), state, outside);
+            : symbolicInputs.singleton(method.owner(), state);
     state.changeAllStatuses(Typestate::afterOtherMethods);
     boolean ranInConstruction = !known && entered.contains(method);
     if (method.declaration().isConstructor() || ranInConstruction) {
@@ -202,17 +200,17 @@ public final class Interpreter {
   private void runConstruction(MethodSymbol constructor) {
     startEntryPoint();
     TypeSymbol type = constructor.owner();
-    Frame outside = Frame.root(type, Optional.empty(), new AbstractValue.Null());
+
     guarded(
         type.declaration().nameSite(),
         type.displayName(),
-        () -> symbolicInputs.singleton(type, new State(), outside));
+        () -> symbolicInputs.singleton(type, new State()));
     noteExhaustion(constructor);
   }
 
   private void startEntryPoint() {
     budget.refill();
-    pruning.reset();
+    summaries.startExecution();
   }
 
   private void noteExhaustion(MethodSymbol entryPoint) {
@@ -272,6 +270,10 @@ public final class Interpreter {
 
   /** Tells the semantics in which states an execution ends. */
   void ended(State normal, Exits exits, Frame frame) {
+    if (budget.isSpent()) {
+      // The code that would have gone on from these states did not run.
+      return;
+    }
     int detachments = frame.detachments();
     for (LibrarySemantics each : semantics) {
       if (normal.isReachable()) {
@@ -313,6 +315,15 @@ public final class Interpreter {
 
   private Engine toLibraries(ExecutionContext at) {
     return new CallEngine(this, at.exits());
+  }
+
+  /** Takes a step. Without one the path ends, so that nothing is concluded from a skipped part. */
+  boolean takeStep(ExecutionContext at) {
+    boolean taken = budget.take();
+    if (!taken) {
+      at.state().markUnreachable();
+    }
+    return taken;
   }
 
   AbstractValue evaluate(Expression expression, ExecutionContext at) {
@@ -359,6 +370,22 @@ public final class Interpreter {
 
   Budget budget() {
     return budget;
+  }
+
+  Relevance relevance() {
+    return relevance;
+  }
+
+  CallSummaries summaries() {
+    return summaries;
+  }
+
+  ConstructedBeans beans() {
+    return beans;
+  }
+
+  LoopRounds rounds() {
+    return rounds;
   }
 
   CallPruning pruning() {

@@ -87,14 +87,23 @@ final class LoopRun {
   }
 
   private void executeRounds(String label) {
-    int rounds = Math.max(ROUNDS, apart.size());
+
     boolean again = true;
-    for (int count = 0; count < rounds && again; count++) {
-      again = executeRound(count, label);
+    for (int count = 0; again && isDue(count); count++) {
+      int number = count;
+      again =
+          count == 0 || count < apart.size()
+              ? executeRound(count, label)
+              : interpreter.rounds().again(() -> executeRound(number, label));
     }
     if (again) {
       leaveAfterLastRound();
     }
+  }
+
+  private boolean isDue(int count) {
+    return count < Math.max(1, apart.size())
+        || (count < ROUNDS && interpreter.rounds().repeat(round.state()));
   }
 
   /** Executes one round; returns whether another one can follow. */

@@ -28,8 +28,8 @@ import java.util.Set;
 /** Runs the bodies of methods and lambdas, each with local variables of its own. */
 final class MethodRuns {
 
-  /** Calls deeper than this below a root are not entered. */
-  private static final int DEEPEST = 10;
+  /** Guards the stack against pathological input. */
+  private static final int DEEPEST = 100;
 
   /** A caught exception, its cause, and what is {@code null} behind that. */
   private static final int DEEPEST_CAUSE = 3;
@@ -92,9 +92,20 @@ final class MethodRuns {
     FollowedResults.Extent followed = interpreter.followedResults().by(method, site, at.frame());
     Frame frame = frameOf(method, self, site, at);
     return interpreter
-        .recorder()
-        .method(
-            method, at.frame(), frame, () -> runBody(method, arguments, followed, at.with(frame)));
+        .summaries()
+        .call(
+            method,
+            arguments,
+            frame,
+            at,
+            caller ->
+                interpreter
+                    .recorder()
+                    .method(
+                        method,
+                        caller.frame(),
+                        frame,
+                        () -> runBody(method, arguments, followed, caller.with(frame))));
   }
 
   /** A method that looks at an exception calls itself to look at the cause, which soon ends. */
@@ -247,7 +258,7 @@ final class MethodRuns {
       Closure closure,
       List<AbstractValue> arguments,
       ExecutionContext at) {
-    if (!interpreter.budget().take()) {
+    if (!interpreter.takeStep(at)) {
       return AbstractValue.opaque();
     }
     Locals caller = at.state().locals();

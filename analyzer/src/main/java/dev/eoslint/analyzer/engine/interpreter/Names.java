@@ -70,7 +70,7 @@ final class Names {
         .type()
         .resolveName(qualifier)
         .flatMap(JavaType::symbol)
-        .map(type -> interpreter.symbolicInputs().singleton(type, at.state(), at.frame()))
+        .map(type -> interpreter.symbolicInputs().singleton(type, at.state()))
         .orElseGet(AbstractValue::opaque);
   }
 

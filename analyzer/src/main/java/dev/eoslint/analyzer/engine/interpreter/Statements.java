@@ -30,8 +30,8 @@ final class Statements {
   }
 
   private boolean execute(Statement statement, ExecutionContext at, String label) {
-    if (!at.state().isReachable() || !interpreter.budget().take()) {
-      return at.state().isReachable();
+    if (!at.state().isReachable() || !interpreter.takeStep(at)) {
+      return false;
     }
     if (statement instanceof Statement.Block block) {
       return executeAll(block.statements(), at);

@@ -107,6 +107,14 @@ final class StaticFields {
     return state.singleton(holderName(type));
   }
 
+  static boolean isHolder(int id, State state) {
+    return state
+        .object(id, Instance.class)
+        .flatMap(object -> knownHolder(object.type(), state))
+        .filter(holder -> holder == id)
+        .isPresent();
+  }
+
   private static String holderName(TypeSymbol type) {
     return "static " + type.qualifiedName();
   }

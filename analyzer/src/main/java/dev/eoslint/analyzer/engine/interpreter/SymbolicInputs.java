@@ -31,11 +31,13 @@ final class SymbolicInputs {
 
   private final Interpreter interpreter;
   private final FieldChanges fieldChanges;
+  private final ConstructedBeans beans;
   private final Map<String, List<LibrarySemantics>> following = new HashMap<>();
   private final Map<TypeSymbol, Lifecycle> lifecycles = new HashMap<>();
 
-  SymbolicInputs(Interpreter interpreter, FieldChanges fieldChanges) {
+  SymbolicInputs(Interpreter interpreter, FieldChanges fieldChanges, ConstructedBeans beans) {
     this.interpreter = interpreter;
+    this.beans = beans;
     this.fieldChanges = fieldChanges;
   }
 
@@ -77,27 +79,26 @@ final class SymbolicInputs {
   }
 
   /** Returns the one instance of {@code type} that a container or unseen caller made. */
-  AbstractValue singleton(TypeSymbol type, State state, Frame frame) {
-    Optional<Integer> known = state.singleton(type.qualifiedName());
-    if (known.isPresent()) {
-      return new AbstractValue.Reference(known.get());
-    }
+  AbstractValue singleton(TypeSymbol type, State state) {
+    return state
+        .singleton(type.qualifiedName())
+        .<AbstractValue>map(AbstractValue.Reference::new)
+        .orElseGet(() -> beans.get(type, state, () -> construct(type, state)));
+  }
+
+  private AbstractValue construct(TypeSymbol type, State state) {
     int id = state.allocate(new Instance(type, Map.of(), Optional.empty()));
     state.rememberSingleton(type.qualifiedName(), id);
     AbstractValue self = new AbstractValue.Reference(id);
-    if (type.declaration().kind() != TypeDeclaration.Kind.CLASS
-        && type.declaration().kind() != TypeDeclaration.Kind.RECORD) {
-      return self;
+    if (type.declaration().kind() == TypeDeclaration.Kind.CLASS
+        || type.declaration().kind() == TypeDeclaration.Kind.RECORD) {
+      start(type, self, new ExecutionContext(state, Frame.startup(type, self), Exits.uncaught()));
+      interpreter.framework().fill(self, type, state);
     }
-    ExecutionContext at =
-        new ExecutionContext(
-            state, frame.within(type, self).inScope(new Frame.Startup()), Exits.uncaught());
-    interpreter.pruning().construct(type, at, () -> start(type, self, at));
-    interpreter.framework().fill(self, type, state);
     return self;
   }
 
-  private AbstractValue start(TypeSymbol type, AbstractValue self, ExecutionContext at) {
+  private void start(TypeSymbol type, AbstractValue self, ExecutionContext at) {
     Locals caller = at.state().locals();
     injectFields(type, self, at);
     Lifecycle lifecycle = lifecycles.computeIfAbsent(type, this::findLifecycle);
@@ -108,7 +109,6 @@ final class SymbolicInputs {
     lifecycle.starters().forEach(starter -> runIfDue(starter, self, at));
     interpreter.laterChanges().forget(type, self, at.state());
     at.state().restore(caller);
-    return self;
   }
 
   private void injectFields(TypeSymbol type, AbstractValue self, ExecutionContext at) {

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.exception.Thrown;
 import dev.eoslint.analyzer.engine.interpreter.ExceptionTypes.Match;
 import dev.eoslint.analyzer.engine.query.Reporting;
+import dev.eoslint.analyzer.engine.spi.Failure;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
@@ -16,6 +17,7 @@ import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,8 @@ import java.util.stream.Collectors;
 
 /** Executes {@code try} statements: exceptions, handlers, resources, {@code finally}. */
 final class Tries {
+
+  private static final int KINDS_TOLD_APART = 2;
 
   private final Interpreter interpreter;
   private final Reporting reporting;
@@ -135,12 +139,13 @@ final class Tries {
                     .computeIfAbsent(exception.ofAnyLibrary(), kind -> new ArrayList<>())
                     .add(state);
               });
-      caught.forEach(
-          (exception, states) -> {
-            State start = State.join(states).orElseThrow();
-            start.changeAllStatuses(status -> status.whenCaught(described));
-            run(handler, exception, start, ends, at);
-          });
+      merged(caught, handler, at)
+          .forEach(
+              (exception, states) -> {
+                State start = State.join(states).orElseThrow();
+                start.changeAllStatuses(status -> status.whenCaught(described));
+                run(handler, exception, start, ends, at);
+              });
       if (caught.isEmpty()) {
         // Its exception is not known to be thrown here; its code still belongs to the application.
         State.join(thrown.values())
@@ -152,6 +157,21 @@ final class Tries {
       }
     }
     left.forEach(at.exits()::throwsFrom);
+  }
+
+  /** The kind of an exception only decides what becomes of a client that is left unfinished. */
+  private static Map<Thrown, List<State>> merged(
+      Map<Thrown, List<State>> caught, Statement.Catch handler, ExecutionContext at) {
+    List<State> states = caught.values().stream().flatMap(List::stream).toList();
+    return caught.size() <= KINDS_TOLD_APART || states.stream().anyMatch(State::isUnfinished)
+        ? caught
+        : Map.of(new Thrown(commonType(handler, at), false), states);
+  }
+
+  private static String commonType(Statement.Catch handler, ExecutionContext at) {
+    return handler.types().size() == 1
+        ? at.frame().type().resolve(handler.types().get(0)).name()
+        : Failure.ANYTHING;
   }
 
   private Typestate.Handler describe(
@@ -246,7 +266,7 @@ final class Tries {
       return;
     }
     List<State> finished = new ArrayList<>();
-    for (State state : ends) {
+    for (State state : asOne(ends).map(List::of).orElse(ends)) {
       if (interpreter.statements().execute(last.get(), at.with(state))) {
         finished.add(state);
       }
@@ -255,13 +275,24 @@ final class Tries {
     ends.addAll(finished);
     handled.changeJumps(state -> interpreter.statements().execute(last.get(), at.with(state)));
     handled.passJumpsTo(at.exits());
-    handled
-        .thrown()
-        .forEach(
-            (exception, state) -> {
-              if (interpreter.statements().execute(last.get(), at.with(state))) {
-                at.exits().throwsFrom(exception, state);
-              }
-            });
+    Optional<State> failed = asOne(handled.thrown().values());
+    if (failed.isEmpty()) {
+      handled.thrown().forEach((kind, state) -> rethrow(Set.of(kind), last.get(), at.with(state)));
+    } else {
+      rethrow(handled.thrown().keySet(), last.get(), at.with(failed.get()));
+    }
+  }
+
+  private void rethrow(Set<Thrown> kinds, Statement.Block last, ExecutionContext at) {
+    if (interpreter.statements().execute(last, at)) {
+      kinds.forEach(kind -> at.exits().throwsFrom(kind, at.state()));
+    }
+  }
+
+  /** Returns the join of many states, unless their clients need them told apart. */
+  private static Optional<State> asOne(Collection<State> states) {
+    return states.size() <= KINDS_TOLD_APART || states.stream().anyMatch(State::isUnfinished)
+        ? Optional.empty()
+        : State.join(states);
   }
 }

@@ -76,25 +76,53 @@ public final class Recorder {
     if (frame.isStartup() || declared.isConstructor()) {
       return inside(log, null, log.thread, body);
     }
-    Recording.Root code =
-        new Recording.Root(
-            declared.nameSite(),
-            declared.name(),
-            declared.parameters().size(),
-            frame,
-            Optional.of(method),
-            Optional.empty(),
-            Set.of());
+    Recording.Root code = codeOf(method, frame);
     Visit call = log.call;
     if (call == null || !isTarget(call, code)) {
       return started(log, code, from, body);
     }
     AbstractValue result = inside(log, null, threadOf(log, code), body);
     // Only now: a method that turns out too long is left by an exception, and counts as unseen.
+    enter(call, code);
+    return result;
+  }
+
+  /**
+   * Notes that the current call, which would run in {@code frame}, does what the run in {@code
+   * earlier} did. Returns false if that cannot be logged, as for a method that a library calls.
+   */
+  public boolean repeated(MethodSymbol method, Frame frame, Frame earlier) {
+    Recording log = target.get();
+    if (log == null
+        || frame.isStartup()
+        || method.declaration().isConstructor()
+        || frame.path().equals(earlier.path())) {
+      return true;
+    }
+    Visit call = log.call;
+    if (call == null || !isTarget(call, codeOf(method, frame))) {
+      return false;
+    }
+    enter(call, codeOf(method, earlier));
+    return true;
+  }
+
+  private static void enter(Visit call, Recording.Root code) {
     if (call.entered.stream().noneMatch(known -> known.method().equals(code.method()))) {
       call.entered.add(code);
     }
-    return result;
+  }
+
+  private static Recording.Root codeOf(MethodSymbol method, Frame frame) {
+    Method declared = method.declaration();
+    return new Recording.Root(
+        declared.nameSite(),
+        declared.name(),
+        declared.parameters().size(),
+        frame,
+        Optional.of(method),
+        Optional.empty(),
+        Set.of());
   }
 
   private static boolean isTarget(Visit call, Recording.Root code) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A map of settings ({@code Map} or {@code Properties}).
@@ -43,6 +44,15 @@ public record ConfigMap(
     List<AbstractValue> more = new ArrayList<>(others);
     more.add(value);
     return new ConfigMap(changed.entries, false, more, beginning);
+  }
+
+  ConfigMap withValues(UnaryOperator<AbstractValue> change) {
+    Map<String, Entry> changed = new LinkedHashMap<>(entries);
+    changed.replaceAll(
+        (key, entry) ->
+            new Entry(
+                change.apply(entry.value()), entry.site(), entry.spelling(), entry.conditional()));
+    return new ConfigMap(changed, complete, others.stream().map(change).toList(), beginning);
   }
 
   /** Returns an empty map that is complete. */

@@ -11,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** An abstract object. Objects are immutable; the state replaces them when they change. */
 public sealed interface HeapObject
@@ -64,9 +66,36 @@ public sealed interface HeapObject
 
   private static Map<String, AbstractValue> renamed(
       Map<String, AbstractValue> values, int id, int name) {
-    Map<String, AbstractValue> renamed = new LinkedHashMap<>(values);
-    renamed.replaceAll((key, value) -> value.renamed(id, name));
-    return renamed;
+    return mapped(values, value -> value.renamed(id, name));
+  }
+
+  /** Returns this object with each value that it holds or sees replaced. */
+  default HeapObject mapValues(UnaryOperator<AbstractValue> change) {
+    if (this instanceof Instance instance) {
+      return new Instance(instance.type, mapped(instance.fields, change), instance.creation);
+    } else if (this instanceof LibraryObject library) {
+      return new LibraryObject(library.type, library.creation, mapped(library.attributes, change));
+    } else if (this instanceof Sequence sequence) {
+      return new Sequence(
+          sequence.elements.stream().map(change).toList(),
+          sequence.complete,
+          sequence.elementType,
+          sequence.fixed);
+    } else if (this instanceof Closure closure) {
+      return new Closure(
+          closure.code,
+          mapped(new TreeMap<>(closure.captured), change),
+          change.apply(closure.self),
+          closure.in);
+    }
+    return ((ConfigMap) this).withValues(change);
+  }
+
+  private static Map<String, AbstractValue> mapped(
+      Map<String, AbstractValue> values, UnaryOperator<AbstractValue> change) {
+    Map<String, AbstractValue> mapped = new LinkedHashMap<>(values);
+    mapped.replaceAll((key, value) -> change.apply(value));
+    return mapped;
   }
 
   private static Map<String, AbstractValue> joinValues(

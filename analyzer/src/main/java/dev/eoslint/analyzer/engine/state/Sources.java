@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Finds what flows into a value, through the objects that it refers to. */
@@ -86,5 +87,15 @@ public final class Sources {
       return values;
     }
     return List.of();
+  }
+
+  /** Returns the values that {@code object} holds, and those that a closure sees. */
+  static List<AbstractValue> held(HeapObject object) {
+    if (object instanceof HeapObject.Closure closure) {
+      List<AbstractValue> seen = new ArrayList<>(new TreeMap<>(closure.captured()).values());
+      seen.add(closure.self());
+      return seen;
+    }
+    return List.copyOf(parts(object));
   }
 }

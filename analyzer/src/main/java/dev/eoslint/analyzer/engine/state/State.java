@@ -368,6 +368,16 @@ public final class State {
     singletons.put(name, id);
   }
 
+  Map<String, Integer> singletons() {
+    return singletons.view();
+  }
+
+  /** Returns whether an id means the same object in both states. */
+  @SuppressWarnings("ReferenceEquality") // all states of an execution share one counter
+  public boolean isOfSameExecution(State other) {
+    return nextId == other.nextId;
+  }
+
   /** Returns the ids of all objects, in ascending order. */
   public Set<Integer> objectIds() {
     return heap.ids();

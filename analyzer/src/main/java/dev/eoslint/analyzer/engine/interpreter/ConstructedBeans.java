@@ -1,0 +1,81 @@
+package dev.eoslint.analyzer.engine.interpreter;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.state.HeapChange;
+import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The objects that a container makes, constructed once for all executions of a unit.
+ *
+ * <p>Dialects keep what they know of a client per execution, so an object that holds one is
+ * constructed again. The threads that it starts are then not run a second time.
+ */
+final class ConstructedBeans {
+
+  private final Interpreter interpreter;
+  private final Map<TypeSymbol, Built> built = new HashMap<>();
+  private final Set<TypeSymbol> started = new HashSet<>();
+  private boolean restarting;
+
+  private record Built(HeapChange change, AbstractValue bean) {}
+
+  ConstructedBeans(Interpreter interpreter) {
+    this.interpreter = interpreter;
+  }
+
+  /** Puts the object of {@code type} into {@code state}, by {@code construction} if need be. */
+  AbstractValue get(TypeSymbol type, State state, Supplier<AbstractValue> construction) {
+    Built known = built.get(type);
+    if (known != null) {
+      return known.change().applyTo(state, known.bean(), Map.of());
+    }
+    State before = state.fork();
+    int clientCalls = interpreter.relevance().clientCalls();
+    boolean outer = restarting;
+    restarting = started.contains(type);
+    AbstractValue bean;
+    try {
+      bean = interpreter.budget().outsideOfCall(construction);
+    } finally {
+      restarting = outer;
+    }
+    if (state.isReachable()) {
+      started.add(type);
+      State after = state.fork();
+      HeapChange change = new HeapChange(before, after);
+      if (clientCalls == interpreter.relevance().clientCalls()
+          && change.footprint(bean).stream().allMatch(id -> isPortable(id, before, after))) {
+        built.put(type, new Built(change, bean));
+      }
+    }
+    return bean;
+  }
+
+  /** Returns whether what code in {@code frame} starts on another thread has run before. */
+  boolean hasStarted(Frame frame) {
+    return restarting && frame.isStartup();
+  }
+
+  private boolean isPortable(int id, State before, State after) {
+    return (before.object(id).isEmpty() || StaticFields.isHolder(id, after))
+        && after.statuses(id).isEmpty()
+        && after
+            .object(id, HeapObject.LibraryObject.class)
+            .filter(object -> isFollowed(object.type()))
+            .isEmpty();
+  }
+
+  private boolean isFollowed(JavaType type) {
+    return interpreter.relevance().isClient(type)
+        || interpreter.semantics().stream().anyMatch(each -> each.followsBeansOf(type.name()));
+  }
+}

@@ -1,0 +1,66 @@
+package dev.eoslint.analyzer.engine.interpreter;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.entry.ClientCallers;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.TypeName;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.List;
+import java.util.Set;
+
+/** Tells the code that bears on Kafka from the code that can only contribute a value. */
+final class Relevance {
+
+  private static final Set<String> SETTINGS = Set.of("Map", "Properties", "HashMap");
+
+  private final ClientCallers callers;
+  private int clientCalls;
+
+  Relevance(ClientCallers callers) {
+    this.callers = callers;
+  }
+
+  /** Returns whether all that happens here counts: in a transaction, or with records in hand. */
+  static boolean isWatched(ExecutionContext at) {
+    return at.frame().isWatched() || at.state().watches(at.frame());
+  }
+
+  boolean leadsToClient(MethodSymbol method) {
+    return callers.contains(method);
+  }
+
+  static boolean holdCodeOrClient(List<AbstractValue> arguments, State state) {
+    return arguments.stream().anyMatch(argument -> LibraryCalls.isTask(argument, state))
+        || AbstractValue.referencesOf(arguments).stream()
+            .anyMatch(id -> !state.statuses(id).isEmpty());
+  }
+
+  /** Returns whether {@code method} returns or takes what can be the settings of a client. */
+  static boolean handlesSettings(MethodSymbol method) {
+    Method declared = method.declaration();
+    return isSettings(declared.returnType())
+        || declared.parameters().stream().anyMatch(parameter -> isSettings(parameter.type()));
+  }
+
+  private static boolean isSettings(TypeName type) {
+    return SETTINGS.contains(type.simpleName())
+        && (type.arguments().isEmpty()
+            || Set.of("String", "Object")
+                .containsAll(type.arguments().stream().map(TypeName::simpleName).toList()));
+  }
+
+  boolean isClient(JavaType type) {
+    return callers.isClient(type);
+  }
+
+  void noteClientCall() {
+    clientCalls++;
+  }
+
+  /** Returns a count that grows with each call of a client. */
+  int clientCalls() {
+    return clientCalls;
+  }
+}

@@ -1,0 +1,143 @@
+package dev.eoslint.analyzer.engine.state;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * What some code did to the heap, in a form that can be done again in another state without running
+ * the code. The objects that it created are created anew each time.
+ */
+public final class HeapChange {
+
+  private final State before;
+  private final State after;
+  private final Map<Integer, HeapObject> changed;
+  private final Map<Integer, String> names = new HashMap<>();
+
+  /** Takes the states around the code. Neither may change afterwards. */
+  public HeapChange(State before, State after) {
+    this.before = before;
+    this.after = after;
+    this.changed = after.objectsBeside(before);
+    after.singletons().forEach((name, id) -> names.merge(id, name, HeapChange::first));
+  }
+
+  private static String first(String one, String other) {
+    return one.compareTo(other) <= 0 ? one : other;
+  }
+
+  /** Returns the ids of the objects that outlive the code and that it made, changed or returned. */
+  public Set<Integer> footprint(AbstractValue result) {
+    Set<Integer> found = new TreeSet<>();
+    Deque<Integer> open = new ArrayDeque<>(result.references());
+    changed.keySet().stream().filter(this::outlives).forEach(open::add);
+    while (!open.isEmpty()) {
+      int id = open.remove();
+      if (found.add(id) && changed.containsKey(id)) {
+        Sources.held(changed.get(id)).forEach(part -> open.addAll(part.references()));
+      }
+    }
+    return found;
+  }
+
+  private boolean outlives(int id) {
+    return names.containsKey(id) || before.object(id).isPresent();
+  }
+
+  /**
+   * Makes the change in {@code target}, and returns what {@code result} is there.
+   *
+   * @param counterparts the objects of {@code target} that take the place of the code's inputs
+   */
+  public AbstractValue applyTo(
+      State target, AbstractValue result, Map<Integer, Integer> counterparts) {
+    Replay replay = new Replay(target, new HashMap<>(counterparts));
+    changed.keySet().stream().filter(this::outlives).sorted().forEach(replay::change);
+    return replay.value(result);
+  }
+
+  private final class Replay {
+
+    private final State target;
+    private final Map<Integer, Integer> ids;
+    private final Set<Integer> copied = new HashSet<>();
+
+    Replay(State target, Map<Integer, Integer> ids) {
+      this.target = target;
+      this.ids = ids;
+    }
+
+    void change(int id) {
+      int own = counterpart(id);
+      if (!copied.contains(id)) {
+        HeapObject present = target.object(own).orElseThrow();
+        target.update(own, merged(present, before.object(id), after.object(id).orElseThrow()));
+      }
+    }
+
+    private HeapObject merged(HeapObject present, Optional<HeapObject> old, HeapObject changedTo) {
+      if (present instanceof Instance instance && changedTo instanceof Instance source) {
+        Map<String, AbstractValue> earlier =
+            old.orElse(null) instanceof Instance known ? known.fields() : Map.of();
+        Map<String, AbstractValue> fields = new LinkedHashMap<>(instance.fields());
+        source
+            .fields()
+            .forEach(
+                (name, value) -> {
+                  // A field gets its first value when it is first read, which the target may have
+                  // done.
+                  boolean assigned = earlier.containsKey(name) && !value.equals(earlier.get(name));
+                  if (assigned || !(earlier.containsKey(name) || fields.containsKey(name))) {
+                    fields.put(name, value(value));
+                  }
+                });
+        return new Instance(instance.type(), fields, instance.creation());
+      } else if (old.isEmpty()) {
+        return present;
+      }
+      HeapObject replayed = changedTo.mapValues(this::value);
+      return present.equals(old.get()) ? replayed : HeapObject.join(present, replayed);
+    }
+
+    AbstractValue value(AbstractValue value) {
+      if (value instanceof AbstractValue.Reference reference) {
+        return new AbstractValue.Reference(counterpart(reference.id()));
+      } else if (value instanceof AbstractValue.Choice choice) {
+        return AbstractValue.join(choice.alternatives().stream().map(this::value).toList());
+      }
+      return value;
+    }
+
+    private int counterpart(int id) {
+      Integer known = ids.get(id);
+      if (known != null) {
+        return known;
+      }
+      Optional<String> name = Optional.ofNullable(names.get(id));
+      boolean same =
+          target.isOfSameExecution(before)
+              && before.object(id).isPresent()
+              && target.object(id).isPresent();
+      return same ? id : name.flatMap(target::singleton).orElseGet(() -> copy(id, name));
+    }
+
+    private int copy(int id, Optional<String> name) {
+      HeapObject object = after.object(id).orElseThrow();
+      int own = target.allocate(object);
+      ids.put(id, own);
+      copied.add(id);
+      name.ifPresent(singleton -> target.rememberSingleton(singleton, own));
+      target.update(own, object.mapValues(this::value));
+      return own;
+    }
+  }
+}
