@@ -28,6 +28,7 @@ import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -154,6 +155,9 @@ final class UnitAnalysis {
             .filter(own::contains)
             .flatMap(file -> entries.in(file).stream())
             .filter(method -> !claimedMethods.contains(method.declaration().nameSite()))
+            // The methods between a loop and its poll are no entry points, so names do not order
+            // them.
+            .sorted(Comparator.comparing(method -> !entries.repeatsPoll(method)))
             .toList();
     runMains(methods, interpreter);
     sessions.forEach(session -> session.runEntryPoints(interpreter));

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The processing of the records of one consumer as it was seen in one execution. */
-public final class PipelineFact implements Frame.WatchedScope {
+public final class PipelineFact implements Frame.Processing {
 
   private final Site entry;
   private final Optional<ClientFact> consumer;

@@ -123,9 +123,12 @@ public final class Trace {
         .map(kafkaByDefault::get);
   }
 
-  /** Returns the matching steps, without those that only ran to construct a bean. */
+  /** Returns the matching steps, without the start-up work of beans, which is no listener's. */
   public Stream<Step> steps(Predicate<Step> filter) {
-    return steps.values().stream().filter(step -> !step.frame().isStartup()).filter(filter);
+    return steps.values().stream()
+        .filter(step -> !step.frame().isStartup())
+        .filter(step -> delivery.isEmpty() || !step.frame().isIn(Frame.Background.class))
+        .filter(filter);
   }
 
   public Stream<Step> steps(Operation.Basic kind) {

@@ -128,7 +128,7 @@ final class Calls {
       return call.method().endsWith("Async")
           ? machine.scheduler.spawn(
               step.site(), false, () -> machine.stores.access(access, step, call))
-          : connected(call, machine.stores.access(access, step, call));
+          : announced(call, connected(call, machine.stores.access(access, step, call)));
     } else if (action instanceof Step.Unseen unseen) {
       machine.mayThrow(Fault.Kind.THROWS, step, records, unseen.failures());
       mayReject(step, records, unseen.rejections());
@@ -142,6 +142,18 @@ final class Calls {
       machine.done(step, records, false);
     }
     return call.derived();
+  }
+
+  /** A repository calls the listeners of the events of what it has written. */
+  private Val announced(LibraryCall call, Val result) {
+    if (call.arguments().stream().noneMatch(machine.host::isFunction)) {
+      for (Routine listener : call.op().callbacks()) {
+        if (listener.isActive()) {
+          machine.routines.enter(listener, Data.named(listener.owner()), List.of(call.derived()));
+        }
+      }
+    }
+    return result;
   }
 
   /**

@@ -109,7 +109,7 @@ final class EffectPlacement implements EffectSink {
     for (int object : invocation.state().objectsWithStatus()) {
       for (Typestate status : invocation.state().statuses(object)) {
         if (status instanceof ConsumerTypestate.Polled polled
-            && polled.detachments() == invocation.frame().detachments()
+            && polled.detachments() == invocation.frame().ownDetachments()
             && !polled.loops().isEmpty()
             && invocation.frame().loops().containsAll(polled.loops())) {
           PipelineFact pipeline =

@@ -50,6 +50,7 @@ final class Ownership {
       if (!assign(event, loops, codeOf)) {
         journal
             .listener()
+            .filter(flow -> !event.frame().isIn(Frame.Background.class))
             .ifPresentOrElse(flow -> codeOf.apply(flow).add(event), () -> unowned.add(event));
       }
     }

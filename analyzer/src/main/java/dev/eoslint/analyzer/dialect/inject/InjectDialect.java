@@ -5,6 +5,8 @@ import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.spi.AnnotationRole;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Set;
 
@@ -14,6 +16,11 @@ public final class InjectDialect implements Dialect {
   public DialectSession open(ModuleContext module) {
     return new DialectSession() {
       @Override
+      public List<LibrarySemantics> semantics() {
+        return List.of(new BeanLookups());
+      }
+
+      @Override
       public List<FrameworkModel> frameworks() {
         return List.of(new JakartaModel());
       }
@@ -21,6 +28,12 @@ public final class InjectDialect implements Dialect {
   }
 
   private static final class JakartaModel implements FrameworkModel {
+
+    @Override
+    public boolean manages(TypeSymbol type) {
+      return SingletonBeans.contains(type);
+    }
+
     @Override
     public Set<String> annotations(AnnotationRole role) {
       return switch (role) {

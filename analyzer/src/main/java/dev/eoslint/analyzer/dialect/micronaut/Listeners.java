@@ -14,7 +14,6 @@ import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Wording.Mistake;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.model.CoverageGap;
@@ -166,7 +165,7 @@ final class Listeners {
         && consumer.configs().stream()
             .allMatch(config -> config.complete() && !config.mentions("enable.auto.commit"))
         && (!listener.takesAcknowledgement() || module.project().filesContaining("ack").isEmpty())
-        && facts.trace().has(Step::isWork);
+        && facts.trace().has(step -> step.isWork() && !step.frame().isIn(Frame.Background.class));
   }
 
   private static DeliveryHazard neverCommitted(Listener listener) {

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
@@ -22,11 +23,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * {@code publishEvent}, which calls the matching event listeners on the publishing thread.
+ * {@code publishEvent}, which calls the matching event listeners on the publishing thread, and the
+ * domain events that a repository publishes.
  *
- * <p>Source: {@code SimpleApplicationEventMulticaster} of the Spring Framework.
+ * <p>Source: {@code SimpleApplicationEventMulticaster} of the Spring Framework, and {@code
+ * EventPublishingRepositoryProxyPostProcessor} of Spring Data.
  */
-final class EventSemantics implements LibrarySemantics {
+final class EventSemantics implements LibrarySemantics, FrameworkModel {
 
   private static final String CONTEXT = "org.springframework.context.";
   private static final String ANNOTATION = CONTEXT + "event.EventListener";
@@ -35,6 +38,10 @@ final class EventSemantics implements LibrarySemantics {
           CONTEXT + "ApplicationEventPublisher",
           CONTEXT + "ApplicationContext",
           CONTEXT + "ConfigurableApplicationContext");
+
+  private static final String AGGREGATE = "org.springframework.data.domain.AbstractAggregateRoot";
+  private static final Set<String> REGISTERING = Set.of("registerEvent", "andEvent");
+  private static final String REGISTERED = "registered domain events";
 
   private final SpringBeans beans;
   private final Deferred<List<Subscription>> subscriptions =
@@ -53,24 +60,61 @@ final class EventSemantics implements LibrarySemantics {
 
   @Override
   public Optional<AbstractValue> call(Invocation call) {
-    // A multicaster of the application usually exists to hand events to an executor.
-    if (!call.method().equals("publishEvent")
-        || !PUBLISHERS.contains(call.typeName())
-        || !beans.named("applicationEventMulticaster").isEmpty()) {
-      return Optional.empty();
+    AbstractValue event = call.argument(0).orElseGet(AbstractValue::opaque);
+    if (call.method().equals("publishEvent")
+        && PUBLISHERS.contains(call.typeName())
+        && isSynchronous()) {
+      publish(event, call);
+      return Optional.of(AbstractValue.opaque());
+    } else if (call.isOn(AGGREGATE) && REGISTERING.contains(call.method()) && isSynchronous()) {
+      call.state().shared(REGISTERED, registered(call.state()).with(event));
+      return call.method().equals("andEvent") ? call.receiver() : Optional.of(event);
     }
-    Set<String> types = typesOf(call.argument(0).orElseGet(AbstractValue::opaque), call.state());
+    return Optional.empty();
+  }
+
+  /** A repository publishes the events of the aggregate that it has saved or deleted. */
+  @Override
+  public void afterCall(Invocation call) {
+    if ((call.method().startsWith("save") || call.method().startsWith("delete"))
+        && call.arguments().stream().anyMatch(entity -> mayBeAggregate(entity, call.state()))) {
+      List<AbstractValue> events = registered(call.state()).elements();
+      if (!events.isEmpty()) {
+        call.state().shared(REGISTERED, HeapObject.Sequence.ofJust(List.of()));
+        events.forEach(event -> publish(event, call));
+      }
+    }
+  }
+
+  private static boolean mayBeAggregate(AbstractValue entity, State state) {
+    Set<String> types = typesOf(entity, state);
+    return types.contains(AGGREGATE) || types.stream().allMatch(type -> type.startsWith("java."));
+  }
+
+  private static HeapObject.Sequence registered(State state) {
+    return state
+        .singleton(REGISTERED)
+        .flatMap(id -> state.object(id, HeapObject.Sequence.class))
+        .orElseGet(() -> HeapObject.Sequence.ofJust(List.of()));
+  }
+
+  /** A multicaster of the application usually exists to hand events to an executor. */
+  private boolean isSynchronous() {
+    return beans.named("applicationEventMulticaster").isEmpty();
+  }
+
+  private void publish(AbstractValue event, Invocation call) {
+    Set<String> types = typesOf(event, call.state());
     subscriptions.get().stream()
         .filter(subscription -> types.contains(subscription.eventType()))
         .map(Subscription::method)
         .distinct()
-        .forEach(method -> deliver(method, call));
-    return Optional.of(AbstractValue.opaque());
+        .forEach(method -> deliver(method, event, call));
   }
 
-  private static void deliver(MethodSymbol method, Invocation call) {
+  private static void deliver(MethodSymbol method, AbstractValue event, Invocation call) {
     AbstractValue bean = call.engine().singleton(method.owner(), call.state(), call.frame());
-    call.engine().invoke(method, bean, call.arguments(), call.state(), call.frame(), call.site());
+    call.engine().invoke(method, bean, List.of(event), call.state(), call.frame(), call.site());
   }
 
   private static Set<String> typesOf(AbstractValue event, State state) {

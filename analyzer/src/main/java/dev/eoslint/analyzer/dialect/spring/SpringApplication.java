@@ -32,6 +32,7 @@ final class SpringApplication implements DialectSession {
   private final ModuleContext module;
   private final SpringBeans beans;
   private final Databases databases;
+  private final EventSemantics events;
   private final ProducerFactories producers;
   private final AutoConfiguration boot;
   private final Deliveries deliveries;
@@ -47,6 +48,7 @@ final class SpringApplication implements DialectSession {
     this.boot = new AutoConfiguration(beans, module.configurations(), producers, module.facts());
     this.deliveries = new Deliveries(module, beans, boot.beanFactory());
     this.requirements = new TransactionRequirements(module, beans, producers);
+    this.events = new EventSemantics(beans);
     this.calls = new ListenerCalls(module.facts());
     this.listeners = new SpringListeners(module, beans, boot, producers, deliveries, calls);
   }
@@ -59,7 +61,7 @@ final class SpringApplication implements DialectSession {
         deliveries.semantics(),
         new BoundFactories(beans, boot, producers, module.facts()),
         new SpringKafkaSemantics(module, producers),
-        new EventSemantics(beans),
+        events,
         databases,
         PropertiesLoading.opener("org.springframework.core.io.ClassPathResource"));
   }
@@ -68,8 +70,9 @@ final class SpringApplication implements DialectSession {
   public List<FrameworkModel> frameworks() {
     return List.of(
         calls,
+        events,
         new SpringFrameworkModel(
-            boot.beanFactory(), new BoundSettings(beans, module.configurations())),
+            beans, boot.beanFactory(), new BoundSettings(beans, module.configurations())),
         new MethodProxies(new KafkaManagers(beans, module), databases, module.facts()));
   }
 

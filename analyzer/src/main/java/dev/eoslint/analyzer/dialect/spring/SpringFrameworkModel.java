@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.spring;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanFactory;
 import dev.eoslint.analyzer.dialect.spring.bean.BoundSettings;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.AnnotationRole;
@@ -10,6 +11,7 @@ import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Optional;
 import java.util.Set;
@@ -17,10 +19,12 @@ import java.util.Set;
 /** What Spring injects. */
 final class SpringFrameworkModel implements FrameworkModel {
 
+  private final SpringBeans definitions;
   private final BeanFactory beans;
   private final BoundSettings settings;
 
-  SpringFrameworkModel(BeanFactory beans, BoundSettings settings) {
+  SpringFrameworkModel(SpringBeans definitions, BeanFactory beans, BoundSettings settings) {
+    this.definitions = definitions;
     this.beans = beans;
     this.settings = settings;
   }
@@ -32,6 +36,16 @@ final class SpringFrameworkModel implements FrameworkModel {
 
       case PREFERRED_IMPLEMENTATION -> Set.of("Primary");
     };
+  }
+
+  @Override
+  public boolean manages(TypeSymbol type) {
+    return makerOf(type).isPresent();
+  }
+
+  @Override
+  public Optional<MethodSymbol> makerOf(TypeSymbol type) {
+    return definitions.makerOf(type);
   }
 
   @Override

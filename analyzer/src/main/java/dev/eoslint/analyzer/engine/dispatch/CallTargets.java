@@ -1,9 +1,11 @@
 package dev.eoslint.analyzer.engine.dispatch;
 
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.AnnotationRole;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -18,34 +20,38 @@ import java.util.stream.Stream;
 /** Finds the methods of the project that a call means. */
 public final class CallTargets {
 
-  /** An interface with more implementations than this is not followed. */
-  private static final int MOST_IMPLEMENTATIONS = 4;
-
   /** A file that names it can have methods that it does not name. */
   private static final String LOMBOK = "lombok";
 
   private final JavaProject project;
   private final List<LibrarySemantics> semantics;
+  private final FrameworkModel framework;
   private final Set<String> preferring;
   private final Map<Question, List<TypeSymbol>> running = new HashMap<>();
 
   public CallTargets(
       JavaProject project, List<LibrarySemantics> semantics, FrameworkModel framework) {
     this.preferring = framework.annotations(AnnotationRole.PREFERRED_IMPLEMENTATION);
+    this.framework = framework;
     this.project = project;
     this.semantics = semantics;
   }
 
   /** Returns the method of {@code type} that {@code call} means: the overload that fits best. */
   public Optional<MethodSymbol> choose(TypeSymbol type, EvaluatedCall call, State state) {
-    List<MethodSymbol> candidates = type.methods(call.name(), call.arguments().size());
+    return best(type.methods(call.name(), call.arguments().size()), call.arguments(), state);
+  }
+
+  /** Returns the overload that {@code arguments} fit best. */
+  public static Optional<MethodSymbol> best(
+      List<MethodSymbol> candidates, List<AbstractValue> arguments, State state) {
     if (candidates.size() == 1) {
       return Optional.of(candidates.get(0));
     }
     MethodSymbol best = null;
     int bestScore = Integer.MIN_VALUE;
     for (MethodSymbol candidate : candidates) {
-      int score = Overloads.score(candidate, call.arguments(), state);
+      int score = Overloads.score(candidate, arguments, state);
       if (score > bestScore) {
         best = candidate;
         bestScore = score;
@@ -54,45 +60,49 @@ public final class CallTargets {
     return Optional.ofNullable(best);
   }
 
-  /** Returns the types whose code runs when {@code call} is made on some {@code type}. */
-  public List<TypeSymbol> runningTypes(TypeSymbol type, EvaluatedCall call, State state) {
+  /**
+   * Returns the types whose code runs when {@code call} is made on some {@code type}.
+   *
+   * @param most how many of them to look for, since each has to be parsed
+   */
+  public List<TypeSymbol> runningTypes(TypeSymbol type, EvaluatedCall call, int most, State state) {
     return running.computeIfAbsent(
-        new Question(type, choose(type, call, state), call.name(), call.arguments().size()),
-        question -> findRunningTypes(type, call, state));
+        new Question(type, choose(type, call, state), call.name(), call.arguments().size(), most),
+        question -> findRunningTypes(type, call, state).limit(most).toList());
   }
 
   /** A method of a type; no declaration of it is in view where it comes from a library. */
   private record Question(
-      TypeSymbol type, Optional<MethodSymbol> declared, String name, int arguments) {}
+      TypeSymbol type, Optional<MethodSymbol> declared, String name, int arguments, int most) {}
 
-  private List<TypeSymbol> findRunningTypes(TypeSymbol type, EvaluatedCall call, State state) {
+  private Stream<TypeSymbol> findRunningTypes(TypeSymbol type, EvaluatedCall call, State state) {
     if (!isProvided(type)) {
       return implementations(type, call, state);
     }
     Optional<MethodSymbol> method = choose(type, call, state);
     if (hasBody(method)) {
-      return List.of(type);
+      return Stream.of(type);
     }
     // A part of it that the library leaves to the project is declared in an interface of its own.
     return method
         .map(MethodSymbol::owner)
         .filter(owner -> !isProvided(owner))
         .map(owner -> implementations(owner, call, state))
-        .orElseGet(List::of);
+        .orElseGet(Stream::empty);
   }
 
   private boolean isProvided(TypeSymbol type) {
     return semantics.stream().anyMatch(each -> each.provides(type));
   }
 
-  private List<TypeSymbol> implementations(TypeSymbol type, EvaluatedCall call, State state) {
+  private Stream<TypeSymbol> implementations(TypeSymbol type, EvaluatedCall call, State state) {
     Predicate<TypeSymbol> runs = each -> isConcrete(each) && hasBody(choose(each, call, state));
     Optional<TypeSymbol> first =
         hasBody(choose(type, call, state))
             ? Optional.of(type)
             : project.subtypesOf(type).filter(runs).findFirst();
     if (first.isEmpty()) {
-      return List.of();
+      return Stream.empty();
     }
     Predicate<TypeSymbol> overrides =
         runs.and(each -> choose(each, call, state).orElseThrow().owner().equals(each));
@@ -108,13 +118,17 @@ public final class CallTargets {
                         .anyMatch(mark -> preferring.contains(mark.simpleName())))
             .toList();
     if (!primary.isEmpty()) {
-      return primary;
+      return primary.stream();
     }
-    List<TypeSymbol> found =
-        with(first.get(), project.subtypesMentioning(type, call.name(), LOMBOK).filter(overrides))
-            .limit(MOST_IMPLEMENTATIONS + 1)
-            .toList();
-    return found.size() > MOST_IMPLEMENTATIONS ? List.of() : found;
+    // Beans that inherit the method still differ in what they hold.
+    Stream<TypeSymbol> beans =
+        Stream.of(type)
+            .filter(declared -> !isConcrete(declared) || isInterface(declared))
+            .flatMap(project::subtypesOf)
+            .filter(runs.and(framework::manages));
+    Stream<TypeSymbol> overriding =
+        project.subtypesMentioning(type, call.name(), LOMBOK).filter(overrides);
+    return with(first.get(), Stream.concat(overriding, beans));
   }
 
   private static Stream<TypeSymbol> with(TypeSymbol first, Stream<TypeSymbol> others) {
@@ -123,6 +137,10 @@ public final class CallTargets {
 
   private static boolean isConcrete(TypeSymbol type) {
     return !type.declaration().modifiers().contains("abstract");
+  }
+
+  private static boolean isInterface(TypeSymbol type) {
+    return type.declaration().kind() == TypeDeclaration.Kind.INTERFACE;
   }
 
   private static boolean hasBody(Optional<MethodSymbol> method) {

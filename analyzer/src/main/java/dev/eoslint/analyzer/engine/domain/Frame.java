@@ -316,6 +316,34 @@ public record Frame(
         !concurrent.isEmpty());
   }
 
+  /** A scope that holds whatever is done for a record, on whichever thread. */
+  public interface Processing extends WatchedScope {}
+
+  /**
+   * A function that an unknown library runs.
+   *
+   * @param detachments those of the code that has given it to the library
+   */
+  private record Callback(int detachments) implements EnclosingScope {}
+
+  /** Returns this frame in a function that a library may run here or elsewhere. */
+  public Frame calledBack() {
+    Frame frame = elsewhere().inScope(new Callback(ownDetachments()));
+    for (EnclosingScope scope : scopes) {
+      frame = scope instanceof Processing ? frame.inScope(scope) : frame;
+    }
+    return frame;
+  }
+
+  /** Returns {@link #detachments} without those that may not have happened. */
+  public int ownDetachments() {
+    return scopes.stream()
+        .filter(Callback.class::isInstance)
+        .mapToInt(scope -> ((Callback) scope).detachments())
+        .findFirst()
+        .orElse(detachments);
+  }
+
   private record Awaited(int loops) implements EnclosingScope {}
 
   /** Returns this frame where a task is awaited at once, so the current loops never run two. */

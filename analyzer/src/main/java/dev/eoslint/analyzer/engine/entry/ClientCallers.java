@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,6 +70,16 @@ public final class ClientCallers {
 
   public boolean containsMemberOf(TypeSymbol type) {
     return !Collections.disjoint(owners.keySet(), type.lineage());
+  }
+
+  /** Returns the classes below {@code type} whose {@code method} leads to a client, by name. */
+  public List<TypeSymbol> implementing(TypeSymbol type, String method) {
+    return relativesOf(type).stream()
+        .filter(each -> each.lineage().contains(type))
+        .filter(each -> !each.declaration().modifiers().contains("abstract"))
+        .filter(each -> each.lineage().stream().anyMatch(owner -> namesIn(owner).contains(method)))
+        .sorted(Comparator.comparing(TypeSymbol::qualifiedName))
+        .toList();
   }
 
   public boolean isClient(JavaType type) {

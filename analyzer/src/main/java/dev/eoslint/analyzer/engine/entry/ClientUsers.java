@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.entry;
 
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Set;
@@ -30,6 +31,12 @@ final class ClientUsers {
             type ->
                 type.lineage().stream()
                     .flatMap(declared -> using(declared, callers.namesIn(type), among)));
+  }
+
+  /** Returns the files that name the type of {@code method}, or one above it, and the method. */
+  Stream<SourceFile> of(MethodSymbol method, Predicate<SourceFile> among) {
+    return method.owner().lineage().stream()
+        .flatMap(type -> using(type, Set.of(method.declaration().name()), among));
   }
 
   private Stream<SourceFile> using(

@@ -26,6 +26,7 @@ public final class EntryPoints {
   private final ClientCallers callers;
   private final Map<SourceFile, List<TypeSymbol>> files = new LinkedHashMap<>();
   private final Set<TypeSymbol> outer = new HashSet<>();
+  private final Set<MethodSymbol> loops = new HashSet<>();
   private final RelevanceFilter filter;
 
   private EntryPoints(JavaProject project, RelevanceFilter filter) {
@@ -44,7 +45,7 @@ public final class EntryPoints {
     EntryPoints entries = new EntryPoints(project, filter);
     ClientUsers users = new ClientUsers(project, entries.callers);
     Predicate<SourceFile> unseen = own.and(file -> !entries.files.containsKey(file));
-    entries.include(filter.filesOf(project).stream(), filter);
+    List<TypeSymbol> withClients = entries.include(filter.filesOf(project).stream(), filter);
     entries.include(users.direct(entries.types(), unseen), filter.withoutHints());
     // Callers further out matter only if they add something, such as a transaction around the call.
     Predicate<SourceFile> hinted = unseen.and(filter.hinted(project));
@@ -54,7 +55,23 @@ public final class EntryPoints {
       entries.outer.addAll(added);
       added = entries.include(users.direct(added, hinted), filter.withoutHints());
     }
+    entries.loops.addAll(
+        new PollLoops(entries.callers, method -> entries.includeUsers(users.of(method, own)))
+            .around(withClients));
     return entries;
+  }
+
+  /** Returns the types of {@code found}. Those that are new only have their poll loops to add. */
+  private List<TypeSymbol> includeUsers(Stream<SourceFile> found) {
+    List<SourceFile> all = found.distinct().toList();
+    outer.addAll(
+        include(all.stream().filter(file -> !files.containsKey(file)), filter.withoutHints()));
+    return all.stream().flatMap(file -> project.typesIn(file).stream()).toList();
+  }
+
+  /** Returns whether {@code method} has a loop around a call that polls further in. */
+  public boolean repeatsPoll(MethodSymbol method) {
+    return loops.contains(method);
   }
 
   @CanIgnoreReturnValue
@@ -101,7 +118,7 @@ public final class EntryPoints {
         .filter(
             method ->
                 outer.contains(method.owner())
-                    ? callers.contains(method) && filter.marks(method)
+                    ? repeatsPoll(method) || (callers.contains(method) && filter.marks(method))
                     : isNearClient(method))
         .toList();
   }

@@ -26,12 +26,12 @@ import java.util.stream.Stream;
  *
  * <p>A summary holds the result, the exceptions and the changes to the heap. Dialects have seen the
  * sends and effects of the first run, and the recording leads the checker to that run's code. A
- * call that creates a client or moves one to another protocol state is run each time.
+ * call that hands out a client, or takes a step in a transaction, is run each time.
  */
 final class CallSummaries {
 
   /** A shorter call is not worth comparing. */
-  private static final int LONG_CALL = 150;
+  private static final int LONG_CALL = 40;
 
   private static final int MOST_PER_METHOD = 12;
 
@@ -50,7 +50,7 @@ final class CallSummaries {
       boolean inHandler,
       boolean keepsExceptions,
       Set<Integer> watchers,
-      Map<Integer, Set<Typestate>> clients) {
+      Map<Integer, Set<Typestate>> unfinished) {
 
     static Surroundings of(ExecutionContext at) {
       Frame frame = at.frame();
@@ -60,7 +60,7 @@ final class CallSummaries {
           frame.handlesException(),
           at.exits().keepsExceptions(at.state()),
           at.state().protocol().idsOf(status -> status.watches(frame)),
-          clientsIn(at.state()));
+          unfinishedIn(at.state()));
     }
   }
 
@@ -69,6 +69,7 @@ final class CallSummaries {
    *
    * @param frame that of the method
    * @param inputs the receiver and the arguments
+   * @param moved the objects whose protocol state it changed, which a replay leaves unknown
    */
   private record Summary(
       Surroundings surroundings,
@@ -78,6 +79,7 @@ final class CallSummaries {
       State before,
       Optional<HeapChange> change,
       AbstractValue result,
+      Set<Integer> moved,
       List<Thrown> thrown) {}
 
   /** Summaries refer to the objects and the recording of their execution. */
@@ -131,10 +133,10 @@ final class CallSummaries {
     AbstractValue result = body.apply(at.with(exits));
     State after = at.state().fork();
     Optional<HeapChange> change =
-        after.isReachable() ? Optional.of(new HeapChange(before, after)) : Optional.empty();
+        after.isReachable() ? Optional.of(StaticFields.change(before, after)) : Optional.empty();
     boolean repeatable =
         Stream.concat(Stream.of(after).filter(State::isReachable), exits.thrown().values().stream())
-                .allMatch(end -> clientsIn(end).equals(surroundings.clients()))
+                .allMatch(end -> unfinishedIn(end).equals(surroundings.unfinished()))
             && change.stream()
                 .flatMap(made -> made.footprint(result).stream())
                 .allMatch(id -> before.object(id).isPresent() || after.statuses(id).isEmpty());
@@ -152,10 +154,17 @@ final class CallSummaries {
               before,
               change,
               result,
+              moved(before, after),
               List.copyOf(exits.thrown().keySet())));
     }
     exits.passTo(at.exits());
     return result;
+  }
+
+  private static Set<Integer> moved(State before, State after) {
+    return before.objectsWithStatus().stream()
+        .filter(id -> !before.statuses(id).equals(after.statuses(id)))
+        .collect(Collectors.toSet());
   }
 
   private static AbstractValue replay(
@@ -168,6 +177,7 @@ final class CallSummaries {
             .change()
             .map(change -> change.applyTo(state, summary.result(), counterparts))
             .orElseGet(AbstractValue::opaque);
+    summary.moved().forEach(client -> state.changeStatuses(client, Typestate::afterUnseenUse));
     if (!summary.thrown().isEmpty()) {
       failing.joinWith(state);
       summary.thrown().forEach(kind -> at.exits().throwsFrom(kind, failing));
@@ -178,8 +188,8 @@ final class CallSummaries {
     return result;
   }
 
-  private static Map<Integer, Set<Typestate>> clientsIn(State state) {
-    return state.protocol().idsOf(status -> status.isOfClient() || status.isUnfinished()).stream()
+  private static Map<Integer, Set<Typestate>> unfinishedIn(State state) {
+    return state.protocol().idsOf(Typestate::isUnfinished).stream()
         .collect(Collectors.toMap(id -> id, state::statuses));
   }
 }

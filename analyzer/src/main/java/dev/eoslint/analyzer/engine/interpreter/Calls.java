@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.interpreter;
 import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.exception.Thrown;
+import dev.eoslint.analyzer.engine.jdk.GenericResults;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.ir.Expression;
@@ -52,7 +53,45 @@ final class Calls {
       return AbstractValue.opaque();
     }
     AtomicFlags.noteSetter(call, evaluated.arguments(), at);
-    return interpreter.dispatch().call(receiver, evaluated, at);
+    AbstractValue result = interpreter.dispatch().call(receiver, evaluated, at);
+    return result instanceof AbstractValue.Opaque opaque && lacksType(opaque)
+        ? declaredType(scope, receiver, at)
+            .flatMap(container -> GenericResults.of(container, call.name()))
+            .<AbstractValue>map(
+                known ->
+                    new AbstractValue.Opaque(Optional.of(known), opaque.sources(), opaque.reply()))
+            .orElse(result)
+        : result;
+  }
+
+  /** The view of a map that is not in the heap is a set of anything. */
+  private static boolean lacksType(AbstractValue.Opaque value) {
+    return value
+        .type()
+        .filter(type -> !type.is("java.util.Set") || !type.arguments().isEmpty())
+        .isEmpty();
+  }
+
+  /**
+   * A collection in the heap does not know its type arguments, but the field that holds it does.
+   */
+  private static Optional<JavaType> declaredType(
+      Expression written, AbstractValue value, ExecutionContext at) {
+    String field = "";
+    if (written instanceof Expression.Name name
+        && at.state().variable(name.identifier()).isEmpty()) {
+      field = name.identifier();
+    } else if (written instanceof Expression.Select select
+        && select.scope() instanceof Expression.This) {
+      field = select.name();
+    }
+    Optional<JavaType> ofValue = value.typeIfOpaque().filter(type -> !type.arguments().isEmpty());
+    return ofValue.isPresent() || field.isEmpty()
+        ? ofValue
+        : at.frame()
+            .type()
+            .fieldInScope(field)
+            .map(declared -> Fields.typeOf(declared, at.frame().self(), at.state()));
   }
 
   private EvaluatedCall evaluated(Expression.Call call, ExecutionContext at) {

@@ -32,15 +32,18 @@ final class Closures {
   /** Runs what {@code closure} refers to. */
   AbstractValue run(
       AbstractValue closure, List<AbstractValue> arguments, ExecutionContext at, Timing timing) {
+    boolean detached = timing == Timing.ELSEWHERE || timing == Timing.UNKNOWN;
     if (timing == Timing.IN_PLACE) {
       return apply(closure, arguments, at);
-    } else if (timing == Timing.ELSEWHERE && interpreter.beans().hasStarted(at.frame())) {
+    } else if (detached && interpreter.beans().hasStarted(at.frame())) {
       return AbstractValue.opaque();
     }
     State path = at.state().fork();
-    if (timing == Timing.ELSEWHERE) {
+    if (detached) {
       Exits ends = Exits.uncaught();
-      Frame elsewhere = at.frame().elsewhere();
+      Frame elsewhere =
+          Relevance.handedOver(
+              timing == Timing.UNKNOWN ? at.frame().calledBack() : at.frame().elsewhere(), at);
       interpreter.laterChanges().forgetFlags(ownerOf(closure, path), path);
       apply(closure, arguments, new ExecutionContext(path, elsewhere, ends));
       interpreter.ended(path, ends, elsewhere);

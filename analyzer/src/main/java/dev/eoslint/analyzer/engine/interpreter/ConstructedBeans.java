@@ -8,22 +8,20 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /**
  * The objects that a container makes, constructed once for all executions of a unit.
  *
  * <p>Dialects keep what they know of a client per execution, so an object that holds one is
- * constructed again. The threads that it starts are then not run a second time.
+ * constructed once in each. The threads that it starts are then not run a second time.
  */
 final class ConstructedBeans {
 
   private final Interpreter interpreter;
   private final Map<TypeSymbol, Built> built = new HashMap<>();
-  private final Set<TypeSymbol> started = new HashSet<>();
+  private final Map<TypeSymbol, Built> withClients = new HashMap<>();
   private boolean restarting;
 
   private record Built(HeapChange change, AbstractValue bean) {}
@@ -38,10 +36,14 @@ final class ConstructedBeans {
     if (known != null) {
       return known.change().applyTo(state, known.bean(), Map.of());
     }
+    Built onOtherPath = withClients.get(type);
+    if (onOtherPath != null && onOtherPath.change().transplant(onOtherPath.bean(), state)) {
+      return onOtherPath.bean();
+    }
     State before = state.fork();
     int clientCalls = interpreter.relevance().clientCalls();
     boolean outer = restarting;
-    restarting = started.contains(type);
+    restarting = onOtherPath != null;
     AbstractValue bean;
     try {
       bean = interpreter.budget().outsideOfCall(construction);
@@ -49,12 +51,14 @@ final class ConstructedBeans {
       restarting = outer;
     }
     if (state.isReachable()) {
-      started.add(type);
+
       State after = state.fork();
-      HeapChange change = new HeapChange(before, after);
+      HeapChange change = StaticFields.change(before, after);
       if (clientCalls == interpreter.relevance().clientCalls()
           && change.footprint(bean).stream().allMatch(id -> isPortable(id, before, after))) {
         built.put(type, new Built(change, bean));
+      } else {
+        withClients.put(type, new Built(change, bean));
       }
     }
     return bean;

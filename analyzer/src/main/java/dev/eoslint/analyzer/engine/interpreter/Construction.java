@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
+import dev.eoslint.analyzer.engine.dispatch.CallTargets;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Locals;
 import dev.eoslint.analyzer.engine.exception.Exits;
@@ -36,7 +37,7 @@ final class Construction {
       ExecutionContext at) {
     Map<String, AbstractValue> around = EnclosingInstances.remembered(at.frame().self(), captured);
     AbstractValue self = at.state().reference(new Instance(type, around, Optional.of(site)));
-    Optional<MethodSymbol> constructor = constructor(type, arguments.size());
+    Optional<MethodSymbol> constructor = constructor(type, arguments, at);
     apart(at, inside -> construct(type, constructor, self, arguments, inside));
     return self;
   }
@@ -64,7 +65,8 @@ final class Construction {
     if (first.isEmpty()) {
       type.superClass()
           .filter(parent -> parent.declaration().kind() != TypeDeclaration.Kind.INTERFACE)
-          .ifPresent(parent -> construct(parent, constructor(parent, 0), self, List.of(), at));
+          .ifPresent(
+              parent -> construct(parent, constructor(parent, List.of(), at), self, List.of(), at));
     }
     if (first.isEmpty() || first.get().toSuper()) {
       // A super constructor that is called runs inside; these must come first to be there.
@@ -85,11 +87,14 @@ final class Construction {
         .findFirst();
   }
 
-  /** Returns the constructor of {@code type} with so many parameters. */
-  static Optional<MethodSymbol> constructor(TypeSymbol type, int parameters) {
-    return type.declaration().methods(Method.CONSTRUCTOR, parameters).stream()
-        .findFirst()
-        .map(method -> new MethodSymbol(type, method));
+  static Optional<MethodSymbol> constructor(
+      TypeSymbol type, List<AbstractValue> arguments, ExecutionContext at) {
+    return CallTargets.best(
+        type.declaration().methods(Method.CONSTRUCTOR, arguments.size()).stream()
+            .map(method -> new MethodSymbol(type, method))
+            .toList(),
+        arguments,
+        at.state());
   }
 
   private static void bindComponents(
@@ -108,7 +113,7 @@ final class Construction {
     if (target.isEmpty()) {
       return;
     }
-    Optional<MethodSymbol> constructor = constructor(target.get(), arguments.size());
+    Optional<MethodSymbol> constructor = constructor(target.get(), arguments, at);
     AbstractValue self = at.frame().self();
     apart(at, inside -> construct(target.get(), constructor, self, arguments, inside));
   }

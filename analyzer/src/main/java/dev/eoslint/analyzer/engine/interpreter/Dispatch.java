@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeArguments;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,9 @@ final class Dispatch {
 
   /** Annotations of classes that only have data. */
   private static final Set<String> OF_DATA = Set.of("Entity", "Document", "Data", "Embeddable");
+
+  /** So many implementations are cheap enough to run for a value that they may contribute. */
+  private static final int FEW = 4;
 
   private final Interpreter interpreter;
 
@@ -130,24 +134,37 @@ final class Dispatch {
 
   private AbstractValue onOpaque(
       AbstractValue.Opaque receiver, TypeSymbol type, EvaluatedCall call, ExecutionContext at) {
-    List<Candidate> candidates = new ArrayList<>();
-    for (TypeSymbol running : interpreter.callTargets().runningTypes(type, call, at.state())) {
-      candidates.add(new Candidate(running, objectOf(running, receiver, at)));
-    }
-    return switch (candidates.size()) {
+    List<TypeSymbol> running = implementations(receiver, type, call, at);
+    return switch (running.size()) {
       case 0 -> withoutBody(receiver, type, call, at);
-      case 1 -> onCandidate(candidates.get(0), call, at);
-      default -> onPaths(candidates, (candidate, path) -> onCandidate(candidate, call, path), at);
+      case 1 -> onCandidate(running.get(0), receiver, call, at);
+      default -> onPaths(running, (each, path) -> onCandidate(each, receiver, call, path), at);
     };
   }
 
-  /** An object that may be the one that is called, and the class of it whose code runs. */
-  private record Candidate(TypeSymbol type, AbstractValue object) {}
+  /** Where not all that happens counts, only those of many are followed that lead to a client. */
+  private List<TypeSymbol> implementations(
+      AbstractValue.Opaque receiver, TypeSymbol type, EvaluatedCall call, ExecutionContext at) {
+    boolean watched = Relevance.isWatched(at);
+    List<TypeSymbol> running =
+        interpreter
+            .callTargets()
+            .runningTypes(type, call, watched ? Integer.MAX_VALUE : FEW + 1, at.state());
+    if (!watched && running.size() > FEW) {
+      running = interpreter.relevance().implementationsWithClients(type, call.name());
+    }
+    JavaType declared = receiver.type().orElseThrow();
+    List<TypeSymbol> fitting =
+        running.stream().filter(each -> TypeArguments.fit(each, declared)).toList();
+    return fitting.isEmpty() ? running : fitting;
+  }
 
   private AbstractValue objectOf(
       TypeSymbol type, AbstractValue.Opaque receiver, ExecutionContext at) {
     boolean data =
-        !receiver.sources().isEmpty() || !(isService(type) || interpreter.framework().fills(type));
+        !interpreter.framework().manages(type)
+            && (!receiver.sources().isEmpty()
+                || !(isService(type) || interpreter.framework().fills(type)));
     return data
         ? new AbstractValue.Opaque(Optional.of(JavaType.of(type)), receiver.sources())
         : interpreter.symbolicInputs().singleton(type, at.state());
@@ -160,11 +177,13 @@ final class Dispatch {
             .noneMatch(annotation -> OF_DATA.contains(annotation.simpleName()));
   }
 
-  private AbstractValue onCandidate(Candidate candidate, EvaluatedCall call, ExecutionContext at) {
+  private AbstractValue onCandidate(
+      TypeSymbol type, AbstractValue.Opaque receiver, EvaluatedCall call, ExecutionContext at) {
+    AbstractValue object = objectOf(type, receiver, at);
     return interpreter
         .callTargets()
-        .choose(candidate.type(), call, at.state())
-        .map(method -> enter(method, candidate.object(), call, at))
+        .choose(type, call, at.state())
+        .map(method -> enter(method, object, call, at))
         .orElseGet(AbstractValue::opaque);
   }
 

@@ -37,7 +37,8 @@ final class EnumConstants {
     List<AbstractValue> arguments = interpreter.evaluateAll(constant.arguments(), inside);
     interpreter
         .construction()
-        .construct(type, Construction.constructor(type, arguments.size()), self, arguments, inside);
+        .construct(
+            type, Construction.constructor(type, arguments, inside), self, arguments, inside);
     at.state().restore(caller);
     return self;
   }

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Flag;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeArguments;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ final class Fields {
     if (!(value instanceof AbstractValue.Opaque opaque)) {
       return value;
     }
-    JavaType type = field.owner().resolve(field.declaration().type());
+    JavaType type = typeOf(field, owner, at.state());
     AbstractValue materialised =
         obtainedObjects
             .field(owner, opaque, type, at.state())
@@ -52,6 +53,15 @@ final class Fields {
             .orElseGet(() -> symbolicInputs.materialise(value, type, at.state(), at.frame()));
     update(owner, name, materialised, at.state());
     return materialised;
+  }
+
+  /** Returns the declared type of {@code field}, with the type arguments of its object's class. */
+  static JavaType typeOf(FieldSymbol field, AbstractValue owner, State state) {
+    JavaType written = field.owner().resolve(field.declaration().type());
+    return state
+        .object(owner, Instance.class)
+        .map(instance -> TypeArguments.seenFrom(instance.type(), field.owner(), written))
+        .orElse(written);
   }
 
   /** Returns a field of an object that is not in the heap. */

@@ -129,7 +129,12 @@ public final class Interpreter {
    * @param scopes the scopes that a framework holds open around it
    */
   public void runRoot(MethodSymbol method, List<Frame.EnclosingScope> scopes) {
-    runGuarded(method, () -> follow(method, scopes));
+    runRoot(method.owner(), method, scopes);
+  }
+
+  /** Executes {@code method} on the object of {@code bean}, a class that may inherit it. */
+  public void runRoot(TypeSymbol bean, MethodSymbol method, List<Frame.EnclosingScope> scopes) {
+    runGuarded(method, () -> follow(bean, method, scopes));
   }
 
   /** Runs a root that reports call {@code place}, with a fresh budget. */
@@ -157,13 +162,13 @@ public final class Interpreter {
     }
   }
 
-  private void follow(MethodSymbol method, List<Frame.EnclosingScope> scopes) {
+  private void follow(TypeSymbol bean, MethodSymbol method, List<Frame.EnclosingScope> scopes) {
     boolean known = entered.contains(method);
     State state = new State();
     AbstractValue self =
         method.declaration().isStatic()
             ? new AbstractValue.Null()
-            : symbolicInputs.singleton(method.owner(), state);
+            : symbolicInputs.singleton(bean, state);
     state.changeAllStatuses(Typestate::afterOtherMethods);
     boolean ranInConstruction = !known && entered.contains(method);
     if (method.declaration().isConstructor() || ranInConstruction) {

@@ -80,6 +80,8 @@ final class LibraryCalls {
           "java.text",
           "org.slf4j");
 
+  private static final Set<String> LATER = Set.of("<init>", "submit", "addCallback", "addListener");
+
   private static final Set<String> TASKS =
       Set.of("java.lang.Runnable", "java.util.concurrent.Callable");
 
@@ -146,6 +148,7 @@ final class LibraryCalls {
     for (LibrarySemantics semantics : interpreter.semantics()) {
       Optional<AbstractValue> result = semantics.call(invocation);
       if (result.isPresent()) {
+        interpreter.framework().afterCall(invocation);
         return result;
       }
     }
@@ -215,7 +218,7 @@ final class LibraryCalls {
     interpreter.notFollowed(UnfollowedCall.Reason.NOT_IN_VIEW, type, receiver, call, at);
     for (AbstractValue argument : call.arguments()) {
       if (isTask(argument, at.state())) {
-        interpreter.closures().run(argument, List.of(), at, Timing.ELSEWHERE);
+        interpreter.closures().run(argument, List.of(), at, timingOf(type, call));
       } else if (call.name().equals("invokeAll")) {
         invokeAll(argument, call.site(), at);
       } else {
@@ -234,6 +237,16 @@ final class LibraryCalls {
     Set<Integer> sources = new TreeSet<>(AbstractValue.union(call.arguments()));
     receiver.ifPresent(value -> sources.addAll(value.sources()));
     return AbstractValue.derivedFrom(sources);
+  }
+
+  /**
+   * The JDK only keeps a function to run it elsewhere, and so does what is named like an executor.
+   */
+  private static Timing timingOf(Optional<JavaType> type, EvaluatedCall call) {
+    return type.filter(known -> !known.name().startsWith("java.")).isPresent()
+            && !LATER.contains(call.name())
+        ? Timing.UNKNOWN
+        : Timing.ELSEWHERE;
   }
 
   private void invokeAll(AbstractValue tasks, Site site, ExecutionContext at) {

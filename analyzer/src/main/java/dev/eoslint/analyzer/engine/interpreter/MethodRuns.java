@@ -133,7 +133,8 @@ final class MethodRuns {
       ExecutionContext at) {
     State path = at.state().fork();
     Exits ends = Exits.uncaught();
-    ExecutionContext elsewhere = new ExecutionContext(path, at.frame().elsewhere(), ends);
+    ExecutionContext elsewhere =
+        new ExecutionContext(path, Relevance.handedOver(at.frame().elsewhere(), at), ends);
     Frame frame = frameOf(method, self, site, elsewhere);
     interpreter.laterChanges().forgetFlags(self, path);
     interpreter

@@ -1,12 +1,14 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.entry.ClientCallers;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Set;
 
@@ -22,6 +24,14 @@ final class Relevance {
     this.callers = callers;
   }
 
+  /** Work that watched code has started on another thread. */
+  private record HandedOver() implements Frame.WatchedScope {}
+
+  /** Returns {@code detached}, the frame of what {@code starter} starts, watched if that is. */
+  static Frame handedOver(Frame detached, ExecutionContext starter) {
+    return isWatched(starter) ? detached.inScope(new HandedOver()) : detached;
+  }
+
   /** Returns whether all that happens here counts: in a transaction, or with records in hand. */
   static boolean isWatched(ExecutionContext at) {
     return at.frame().isWatched() || at.state().watches(at.frame());
@@ -29,6 +39,10 @@ final class Relevance {
 
   boolean leadsToClient(MethodSymbol method) {
     return callers.contains(method);
+  }
+
+  List<TypeSymbol> implementationsWithClients(TypeSymbol type, String method) {
+    return callers.implementing(type, method);
   }
 
   static boolean holdCodeOrClient(List<AbstractValue> arguments, State state) {

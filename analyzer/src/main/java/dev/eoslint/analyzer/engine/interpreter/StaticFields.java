@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.query.StaticAssignments;
 import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.HeapChange;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Statement;
@@ -105,6 +106,11 @@ final class StaticFields {
   /** Returns the id of the object that holds the static fields of {@code type}, if one was seen. */
   static Optional<Integer> knownHolder(TypeSymbol type, State state) {
     return state.singleton(holderName(type));
+  }
+
+  /** Returns what code did between two states, which must not change any more. */
+  static HeapChange change(State before, State after) {
+    return new HeapChange(before, after, id -> isHolder(id, after));
   }
 
   static boolean isHolder(int id, State state) {

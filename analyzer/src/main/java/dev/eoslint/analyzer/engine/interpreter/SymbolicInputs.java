@@ -19,9 +19,11 @@ import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Makes the objects that come from outside: what unseen callers and frameworks pass, and the
@@ -34,6 +36,7 @@ final class SymbolicInputs {
   private final ConstructedBeans beans;
   private final Map<String, List<LibrarySemantics>> following = new HashMap<>();
   private final Map<TypeSymbol, Lifecycle> lifecycles = new HashMap<>();
+  private final Set<TypeSymbol> inCreation = new HashSet<>();
 
   SymbolicInputs(Interpreter interpreter, FieldChanges fieldChanges, ConstructedBeans beans) {
     this.interpreter = interpreter;
@@ -87,34 +90,91 @@ final class SymbolicInputs {
   }
 
   private AbstractValue construct(TypeSymbol type, State state) {
+    Locals caller = state.locals();
+    AbstractValue self =
+        interpreter
+            .framework()
+            .makerOf(type)
+            .flatMap(maker -> make(type, maker, state))
+            .orElseGet(() -> instantiate(type, state));
+    state.restore(caller);
+    return self;
+  }
+
+  /** The method chooses the arguments of the constructor, and the container does the rest. */
+  private Optional<AbstractValue> make(TypeSymbol type, MethodSymbol maker, State state) {
+    if (!inCreation.add(type)) {
+      return Optional.empty();
+    }
+    try {
+      State trial = state.fork();
+      AbstractValue owner =
+          maker.declaration().isStatic()
+              ? new AbstractValue.Null()
+              : singleton(maker.owner(), trial);
+      ExecutionContext at =
+          new ExecutionContext(trial, Frame.startup(maker.owner(), owner), Exits.uncaught());
+      AbstractValue self =
+          interpreter
+              .methodRuns()
+              .invoke(
+                  maker,
+                  owner,
+                  parameters(maker, trial, at.frame()),
+                  maker.declaration().nameSite(),
+                  at);
+      if (!trial.isReachable()
+          || trial
+              .object(self, Instance.class)
+              .filter(made -> made.type().equals(type))
+              .isEmpty()) {
+        return Optional.empty();
+      }
+      state.become(trial);
+      state.rememberSingleton(type.qualifiedName(), self.references().get(0));
+      ExecutionContext own =
+          new ExecutionContext(state, Frame.startup(type, self), Exits.uncaught());
+      injectFields(type, self, own);
+      start(type, self, own);
+      return Optional.of(self);
+    } finally {
+      inCreation.remove(type);
+    }
+  }
+
+  private AbstractValue instantiate(TypeSymbol type, State state) {
     int id = state.allocate(new Instance(type, Map.of(), Optional.empty()));
     state.rememberSingleton(type.qualifiedName(), id);
     AbstractValue self = new AbstractValue.Reference(id);
     if (type.declaration().kind() == TypeDeclaration.Kind.CLASS
         || type.declaration().kind() == TypeDeclaration.Kind.RECORD) {
-      start(type, self, new ExecutionContext(state, Frame.startup(type, self), Exits.uncaught()));
-      interpreter.framework().fill(self, type, state);
+      ExecutionContext at =
+          new ExecutionContext(state, Frame.startup(type, self), Exits.uncaught());
+      injectFields(type, self, at);
+      Optional<MethodSymbol> constructor = lifecycle(type).constructor();
+      List<AbstractValue> arguments =
+          constructor.map(each -> parameters(each, state, at.frame())).orElseGet(List::of);
+      interpreter.construction().construct(type, constructor, self, arguments, at);
+      start(type, self, at);
     }
     return self;
   }
 
   private void start(TypeSymbol type, AbstractValue self, ExecutionContext at) {
-    Locals caller = at.state().locals();
-    injectFields(type, self, at);
-    Lifecycle lifecycle = lifecycles.computeIfAbsent(type, this::findLifecycle);
-    Optional<MethodSymbol> constructor = lifecycle.constructor();
-    List<AbstractValue> arguments =
-        constructor.map(each -> parameters(each, at.state(), at.frame())).orElseGet(List::of);
-    interpreter.construction().construct(type, constructor, self, arguments, at);
-    lifecycle.starters().forEach(starter -> runIfDue(starter, self, at));
+    lifecycle(type).starters().forEach(starter -> runIfDue(starter, self, at));
     interpreter.laterChanges().forget(type, self, at.state());
-    at.state().restore(caller);
+    interpreter.framework().fill(self, type, at.state());
+  }
+
+  private Lifecycle lifecycle(TypeSymbol type) {
+    return lifecycles.computeIfAbsent(type, this::findLifecycle);
   }
 
   private void injectFields(TypeSymbol type, AbstractValue self, ExecutionContext at) {
     for (TypeSymbol declaring : type.lineage()) {
       for (Variable field : declaring.declaration().fields()) {
-        if (field.initialiser().isEmpty() && !field.isStatic()) {
+        boolean open = isOpen(field.name(), self, at.state());
+        if (field.initialiser().isEmpty() && !field.isStatic() && open) {
           interpreter
               .injected(field, declaring, at.state(), at.frame())
               .ifPresent(value -> Fields.write(self, field.name(), value, at.state()));

@@ -212,7 +212,7 @@ final class CollectionSemantics implements LibrarySemantics {
     } else if (MAPPERS.contains(method)) {
       return Optional.of(mapped(receiver, sequence, invocation));
     } else if (ONE_ELEMENT.contains(method)) {
-      return Optional.of(Sequences.element(receiver, invocation.state()));
+      return Optional.of(oneElement(Sequences.element(receiver, invocation.state()), method));
     }
     Optional<AbstractValue> answer =
         ElementTests.answer(receiver, () -> frameOfRound(receiver, invocation), invocation);
@@ -222,6 +222,10 @@ final class CollectionSemantics implements LibrarySemantics {
       invocation.arguments().forEach(closure -> runOverElements(closure, receiver, invocation));
     }
     return Optional.of(invocation.derivedResult());
+  }
+
+  private static AbstractValue oneElement(AbstractValue element, String method) {
+    return method.startsWith("find") ? OptionalSemantics.wrapped(element) : element;
   }
 
   /** What is put in front of others is only followed where it is given back to a pool. */
@@ -286,7 +290,7 @@ final class CollectionSemantics implements LibrarySemantics {
                   new Sequence(
                       List.of(result.withSources(receiver.sources())), false, Optional.empty())));
     } else if (ONE_ELEMENT.contains(method)) {
-      return Optional.of(element);
+      return Optional.of(oneElement(element, method));
     } else if (ELEMENT_TESTS.contains(method)) {
       invocation.arguments().forEach(closure -> runOverElements(closure, receiver, invocation));
       return Optional.of(invocation.derivedResult());
@@ -322,6 +326,14 @@ final class CollectionSemantics implements LibrarySemantics {
     Optional<ConfigMap> map = invocation.state().object(receiver, ConfigMap.class);
     if (map.isPresent()) {
       runOver(closure, List.of(AbstractValue.opaque(), AbstractValue.opaque()), invocation);
+    } else if (receiver.typeIfOpaque().filter(GenericResults::isMap).isPresent()) {
+      List<AbstractValue> entry =
+          receiver.typeIfOpaque().orElseThrow().arguments().stream()
+              .map(type -> AbstractValue.ofType(type).withSources(receiver.sources()))
+              .toList();
+      invocation
+          .state()
+          .discard(runOver(closure, entry, frameOfRound(receiver, invocation), invocation));
     } else {
       invocation.state().discard(runOverElements(closure, receiver, invocation));
     }

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.query.Decisions;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;
@@ -45,10 +46,10 @@ final class OptionalSemantics implements LibrarySemantics {
         yield invocation.argument(1).map(action -> run(action, List.of(), invocation));
       }
       case "map", "flatMap" ->
-          isOptional(invocation)
+          isOptional(invocation) || isWrappedObject(invocation)
               ? invocation
                   .argument(0)
-                  .map(mapper -> run(mapper, List.of(content(value)), invocation))
+                  .map(mapper -> wrapped(run(mapper, List.of(content(value)), invocation)))
               : Optional.empty();
       case "filter" ->
           isOptional(invocation) || isWrappedValue(invocation)
@@ -60,7 +61,7 @@ final class OptionalSemantics implements LibrarySemantics {
 
   private static Optional<AbstractValue> staticCall(Invocation invocation) {
     return switch (invocation.method()) {
-      case "of", "ofNullable" -> invocation.argument(0);
+      case "of", "ofNullable" -> invocation.argument(0).map(OptionalSemantics::wrapped);
       case "empty" -> Optional.of(new AbstractValue.Null());
       default -> Optional.empty();
     };
@@ -79,6 +80,24 @@ final class OptionalSemantics implements LibrarySemantics {
             .flatMap(JavaType::symbol)
             .filter(type -> type.methods(invocation.method(), 1).isEmpty())
             .isPresent();
+  }
+
+  private static boolean isWrappedObject(Invocation invocation) {
+    return invocation.receiverAs(HeapObject.Instance.class).isPresent()
+        && isWrappedValue(invocation);
+  }
+
+  /**
+   * Returns an optional of {@code value}. An unseen value has no other way to tell than its type.
+   */
+  static AbstractValue wrapped(AbstractValue value) {
+    return value instanceof AbstractValue.Opaque opaque
+            && opaque.type().filter(type -> type.is(OPTIONAL)).isEmpty()
+        ? new AbstractValue.Opaque(
+            Optional.of(JavaType.library(OPTIONAL).withArguments(opaque.type().stream().toList())),
+            opaque.sources(),
+            opaque.reply())
+        : value;
   }
 
   /** What comes from outside may be absent as it is, so that a test adds nothing to it. */

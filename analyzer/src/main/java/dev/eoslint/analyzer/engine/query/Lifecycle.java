@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.engine.query;
 
 import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -16,8 +18,8 @@ import java.util.stream.Stream;
 /**
  * How a container or an unseen caller brings an object of a class to life.
  *
- * @param constructor the one that is marked for injection, or else the accessible one with most
- *     parameters
+ * @param constructor the one that is marked for injection, or else one that computes the arguments
+ *     of another, or else the accessible one with most parameters
  * @param starters what may run behind it, in order
  */
 public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starters) {
@@ -84,6 +86,7 @@ public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starte
                         .anyMatch(injecting::contains))
             .findFirst();
     return marked
+        .or(() -> constructors.stream().filter(Lifecycle::computesArguments).findFirst())
         .or(
             () ->
                 constructors.stream()
@@ -91,5 +94,21 @@ public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starte
                         Comparator.comparing((Method each) -> !each.modifiers().contains("private"))
                             .thenComparingInt(each -> each.parameters().size())))
         .map(method -> new MethodSymbol(type, method));
+  }
+
+  /** The constructor that it calls is then mostly there for tests, and shows less. */
+  private static boolean computesArguments(Method constructor) {
+    return constructor.modifiers().contains("public")
+        && constructor.body().stream()
+            .flatMap(body -> body.statements().stream().limit(1))
+            .anyMatch(
+                first ->
+                    first instanceof Statement.ConstructorCall call
+                        && !call.toSuper()
+                        && call.arguments().stream()
+                            .anyMatch(
+                                argument ->
+                                    argument instanceof Expression.Call
+                                        || argument instanceof Expression.Creation));
   }
 }

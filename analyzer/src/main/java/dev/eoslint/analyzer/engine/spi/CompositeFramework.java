@@ -30,6 +30,21 @@ public record CompositeFramework(List<FrameworkModel> parts) implements Framewor
   }
 
   @Override
+  public boolean manages(TypeSymbol type) {
+    return parts.stream().anyMatch(part -> part.manages(type));
+  }
+
+  @Override
+  public Optional<MethodSymbol> makerOf(TypeSymbol type) {
+    return FirstAnswer.of(parts, part -> part.makerOf(type));
+  }
+
+  @Override
+  public void afterCall(Invocation call) {
+    parts.forEach(part -> part.afterCall(call));
+  }
+
+  @Override
   public boolean fills(TypeSymbol type) {
     return parts.stream().anyMatch(part -> part.fills(type));
   }

@@ -25,7 +25,9 @@ public interface Engine {
     /** Before the call returns, or not at all. */
     MAYBE,
     /** On another thread or after the call returned. */
-    ELSEWHERE
+    ELSEWHERE,
+    /** In place or elsewhere: outside of transactions, but as a part of a record's processing. */
+    UNKNOWN
   }
 
   /**

@@ -43,6 +43,19 @@ public interface FrameworkModel {
     return false;
   }
 
+  /** Returns whether {@code type} is the class of a bean, of which a container makes one object. */
+  default boolean manages(TypeSymbol type) {
+    return false;
+  }
+
+  /** Returns the method of the application that makes the bean of the class {@code type}. */
+  default Optional<MethodSymbol> makerOf(TypeSymbol type) {
+    return Optional.empty();
+  }
+
+  /** Does what the framework does when a call of a library has returned. */
+  default void afterCall(Invocation call) {}
+
   /** Returns whether the framework fills objects of {@code type} with configuration. */
   default boolean fills(TypeSymbol type) {
     return false;

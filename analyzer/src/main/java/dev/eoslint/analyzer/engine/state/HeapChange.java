@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 
 /**
  * What some code did to the heap, in a form that can be done again in another state without running
@@ -20,11 +21,17 @@ public final class HeapChange {
 
   private final State before;
   private final State after;
+  private final IntPredicate statics;
   private final Map<Integer, HeapObject> changed;
   private final Map<Integer, String> names = new HashMap<>();
 
-  /** Takes the states around the code. Neither may change afterwards. */
-  public HeapChange(State before, State after) {
+  /**
+   * Takes the states around the code. Neither may change afterwards.
+   *
+   * @param statics tells the objects that hold static fields, which outlive all code
+   */
+  public HeapChange(State before, State after, IntPredicate statics) {
+    this.statics = statics;
     this.before = before;
     this.after = after;
     this.changed = after.objectsBeside(before);
@@ -50,7 +57,40 @@ public final class HeapChange {
   }
 
   private boolean outlives(int id) {
-    return names.containsKey(id) || before.object(id).isPresent();
+    return before.object(id).isPresent() || statics.test(id);
+  }
+
+  /**
+   * Adds what the code has made of {@code result} to another path of the same execution, under the
+   * same ids. Returns false, and changes nothing, if that path has its own version of a part.
+   */
+  public boolean transplant(AbstractValue result, State target) {
+    Set<Integer> parts = footprint(result);
+    boolean fits =
+        target.isOfSameExecution(after)
+            && parts.stream()
+                .allMatch(
+                    id ->
+                        changed.containsKey(id)
+                            ? statics.test(id) || isNewTo(target, id)
+                            : target.object(id).isPresent());
+    if (fits) {
+      for (int id : parts) {
+        if (isNewTo(target, id)) {
+          target.update(id, after.object(id).orElseThrow());
+          Optional.ofNullable(names.get(id)).ifPresent(name -> target.rememberSingleton(name, id));
+          if (!after.statuses(id).isEmpty()) {
+            target.setStatuses(id, after.statuses(id));
+          }
+        }
+      }
+    }
+    return fits;
+  }
+
+  private boolean isNewTo(State target, int id) {
+    return target.object(id).isEmpty()
+        && Optional.ofNullable(names.get(id)).flatMap(target::singleton).isEmpty();
   }
 
   /**

@@ -35,7 +35,7 @@ public final class ProducerFailures {
               Failure.of(KafkaExceptions.TIMEOUT), new Failure(KafkaExceptions.KAFKA, fails(site)));
       case "beginTransaction" -> List.of(fatal(site));
       case "send" ->
-          List.of(fatal(site), wrapped(site), abortable(KafkaExceptions.SERIALIZATION, site));
+          List.of(fatalSend(site), wrapped(site), abortable(KafkaExceptions.SERIALIZATION, site));
       case "sendOffsetsToTransaction" ->
           List.of(fatal(site), wrapped(site), abortable(KafkaExceptions.COMMIT_FAILED, site));
       case "commitTransaction" -> ending(ProducerCall.Kind.COMMIT, invocation);
@@ -59,7 +59,16 @@ public final class ProducerFailures {
     return failures;
   }
 
-  /** A producer without a transaction that was seen can be fenced, which concerns nobody. */
+  /** A send alone does not show that its producer has transactions, and so can be fenced. */
+  private static Failure fatalSend(Site site) {
+    return fenced(
+        status ->
+            status instanceof ProducerTypestate.Created
+                    || status instanceof ProducerTypestate.Unseen
+                ? Optional.of(status)
+                : fatal(site).effect().apply(status));
+  }
+
   private static Failure fatal(Site site) {
     return fenced(
         status -> {

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.model.Site;
@@ -13,7 +14,9 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -33,6 +36,7 @@ public final class SpringBeans {
 
   private final JavaProject project;
   private final ComponentScan componentScan;
+  private final Map<TypeSymbol, Optional<MethodSymbol>> makers = new HashMap<>();
   private final Deferred<List<Bean>> beans = new Deferred<>(this::scan);
 
   public SpringBeans(ModuleContext module) {
@@ -67,6 +71,11 @@ public final class SpringBeans {
               .flatMap(AnnotationValue::text)
               .filter(qualifier::equals)
               .isPresent();
+    }
+
+    private boolean creates(TypeSymbol type) {
+      return CalledNames.in(method.declaration())
+          .contains(CalledNames.ofCreation(type.declaration().name()));
     }
 
     private BeanType genericType() {
@@ -185,6 +194,20 @@ public final class SpringBeans {
             method ->
                 Annotations.find(
                     method.declaration().annotations(), qualifiedName, method.owner()));
+  }
+
+  /** Returns the only bean method that creates an object of the class {@code type} itself. */
+  public Optional<MethodSymbol> makerOf(TypeSymbol type) {
+    return makers.computeIfAbsent(
+        type,
+        made ->
+            only(matching(bean -> isDeclaredAs(bean, made) && bean.creates(made)))
+                .map(Bean::method));
+  }
+
+  private static boolean isDeclaredAs(Bean bean, TypeSymbol type) {
+    return bean.type().is(type.qualifiedName())
+        || type.superTypeNames().contains(bean.type().name());
   }
 
   /** Returns the beans that can be injected as {@code dependency}. */

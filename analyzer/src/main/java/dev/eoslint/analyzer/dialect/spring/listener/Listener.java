@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Optional;
 
 /**
@@ -14,7 +15,7 @@ import java.util.Optional;
  *
  * @param annotation its {@code @KafkaListener}, which may be on the class, inherited or composed
  */
-record Listener(MethodSymbol method, MergedAnnotation annotation) {
+record Listener(TypeSymbol bean, MethodSymbol method, MergedAnnotation annotation) {
 
   /** What the text of a member or of an argument is that says yes. */
   static final Optional<String> YES = Optional.of("true");

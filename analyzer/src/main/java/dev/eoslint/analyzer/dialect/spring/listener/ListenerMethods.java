@@ -55,10 +55,10 @@ final class ListenerMethods {
     List<MethodSymbol> methods = MergedAnnotations.methodsOf(type);
     for (MethodSymbol method : methods) {
       MergedAnnotations.on(method, SpringTypes.LISTENER)
-          .forEach(annotation -> listeners.add(new Listener(method, annotation)));
+          .forEach(annotation -> listeners.add(new Listener(type, method, annotation)));
     }
     for (MergedAnnotation annotation : MergedAnnotations.on(type, SpringTypes.LISTENER)) {
-      handlers(methods).forEach(handler -> listeners.add(new Listener(handler, annotation)));
+      handlers(methods).forEach(handler -> listeners.add(new Listener(type, handler, annotation)));
     }
     return listeners;
   }

@@ -71,7 +71,7 @@ public final class SpringListeners {
       Optional<ScopeFact> transaction =
           Optional.of(scope).filter(ScopeFact.class::isInstance).map(ScopeFact.class::cast);
       reply.ifPresent(result -> Replies.state(result, transaction, flow));
-      interpreter.runRoot(listener.method(), List.of(scope));
+      interpreter.runRoot(listener.bean(), listener.method(), List.of(scope));
       reply
           .filter(result -> !result.isPlain())
           .ifPresent(result -> facts.addToEnclosing(result.send(), at.frame().inScope(scope)));

@@ -1,0 +1,69 @@
+package dev.eoslint.analyzer.dialect.inject;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Beans that code asks a container for by their class.
+ *
+ * <p>Sources: {@code BeanFactory} of Spring, {@code BeanLocator} of Micronaut, {@code Injector} of
+ * Guice, and {@code Instance} of CDI.
+ */
+final class BeanLookups implements LibrarySemantics {
+
+  private static final Pattern CONTAINER =
+      Pattern.compile(
+          "(org\\.springframework|io\\.micronaut)\\..*(Context|BeanFactory|BeanLocator)"
+              + "|com\\.google\\.inject\\.Injector|(jakarta|javax)\\.enterprise\\.inject\\..*");
+
+  /** What each method wraps the bean in, up to its last type argument. */
+  private static final Map<String, String> RESULTS =
+      Map.of(
+          "getBean", "",
+          "createBean", "",
+          "getInstance", "",
+          "findBean", "java.util.Optional",
+          "getBeanProvider", "org.springframework.beans.factory.ObjectProvider",
+          "select", "jakarta.enterprise.inject.Instance",
+          "getBeansOfType", "java.util.Collection");
+
+  @Override
+  public Optional<AbstractValue> call(Invocation call) {
+    String wrapper = RESULTS.get(call.method());
+    if (wrapper == null || !CONTAINER.matcher(call.typeName()).matches()) {
+      return Optional.empty();
+    }
+    return call.arguments().stream()
+        .flatMap(argument -> argument.text().stream())
+        .map(call.frame().type()::named)
+        .filter(type -> type.symbol().isPresent() || isClassName(type))
+        .findFirst()
+        .map(bean -> wrapped(bean, wrapper, call))
+        .map(
+            type ->
+                call.engine()
+                    .materialise(AbstractValue.opaque(), type, call.state(), call.frame()));
+  }
+
+  /** The name of a bean is a text too. */
+  private static boolean isClassName(JavaType type) {
+    return type.name().contains(".")
+        && !type.simpleName().isEmpty()
+        && Character.isUpperCase(type.simpleName().charAt(0));
+  }
+
+  private static JavaType wrapped(JavaType bean, String wrapper, Invocation call) {
+    if (call.method().equals("getBeansOfType")
+        && call.typeName().startsWith("org.springframework.")) {
+      return JavaType.library("java.util.Map")
+          .withArguments(List.of(JavaType.library("java.lang.String"), bean));
+    }
+    return wrapper.isEmpty() ? bean : JavaType.library(wrapper).withArguments(List.of(bean));
+  }
+}

@@ -1,0 +1,110 @@
+package dev.eoslint.analyzer.engine.entry;
+
+import dev.eoslint.analyzer.engine.query.TreeWalk;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Follows the callers of a poll outward, to the loops that repeat it. */
+final class PollLoops {
+
+  /** A poll that so many methods lead to is a library's, whose callers do not tell more. */
+  private static final int MOST_METHODS = 100;
+
+  private final ClientCallers callers;
+  private final Function<MethodSymbol, List<TypeSymbol>> users;
+
+  /**
+   * Creates a search.
+   *
+   * @param users returns the types whose files may call a method
+   */
+  PollLoops(ClientCallers callers, Function<MethodSymbol, List<TypeSymbol>> users) {
+    this.callers = callers;
+    this.users = users;
+  }
+
+  /** Returns the methods with a loop around a call that leads to a poll in one of {@code types}. */
+  Set<MethodSymbol> around(List<TypeSymbol> types) {
+    Set<MethodSymbol> loops = new LinkedHashSet<>();
+    Set<MethodSymbol> seen = new HashSet<>();
+    Deque<MethodSymbol> open = new ArrayDeque<>();
+    methodsOf(types, "poll").filter(this::pollsOnce).forEach(open::add);
+    while (!open.isEmpty() && seen.size() < MOST_METHODS) {
+      MethodSymbol callee = open.remove();
+      if (seen.add(callee)) {
+        String name = callee.declaration().name();
+        methodsOf(users.apply(callee), name)
+            .filter(
+                caller ->
+                    Mentions.in(caller).callees().stream().anyMatch(each -> means(each, callee)))
+            .forEach(caller -> (repeats(caller, name) ? loops : open).add(caller));
+      }
+    }
+    return loops;
+  }
+
+  private static Stream<MethodSymbol> methodsOf(List<TypeSymbol> types, String mentioned) {
+    return types.stream()
+        .flatMap(
+            type ->
+                type.declaration().methods().stream()
+                    .filter(method -> method.mayMention(mentioned))
+                    .map(method -> new MethodSymbol(type, method)));
+  }
+
+  private boolean pollsOnce(MethodSymbol method) {
+    return callers.contains(method)
+        && Mentions.in(method).callees().stream()
+            .anyMatch(
+                callee ->
+                    callee.member().equals("poll")
+                        && (callee.type().equals(Mentions.ANY_TYPE)
+                            || callers.isClient(JavaType.library(callee.type()))))
+        && !repeats(method, "poll");
+  }
+
+  private static boolean means(Mentions.Callee call, MethodSymbol method) {
+    TypeSymbol owner = method.owner();
+    return call.member().equals(method.declaration().name())
+        && (call.type().equals(Mentions.ANY_TYPE)
+            || owner.superTypeNames().contains(call.type())
+            || owner
+                .named(call.type())
+                .symbol()
+                .filter(type -> type.lineage().contains(owner))
+                .isPresent());
+  }
+
+  private static boolean repeats(MethodSymbol method, String called) {
+    List<Site> loops = new ArrayList<>();
+    List<Site> calls = new ArrayList<>();
+    TreeWalk walk =
+        new TreeWalk(
+            statement -> {
+              if (statement instanceof Statement.Loop loop
+                  && loop.kind() != Statement.LoopKind.FOR_EACH) {
+                loops.add(loop.site());
+              }
+            },
+            expression -> {
+              if (expression instanceof Expression.Call call && call.name().equals(called)) {
+                calls.add(call.site());
+              }
+            });
+    method.declaration().body().ifPresent(walk::visit);
+    return calls.stream().anyMatch(call -> loops.stream().anyMatch(loop -> loop.contains(call)));
+  }
+}

@@ -1,0 +1,86 @@
+package dev.eoslint.analyzer.engine.jdk;
+
+import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The types of what generic containers and suppliers return, by their type arguments. */
+public final class GenericResults {
+
+  private static final Pattern MAP = Pattern.compile("\\w*(Map|Cache)");
+  private static final Set<String> LOOKUPS =
+      Set.of(
+          "get", "getOrDefault", "getIfPresent", "remove", "put", "putIfAbsent", "computeIfAbsent");
+
+  private static final Set<String> HOLDERS =
+      Set.of(
+          "Supplier",
+          "Provider",
+          "ObjectProvider",
+          "ObjectFactory",
+          "BeanProvider",
+          "Instance",
+          "Lazy",
+          "AtomicReference",
+          "ThreadLocal",
+          "Future",
+          "CompletableFuture");
+  private static final Set<String> TAKING =
+      Set.of("get", "getObject", "getIfAvailable", "getIfUnique", "join");
+
+  private static final Set<String> QUEUES = Set.of("Queue", "Deque", "BlockingQueue", "List");
+  private static final Set<String> ELEMENTS = Set.of("get", "poll", "take", "peek", "remove");
+
+  private GenericResults() {}
+
+  /** Returns the type of {@code method}'s result on a {@code receiver}, if its arguments tell. */
+  public static Optional<JavaType> of(JavaType receiver, String method) {
+    List<JavaType> arguments = receiver.arguments();
+    String name = receiver.simpleName();
+    if (arguments.size() == 1) {
+      JavaType content = arguments.get(0);
+      if (HOLDERS.contains(name) && (method.equals("stream") || method.equals("orderedStream"))) {
+        return Optional.of(library("java.util.stream.Stream", content));
+      }
+      return (HOLDERS.contains(name) && TAKING.contains(method))
+              || (QUEUES.contains(name) && ELEMENTS.contains(method))
+          ? known(content)
+          : Optional.empty();
+    } else if (arguments.size() != 2) {
+      return Optional.empty();
+    } else if (name.equals("Entry") || name.equals("Function")) {
+      return method.equals("getKey")
+          ? known(arguments.get(0))
+          : known(arguments.get(1))
+              .filter(any -> method.equals("getValue") || method.equals("apply"));
+    }
+    return isMap(receiver) ? ofMap(arguments.get(0), arguments.get(1), method) : Optional.empty();
+  }
+
+  static boolean isMap(JavaType type) {
+    return type.arguments().size() == 2 && MAP.matcher(type.simpleName()).matches();
+  }
+
+  private static Optional<JavaType> ofMap(JavaType key, JavaType value, String method) {
+    return switch (method) {
+      case "values" -> Optional.of(library("java.util.Collection", value));
+      case "keySet" -> Optional.of(library("java.util.Set", key));
+      case "entrySet" ->
+          Optional.of(library("java.util.Set", library("java.util.Map.Entry", key, value)));
+      default -> LOOKUPS.contains(method) ? known(value) : Optional.empty();
+    };
+  }
+
+  /** Neither a type variable nor {@code Object} says anything. */
+  private static Optional<JavaType> known(JavaType type) {
+    return Optional.of(type)
+        .filter(each -> !each.is("java.lang.Object"))
+        .filter(each -> each.name().contains(".") || each.symbol().isPresent());
+  }
+
+  private static JavaType library(String name, JavaType... arguments) {
+    return JavaType.library(name).withArguments(List.of(arguments));
+  }
+}
