@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.model;
 
 import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A range of text in a file of the analysed tree.
@@ -31,6 +32,23 @@ public record Site(String file, int startLine, int startColumn, int endLine, int
     if (endLine < startLine || (endLine == startLine && endColumn < startColumn)) {
       throw new IllegalArgumentException("The range ends before it starts.");
     }
+  }
+
+  // Sites are the keys of most tables, and the generated methods are slow until they are optimized.
+  @Override
+  public int hashCode() {
+    return (((file.hashCode() * 31 + startLine) * 31 + startColumn) * 31 + endLine) * 31
+        + endColumn;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Site site
+        && startColumn == site.startColumn
+        && startLine == site.startLine
+        && endColumn == site.endColumn
+        && endLine == site.endLine
+        && file.equals(site.file);
   }
 
   /** Returns a site that stands for a whole file: the empty range at its first character. */

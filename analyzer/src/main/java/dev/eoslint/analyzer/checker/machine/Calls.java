@@ -208,7 +208,8 @@ final class Calls {
         }
       }
       case "exit", "halt" -> {
-        if (Set.of("System", "Runtime", "Exit").contains(call.type())) {
+        if (Set.of("System", "Runtime", "Exit").contains(call.type())
+            && !machine.evaluator.isUncertain()) {
           throw new Halt(Run.End.THREW);
         }
       }

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.checker.program.Branch;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Op;
+import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Thrown;
@@ -170,6 +171,24 @@ final class Evaluator {
     return Data.of("either", condition, one, other);
   }
 
+  /** Of two results, the one that is not empty leads to the work that is to be searched. */
+  static Val eitherResult(Data condition, Val one, Val other) {
+    if (isEmpty(one) != isEmpty(other)) {
+      Val full = isEmpty(one) ? other : one;
+      return full.equals(Val.NULL) ? either(condition, one, other) : full;
+    }
+    return either(condition, one, other);
+  }
+
+  private static boolean isEmpty(Val value) {
+    return value instanceof Aggregate aggregate && aggregate.elements().isEmpty();
+  }
+
+  /** Returns whether both arms of a condition are running, so that this code may not run at all. */
+  boolean isUncertain() {
+    return perhaps != null;
+  }
+
   private static boolean isStructured(Val value) {
     return !(value instanceof Data || value instanceof Val.Literal || value instanceof Val.Num);
   }
@@ -268,7 +287,7 @@ final class Evaluator {
       at.perhapsReturned =
           at.perhapsReturned == null
               ? at.exitValue
-              : either(condition, at.perhapsReturned, at.exitValue);
+              : eitherResult(condition, at.perhapsReturned, at.exitValue);
       at.returnCondition = condition;
     }
     at.exit = null;

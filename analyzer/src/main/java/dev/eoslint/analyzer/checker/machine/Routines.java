@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -60,11 +61,17 @@ final class Routines {
       }
     }
     for (Routine target : targets.subList(0, targets.size() - 1)) {
-      if (machine.decisions.decide(Data.named(target.owner()), invoke.site(), target.isActive())) {
+      if (machine.decisions.decide(
+          Data.named(target.owner()), siteOfChoice(invoke, target), target.isActive())) {
         return target;
       }
     }
     return targets.get(targets.size() - 1);
+  }
+
+  /** The search covers both ways of each site, which for many targets must be one each. */
+  private static Site siteOfChoice(Op.Invoke invoke, Routine target) {
+    return invoke.targets().size() > 2 ? target.site() : invoke.site();
   }
 
   Val create(Op.New creation, List<Val> arguments, Activation at) {
@@ -130,7 +137,7 @@ final class Routines {
       Val result = Op.RETURN.equals(at.exit) ? at.exitValue : value;
       return at.perhapsReturned == null
           ? result
-          : Evaluator.either(at.returnCondition, at.perhapsReturned, result);
+          : Evaluator.eitherResult(at.returnCondition, at.perhapsReturned, result);
     } finally {
       depth--;
     }

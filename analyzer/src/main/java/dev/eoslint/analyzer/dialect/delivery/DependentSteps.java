@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.delivery;
 
+import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Operation;
@@ -10,6 +11,7 @@ import dev.eoslint.analyzer.model.DeliveryDependency.Kind;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Pairs the sends of a trace with the steps that treat their records as delivered. */
@@ -38,7 +40,15 @@ record DependentSteps(Trace trace, FactCollector facts) {
                             kind ->
                                 new DeliveryDependency(send.site(), producer, step.site(), kind))
                         .stream());
-    return Stream.concat(listener, later);
+    Stream<DeliveryDependency> request =
+        send.frame().entered().stream()
+            .limit(1)
+            .filter(Handlers::answersCommands)
+            .map(
+                handler ->
+                    new DeliveryDependency(
+                        send.site(), producer, handler.declaration().nameSite(), Kind.RESPONSE));
+    return Stream.of(listener, later, request).flatMap(Function.identity());
   }
 
   private Optional<Kind> kind(Step step, Step send) {

@@ -37,13 +37,19 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
     }
   }
 
-  /** Unseen code may only compute, unless its result is dropped or it is all that a loop does. */
+  /**
+   * Unseen code may only compute, unless its result is dropped or it is all that a loop does. A
+   * handler that drops every failed record does harm either way.
+   */
   private boolean isWork(Step.Unseen unseen, Violation violation) {
     boolean called = !unseen.failures().isEmpty();
-    return unseen.command()
-        ? !called || (violation.cause() != Cause.BUFFERED && violation.cause() != Cause.UNPROCESSED)
-        : (violation.cause() == Cause.EARLY_COMMIT || violation.cause() == Cause.HAND_OFF)
-            && code.loop().isPresent();
+    return violation.cause() == Cause.DROPPED
+        ? called
+        : unseen.command()
+            ? !called
+                || (violation.cause() != Cause.BUFFERED && violation.cause() != Cause.UNPROCESSED)
+            : (violation.cause() == Cause.EARLY_COMMIT || violation.cause() == Cause.HAND_OFF)
+                && code.loop().isPresent();
   }
 
   private boolean isWorthReporting(Violation violation) {

@@ -75,7 +75,8 @@ record LoopEvidence(FlowCode code, PollLoop loop, Search search, FactCollector f
           poll,
           "No loop in the sources repeats this poll, so what follows a failure is not known.",
           "Poll, process and commit in one loop.");
-    } else if (code.has(event -> event.calls("poll") && !loop.isOfConsumer(event))) {
+    } else if (code.has(
+        event -> event.calls("poll") && !loop.isOfConsumer(event) && !isApart(event))) {
       return Grounds.open(
           Doubt.LOSS_AND_DUPLICATE,
           poll,
@@ -90,6 +91,15 @@ record LoopEvidence(FlowCode code, PollLoop loop, Search search, FactCollector f
           "Process them before the next poll.");
     }
     return Grounds.NONE;
+  }
+
+  /**
+   * Without a transaction to share, a consumer that is created in view keeps its records to itself.
+   */
+  private boolean isApart(Event poll) {
+    return !code.isTransactional()
+        && loop.consumer().isPresent()
+        && poll.as(Event.ClientCall.class).flatMap(Event.ClientCall::client).isPresent();
   }
 
   private void stateCommit(Event commit, FlowFact flow) {

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -125,7 +126,13 @@ final class Ownership {
 
   private List<FlowCode> loops(Journal journal) {
     List<PollLoop> found = new ArrayList<>();
-    for (Event poll : journal.events().stream().filter(event -> event.calls("poll")).toList()) {
+    // A poll that only keeps the consumer in its group does not stand for its loop.
+    List<Event> usedFirst =
+        journal.events().stream()
+            .filter(event -> event.calls("poll"))
+            .sorted(Comparator.comparing(poll -> journal.isDropped(poll.site())))
+            .toList();
+    for (Event poll : usedFirst) {
       polls.add(poll.site());
       PollLoop loop = PollLoop.around(poll, journal.events());
       IntStream.range(0, found.size())
@@ -138,7 +145,7 @@ final class Ownership {
     List<FlowCode> flows = new ArrayList<>();
     for (PollLoop loop : found) {
       if (loop.site().isPresent()
-          ? !onlyJoins(loop, journal)
+          ? !onlyJoins(loop, found, journal)
           : processesAlone(loop, found, journal)) {
         loop.site().ifPresent(journal::pollsIn);
         loop.origin()
@@ -149,9 +156,23 @@ final class Ownership {
     return flows;
   }
 
-  /** A loop that drops every poll waits for an assignment or for metadata. */
-  private static boolean onlyJoins(PollLoop loop, Journal journal) {
-    return loop.polls().stream().allMatch(poll -> journal.isDropped(poll.site()));
+  /**
+   * A loop waits for an assignment or for metadata if it drops every poll, or leaves the records
+   * alone while another loop of its consumer works on them.
+   */
+  private static boolean onlyJoins(PollLoop loop, List<PollLoop> all, Journal journal) {
+    return loop.polls().stream().allMatch(poll -> journal.isDropped(poll.site()))
+        || (!usesRecords(loop, journal)
+            && all.stream()
+                .anyMatch(other -> other.isOfConsumer(loop.poll()) && usesRecords(other, journal)));
+  }
+
+  private static boolean usesRecords(PollLoop loop, Journal journal) {
+    return journal.events().stream()
+        .anyMatch(
+            event ->
+                (PollLoop.isOnRecords(event) || event.what() instanceof Event.Unseen)
+                    && loop.holds(event, event.frame()));
   }
 
   /** A poll outside any loop may only join the group, or look at a few records. */

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.checker.Violation.Cause;
 import dev.eoslint.analyzer.checker.program.Step.Binding;
 import dev.eoslint.analyzer.checker.program.Step.Send;
 import dev.eoslint.analyzer.dialect.delivery.Producers;
+import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.Step;
@@ -35,8 +36,9 @@ record SenderFindings(FlowCode code, Search search, FactCollector facts) {
                   .flatMap(event -> event.frame().entered().stream().limit(1))
                   .anyMatch(
                       entry ->
-                          entry.declaration().annotations().stream()
-                              .anyMatch(each -> RELYING.contains(each.simpleName())));
+                          Handlers.answersCommands(entry)
+                              || entry.declaration().annotations().stream()
+                                  .anyMatch(each -> RELYING.contains(each.simpleName())));
       new Harms(code, search, facts)
           .add(
               violation,

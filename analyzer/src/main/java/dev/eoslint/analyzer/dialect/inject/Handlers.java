@@ -65,6 +65,8 @@ public final class Handlers {
   private static final Set<String> SERVLET_METHODS =
       Set.of("doGet", "doPost", "doPut", "doDelete", "doPatch", "service");
 
+  private static final Set<String> QUERIES = Set.of("RequestMapping", "GetMapping", "GET", "Get");
+
   private static final Pattern SEVERAL = Pattern.compile("[2-9]|[1-9]\\d+");
 
   private Handlers() {}
@@ -93,6 +95,15 @@ public final class Handlers {
                 concurrency instanceof Expression.Literal literal
                     && SEVERAL.matcher(literal.text()).matches())
         .map(concurrency -> Threads.LISTENERS);
+  }
+
+  /**
+   * Returns whether {@code method} answers requests to change something, whose caller relies on it.
+   */
+  public static boolean answersCommands(MethodSymbol method) {
+    return Annotated.find(method.declaration().annotations(), REQUESTS, method.owner())
+        .filter(mapping -> !QUERIES.contains(mapping.simpleName()))
+        .isPresent();
   }
 
   private static boolean answersRequests(MethodSymbol method) {

@@ -91,12 +91,17 @@ public final class CallTargets {
         .orElseGet(Stream::empty);
   }
 
+  /** Returns whether an object can be of just {@code type} and has code for {@code call}. */
+  public boolean runs(TypeSymbol type, EvaluatedCall call, State state) {
+    return isConcrete(type) && hasBody(choose(type, call, state));
+  }
+
   private boolean isProvided(TypeSymbol type) {
     return semantics.stream().anyMatch(each -> each.provides(type));
   }
 
   private Stream<TypeSymbol> implementations(TypeSymbol type, EvaluatedCall call, State state) {
-    Predicate<TypeSymbol> runs = each -> isConcrete(each) && hasBody(choose(each, call, state));
+    Predicate<TypeSymbol> runs = each -> runs(each, call, state);
     Optional<TypeSymbol> first =
         hasBody(choose(type, call, state))
             ? Optional.of(type)

@@ -44,7 +44,7 @@ public record Frame(
 
   /** Copies the lists. */
   public Frame {
-    path = List.copyOf(path);
+    path = CallPath.of(path);
     entered = List.copyOf(entered);
     loops = List.copyOf(loops);
     conditions = List.copyOf(conditions);
@@ -81,7 +81,7 @@ public record Frame(
         callee.owner(),
         Optional.of(callee),
         calleeSelf,
-        append(path, new CallStep(call, callee.displayName())),
+        CallPath.of(path).then(new CallStep(call, callee.displayName())),
         append(entered, callee),
         loops,
         conditions,
@@ -98,7 +98,7 @@ public record Frame(
         type,
         method,
         self,
-        append(path, step),
+        CallPath.of(path).then(step),
         entered,
         loops,
         conditions,

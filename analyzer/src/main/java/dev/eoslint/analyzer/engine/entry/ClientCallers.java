@@ -76,7 +76,6 @@ public final class ClientCallers {
   public List<TypeSymbol> implementing(TypeSymbol type, String method) {
     return relativesOf(type).stream()
         .filter(each -> each.lineage().contains(type))
-        .filter(each -> !each.declaration().modifiers().contains("abstract"))
         .filter(each -> each.lineage().stream().anyMatch(owner -> namesIn(owner).contains(method)))
         .sorted(Comparator.comparing(TypeSymbol::qualifiedName))
         .toList();

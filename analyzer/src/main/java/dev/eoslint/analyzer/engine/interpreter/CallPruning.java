@@ -42,7 +42,7 @@ final class CallPruning {
       ExecutionContext at,
       Supplier<AbstractValue> body) {
     if (relevance.leadsToClient(method)
-        || Relevance.isWatched(at)
+        || relevance.isWatched(at)
         || (!budget.limitsCall() && Relevance.holdCodeOrClient(arguments, at.state()))) {
       budget.liftCallLimit();
       return Optional.of(body.get());
@@ -62,7 +62,7 @@ final class CallPruning {
   /** Says that a method of a library is about to be called. */
   void meet(JavaType library) {
     if (relevance.isClient(library)) {
-      relevance.noteClientCall();
+      relevance.note(Relevance.Reach.CLIENT);
       budget.liftCallLimit();
     }
   }

@@ -42,8 +42,10 @@ final class Closures {
     if (detached) {
       Exits ends = Exits.uncaught();
       Frame elsewhere =
-          Relevance.handedOver(
-              timing == Timing.UNKNOWN ? at.frame().calledBack() : at.frame().elsewhere(), at);
+          interpreter
+              .relevance()
+              .handedOver(
+                  timing == Timing.UNKNOWN ? at.frame().calledBack() : at.frame().elsewhere(), at);
       interpreter.laterChanges().forgetFlags(ownerOf(closure, path), path);
       apply(closure, arguments, new ExecutionContext(path, elsewhere, ends));
       interpreter.ended(path, ends, elsewhere);

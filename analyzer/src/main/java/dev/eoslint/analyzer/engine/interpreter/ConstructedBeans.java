@@ -41,7 +41,7 @@ final class ConstructedBeans {
       return onOtherPath.bean();
     }
     State before = state.fork();
-    int clientCalls = interpreter.relevance().clientCalls();
+    Relevance.Mark start = interpreter.relevance().mark();
     boolean outer = restarting;
     restarting = onOtherPath != null;
     AbstractValue bean;
@@ -54,7 +54,7 @@ final class ConstructedBeans {
 
       State after = state.fork();
       HeapChange change = StaticFields.change(before, after);
-      if (clientCalls == interpreter.relevance().clientCalls()
+      if (interpreter.relevance().since(start) != Relevance.Reach.CLIENT
           && change.footprint(bean).stream().allMatch(id -> isPortable(id, before, after))) {
         built.put(type, new Built(change, bean));
       } else {

@@ -145,13 +145,16 @@ final class Dispatch {
   /** Where not all that happens counts, only those of many are followed that lead to a client. */
   private List<TypeSymbol> implementations(
       AbstractValue.Opaque receiver, TypeSymbol type, EvaluatedCall call, ExecutionContext at) {
-    boolean watched = Relevance.isWatched(at);
+    boolean watched = interpreter.relevance().isWatched(at);
     List<TypeSymbol> running =
         interpreter
             .callTargets()
             .runningTypes(type, call, watched ? Integer.MAX_VALUE : FEW + 1, at.state());
     if (!watched && running.size() > FEW) {
-      running = interpreter.relevance().implementationsWithClients(type, call.name());
+      running =
+          interpreter.relevance().implementationsWithClients(type, call.name()).stream()
+              .filter(each -> interpreter.callTargets().runs(each, call, at.state()))
+              .toList();
     }
     JavaType declared = receiver.type().orElseThrow();
     List<TypeSymbol> fitting =

@@ -216,6 +216,7 @@ public final class Interpreter {
   private void startEntryPoint() {
     budget.refill();
     summaries.startExecution();
+    relevance.startExecution();
   }
 
   private void noteExhaustion(MethodSymbol entryPoint) {

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.interpreter;
 import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.exception.Thrown;
+import dev.eoslint.analyzer.engine.jdk.JdkSemantics;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Failure;
@@ -15,6 +16,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -148,6 +150,9 @@ final class LibraryCalls {
     for (LibrarySemantics semantics : interpreter.semantics()) {
       Optional<AbstractValue> result = semantics.call(invocation);
       if (result.isPresent()) {
+        if (!(semantics instanceof JdkSemantics)) {
+          interpreter.relevance().note(Relevance.Reach.LIBRARY);
+        }
         interpreter.framework().afterCall(invocation);
         return result;
       }
@@ -236,7 +241,8 @@ final class LibraryCalls {
     }
     Set<Integer> sources = new TreeSet<>(AbstractValue.union(call.arguments()));
     receiver.ifPresent(value -> sources.addAll(value.sources()));
-    return AbstractValue.derivedFrom(sources);
+    return new AbstractValue.Opaque(
+        type.filter(made -> call.name().equals(Method.CONSTRUCTOR)), sources);
   }
 
   /**

@@ -6,9 +6,11 @@ import dev.eoslint.analyzer.engine.entry.ClientCallers;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeName;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -18,6 +20,8 @@ final class Relevance {
   private static final Set<String> SETTINGS = Set.of("Map", "Properties", "HashMap");
 
   private final ClientCallers callers;
+  private final Set<Site> watchedLoops = new HashSet<>();
+  private int libraryCalls;
   private int clientCalls;
 
   Relevance(ClientCallers callers) {
@@ -28,13 +32,25 @@ final class Relevance {
   private record HandedOver() implements Frame.WatchedScope {}
 
   /** Returns {@code detached}, the frame of what {@code starter} starts, watched if that is. */
-  static Frame handedOver(Frame detached, ExecutionContext starter) {
+  Frame handedOver(Frame detached, ExecutionContext starter) {
     return isWatched(starter) ? detached.inScope(new HandedOver()) : detached;
   }
 
   /** Returns whether all that happens here counts: in a transaction, or with records in hand. */
-  static boolean isWatched(ExecutionContext at) {
-    return at.frame().isWatched() || at.state().watches(at.frame());
+  boolean isWatched(ExecutionContext at) {
+    Frame frame = at.frame();
+    if (frame.isWatched()) {
+      return true;
+    } else if (at.state().watches(frame)) {
+      // On another path, or in the next round, the poll may be out of view.
+      frame.repetitions().stream().reduce((outer, inner) -> inner).ifPresent(watchedLoops::add);
+      return true;
+    }
+    return !watchedLoops.isEmpty() && frame.loops().stream().anyMatch(watchedLoops::contains);
+  }
+
+  void startExecution() {
+    watchedLoops.clear();
   }
 
   boolean leadsToClient(MethodSymbol method) {
@@ -69,12 +85,31 @@ final class Relevance {
     return callers.isClient(type);
   }
 
-  void noteClientCall() {
-    clientCalls++;
+  /** The most that some code has called. */
+  enum Reach {
+    /** The JDK, and libraries that no dialect knows. */
+    NOTHING,
+    /** A library that a dialect knows, which may have an effect. */
+    LIBRARY,
+    CLIENT
   }
 
-  /** Returns a count that grows with each call of a client. */
-  int clientCalls() {
-    return clientCalls;
+  /** A point of the analysis. */
+  record Mark(int libraryCalls, int clientCalls) {}
+
+  void note(Reach call) {
+    libraryCalls += call == Reach.LIBRARY ? 1 : 0;
+    clientCalls += call == Reach.CLIENT ? 1 : 0;
+  }
+
+  Mark mark() {
+    return new Mark(libraryCalls, clientCalls);
+  }
+
+  Reach since(Mark start) {
+    if (clientCalls > start.clientCalls()) {
+      return Reach.CLIENT;
+    }
+    return libraryCalls > start.libraryCalls() ? Reach.LIBRARY : Reach.NOTHING;
   }
 }

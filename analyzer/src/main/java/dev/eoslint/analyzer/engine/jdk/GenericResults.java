@@ -30,9 +30,6 @@ public final class GenericResults {
   private static final Set<String> TAKING =
       Set.of("get", "getObject", "getIfAvailable", "getIfUnique", "join");
 
-  private static final Set<String> QUEUES = Set.of("Queue", "Deque", "BlockingQueue", "List");
-  private static final Set<String> ELEMENTS = Set.of("get", "poll", "take", "peek", "remove");
-
   private GenericResults() {}
 
   /** Returns the type of {@code method}'s result on a {@code receiver}, if its arguments tell. */
@@ -44,8 +41,7 @@ public final class GenericResults {
       if (HOLDERS.contains(name) && (method.equals("stream") || method.equals("orderedStream"))) {
         return Optional.of(library("java.util.stream.Stream", content));
       }
-      return (HOLDERS.contains(name) && TAKING.contains(method))
-              || (QUEUES.contains(name) && ELEMENTS.contains(method))
+      return (HOLDERS.contains(name) || name.equals("List")) && TAKING.contains(method)
           ? known(content)
           : Optional.empty();
     } else if (arguments.size() != 2) {

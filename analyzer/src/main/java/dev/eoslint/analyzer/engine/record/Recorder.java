@@ -91,7 +91,8 @@ public final class Recorder {
    * Notes that the current call, which would run in {@code frame}, does what the run in {@code
    * earlier} did. Returns false if that cannot be logged, as for a method that a library calls.
    */
-  public boolean repeated(MethodSymbol method, Frame frame, Frame earlier) {
+  public boolean repeated(Frame frame, Frame earlier) {
+    MethodSymbol method = frame.method().orElseThrow();
     Recording log = target.get();
     if (log == null
         || frame.isStartup()
@@ -169,6 +170,9 @@ public final class Recorder {
       if (log.roots.stream().noneMatch(code::repeats)) {
         log.roots.add(code);
       }
+      noteScopes(log, code, code.frame().scopes());
+    } else if (code.equals(threadOf(log, code))) {
+      // Start-up code has no visits, but what it hands to a library, such as a topology, does.
       noteScopes(log, code, code.frame().scopes());
     }
     return inside(log, null, threadOf(log, code), body);

@@ -56,6 +56,30 @@ public final class HeapChange {
     return found;
   }
 
+  /** Returns whether the code has changed an object that was there before it. */
+  public boolean altersInputs() {
+    return changed.keySet().stream()
+        .anyMatch(
+            id ->
+                !statics.test(id)
+                    && before
+                        .object(id)
+                        .filter(old -> isAltered(old, changed.get(id)))
+                        .isPresent());
+  }
+
+  /** A field gets an entry when it is first read. */
+  private static boolean isAltered(HeapObject old, HeapObject now) {
+    return !(old instanceof Instance was && now instanceof Instance is
+        ? is.fields().entrySet().stream()
+            .allMatch(
+                field ->
+                    was.fields().containsKey(field.getKey())
+                        ? was.fields().get(field.getKey()).equals(field.getValue())
+                        : field.getValue().sources().isEmpty())
+        : old.equals(now));
+  }
+
   private boolean outlives(int id) {
     return before.object(id).isPresent() || statics.test(id);
   }
