@@ -82,6 +82,8 @@ interface NotChecked {
   name: string;
   message: string;
   details: string[];
+  /** The ids of the pipelines that have it in their verdicts. */
+  verdicts: string[];
   location: Place;
   pipelines: string[];
 }

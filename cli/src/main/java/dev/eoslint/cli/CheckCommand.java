@@ -33,8 +33,8 @@ final class CheckCommand implements Command {
           "WHEN",
           "auto, always or never. auto obeys NO_COLOR and FORCE_COLOR. Default: auto.");
 
-  private static final Option SHOW_GAPS =
-      Usage.flag("show-gaps", "List the coverage gaps: what could not be checked, and why.");
+  static final Option SHOW_GAPS =
+      Usage.flag("show-gaps", "List all coverage gaps, not only a few for each cause.");
 
   private static final Option CHANGED_SINCE =
       Usage.option(
@@ -107,7 +107,7 @@ final class CheckCommand implements Command {
             surroundings,
             colors.style(surroundings),
             Duration.ofNanos(System.nanoTime() - start),
-            arguments.has(SHOW_GAPS) || settings.failOnGaps(),
+            arguments.has(SHOW_GAPS),
             settings);
     List<ReportNotWritable> failures = writer.write(result, choices);
     return exitCode(result, settings, failures);
@@ -118,7 +118,7 @@ final class CheckCommand implements Command {
     if (result.incomplete() || !failures.isEmpty()) {
       return ExitCode.FAULT;
     }
-    boolean failsOnGaps = settings.failOnGaps() && !result.coverage().gaps().isEmpty();
+    boolean failsOnGaps = settings.failOnGaps() && !result.coverage().failingGaps().isEmpty();
     return settings.failOn().isReachedBy(result) || failsOnGaps
         ? ExitCode.FINDINGS
         : ExitCode.CLEAN;

@@ -95,7 +95,7 @@ final class FixCommand implements Command {
             surroundings,
             ColorChoice.AUTO.style(surroundings),
             Duration.ofNanos(System.nanoTime() - start),
-            settings.failOnGaps(),
+            /* listGaps= */ false,
             settings)
         .write(result, List.of(new FormatChoice<>(ReportFormat.TEXT, Optional.empty())));
     return CheckCommand.exitCode(result, settings, List.of());

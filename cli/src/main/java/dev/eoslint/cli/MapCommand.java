@@ -50,7 +50,8 @@ record MapCommand(Supplier<Linter> linter, Surroundings surroundings) implements
               "The Markdown map has no line numbers and is meant to be committed. The HTML map is"
                   + " one offline page that also shows evidence and findings."),
           List.of(
-              new Usage.OptionSection("Options", List.of(CHECK, FORMAT, Usage.HELP)),
+              new Usage.OptionSection(
+                  "Options", List.of(CHECK, FORMAT, Usage.HELP, CheckCommand.SHOW_GAPS)),
               SettingsOptions.ANALYSIS_SECTION,
               ExitCode.section(
                   "The map was written, or is up to date.",
@@ -85,19 +86,25 @@ record MapCommand(Supplier<Linter> linter, Surroundings surroundings) implements
       print(failure.site() + ": incomplete: " + failure.message());
     }
     ExitCode exitCode =
-        check ? check(result, choices.get(0).file()) : write(result, choices, request.settings());
+        check
+            ? check(result, choices.get(0).file())
+            : write(result, choices, request.settings(), arguments.has(CheckCommand.SHOW_GAPS));
     return result.incomplete() ? ExitCode.FAULT : exitCode;
   }
 
   private ExitCode write(
-      LintResult result, List<FormatChoice<MapFormat>> choices, LintSettings settings)
+      LintResult result,
+      List<FormatChoice<MapFormat>> choices,
+      LintSettings settings,
+      boolean listGaps)
       throws IOException {
     ReportOptions options =
         new ReportOptions(
             ToolVersion.number(),
             surroundings.workingFolder(),
             settings.failOn(),
-            settings.failOnGaps());
+            settings.failOnGaps(),
+            listGaps);
     boolean failed = false;
     for (FormatChoice<MapFormat> choice : choices) {
       failed |= choice.write(choice.format().report(options), result, surroundings).isPresent();

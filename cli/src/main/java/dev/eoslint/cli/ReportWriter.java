@@ -81,6 +81,9 @@ final class ReportWriter {
     ConsoleReport report =
         new ConsoleReport(
             style, surroundings.workingFolder(), surroundings.err(), Optional.of(elapsed));
-    return listGaps ? report.withGapList() : report;
+    if (listGaps) {
+      return report.withGapList();
+    }
+    return options.failOnGaps() ? report.withFailingGapList() : report;
   }
 }

@@ -27,7 +27,7 @@ final class SettingsOptions {
               + " Default: warning.");
 
   private static final Option FAIL_ON_GAPS =
-      Usage.flag("fail-on-gaps", "Exit with code 1 if there are coverage gaps, and list them.");
+      Usage.flag("fail-on-gaps", "Exit with code 1 on a coverage gap that is not advisory.");
 
   private static final Option MIN_CONFIDENCE =
       Usage.option(

@@ -51,7 +51,8 @@ final class Diagnostics {
       listOf(finding.site(), byFile).add(of(finding));
     }
     for (CoverageGap gap : analysis.result().coverage().gaps()) {
-      listOf(gap.site(), byFile).add(gap(analysis.rangeOf(gap.site()), gap.reason(), gap.remedy()));
+      listOf(gap.site(), byFile)
+          .add(gap(analysis.rangeOf(gap.site()), severityOf(gap), gap.reason(), gap.remedy()));
     }
     analysis.revisions().forEach((file, revision) -> addIfSavedUnparsed(file, revision, byFile));
     return byFile;
@@ -143,6 +144,7 @@ final class Diagnostics {
                     .add(
                         gap(
                             current.follow(error.site()),
+                            failingSeverity(),
                             "The file cannot be parsed.",
                             "The findings are those of its last version that could.")));
   }
@@ -159,14 +161,27 @@ final class Diagnostics {
     return analysis.sourceAt(file).filter(SourceFile::matters).isPresent();
   }
 
+  /** A verdict can have dozens of gaps, and editors keep hints out of their list of problems. */
+  private DiagnosticSeverity severityOf(CoverageGap gap) {
+    if (!gap.kind().isAdvisory()) {
+      return failingSeverity();
+    }
+    return gap.pipelines().isEmpty() ? DiagnosticSeverity.Information : DiagnosticSeverity.Hint;
+  }
+
+  private DiagnosticSeverity failingSeverity() {
+    return analysis.settings().failOnGaps()
+        ? DiagnosticSeverity.Warning
+        : DiagnosticSeverity.Information;
+  }
+
   /** A gap can span a whole class, which is not worth a page of squiggles. */
-  private Diagnostic gap(Range range, String reason, String remedy) {
+  private static Diagnostic gap(
+      Range range, DiagnosticSeverity severity, String reason, String remedy) {
     boolean oneLine = range.getStart().getLine() == range.getEnd().getLine();
     return diagnostic(
         oneLine ? range : new Range(range.getStart(), range.getStart()),
-        analysis.settings().failOnGaps()
-            ? DiagnosticSeverity.Warning
-            : DiagnosticSeverity.Information,
+        severity,
         GAP,
         lines(reason, remedy));
   }

@@ -132,7 +132,7 @@ public final class CheckMojo extends AnalysisMojo {
 
   /**
    * Whether a coverage gap in the module, such as Kafka code in an unsupported language, fails the
-   * build. Defaults to the settings file, or else <code>false</code>.
+   * build. Advisory gaps never do. Defaults to the settings file, or else <code>false</code>.
    *
    * @since 0.1.0
    */

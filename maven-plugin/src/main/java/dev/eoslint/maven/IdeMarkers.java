@@ -73,7 +73,7 @@ final class IdeMarkers {
     List<Marker> markers =
         Stream.concat(
                 result.findings().stream().map(Marker::of),
-                result.coverage().gaps().stream().map(Marker::of))
+                result.coverage().failingGaps().stream().map(Marker::of))
             .toList();
     Path realModule = realModule();
     Set<File> marked = new HashSet<>();
@@ -135,7 +135,7 @@ final class IdeMarkers {
     LintResult result() throws MojoExecutionException;
   }
 
-  /** The build API knows no severity below warning. */
+  /** The build API knows no severity below warning, so advisory gaps get no marker. */
   private record Marker(Site site, int severity, String text) {
 
     static Marker of(Finding finding) {

@@ -34,8 +34,11 @@ final class ModuleLog {
       Stream.concat(finding.path().stream(), finding.related().stream())
           .forEach(place -> log.debug("  " + lines.of(place)));
     }
-    List<CoverageGap> gaps = module.coverage().gaps();
+    List<CoverageGap> gaps = module.coverage().failingGaps();
     gaps.forEach(gap -> log.warn(lines.of(gap)));
+    module.coverage().gaps().stream()
+        .filter(gap -> gap.kind().isAdvisory())
+        .forEach(gap -> log.debug(lines.of(gap)));
     Set<Site> logged = gaps.stream().map(CoverageGap::site).collect(Collectors.toSet());
     for (Notice notice : module.notices()) {
       if (notice.level() == Notice.Level.INCOMPLETE && !logged.contains(notice.site())) {
@@ -60,6 +63,7 @@ final class ModuleLog {
     if (!stale.isEmpty()) {
       log.info("To remove stale baseline entries: mvn eoslint:baseline -Deoslint.baseline.prune");
     }
+    lines.advisoryGaps().forEach(log::info);
     lines.fixable().ifPresent(log::info);
     log.info(lines.summary(Optional.of(elapsed)));
     if (!build.findings().isEmpty()) {

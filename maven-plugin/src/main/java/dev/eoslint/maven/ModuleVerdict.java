@@ -49,7 +49,7 @@ record ModuleVerdict(
           "eoslint found %s, and 'failOn' is '%s': see the lines above or the report '%s'."
               .formatted(counts(), failOn.word(), report));
     }
-    if (failOnGaps && !module.coverage().gaps().isEmpty()) {
+    if (failOnGaps && !module.coverage().failingGaps().isEmpty()) {
       throw new MojoFailureException(
           "eoslint could not check everything, and 'failOnGaps' is set: see the coverage gaps"
               + " above.");

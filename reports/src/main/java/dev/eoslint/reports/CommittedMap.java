@@ -37,26 +37,29 @@ public final class CommittedMap {
       return Optional.of(Files.exists(file) ? "is not a file." : "does not exist.");
     }
     try {
-      ByteArrayOutputStream current = new ByteArrayOutputStream();
-      new MapMarkdownReport().write(result, current);
-      return difference(SourceText.read(file).content(), current.toString(StandardCharsets.UTF_8));
+      return difference(SourceText.read(file).content(), result);
     } catch (IOException unreadable) {
       return Optional.of("cannot be read: " + AtomicFiles.reason(unreadable) + ".");
     }
   }
 
-  private static Optional<String> difference(String committed, String current) {
+  private static Optional<String> difference(String committed, LintResult result)
+      throws IOException {
     Matcher version = VERSION.matcher(committed);
     if (!version.find()) {
       return Optional.of("was not written by 'eoslint map'.");
     }
-    if (Integer.parseInt(version.group(1)) != MapMarkdownReport.FORMAT_VERSION) {
+    int format = Integer.parseInt(version.group(1));
+    if (format < MapMarkdownReport.FIRST_FORMAT || format > MapMarkdownReport.FORMAT_VERSION) {
       return Optional.of(
           "has format %s, and this release of eoslint writes format %s."
               .formatted(version.group(1), MapMarkdownReport.FORMAT_VERSION));
     }
+    // In the format of the file, so that an upgrade alone does not make it stale.
+    ByteArrayOutputStream current = new ByteArrayOutputStream();
+    new MapMarkdownReport(format).write(result, current);
     List<String> was = lines(committed);
-    List<String> is = lines(current);
+    List<String> is = lines(current.toString(StandardCharsets.UTF_8));
     for (int index = 0; index < Math.max(was.size(), is.size()); index++) {
       if (index >= was.size() || index >= is.size() || !was.get(index).equals(is.get(index))) {
         return Optional.of(

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The result for people: findings go to the output, notices and the summary to a second stream, so
@@ -27,7 +28,7 @@ public final class ConsoleReport implements Report {
   private final Path workingFolder;
   private final OutputStream diagnostics;
   private final Optional<Duration> elapsed;
-  private final boolean listGaps;
+  private final Predicate<CoverageGap> listed;
 
   /**
    * Creates the report.
@@ -42,7 +43,7 @@ public final class ConsoleReport implements Report {
       Path workingFolder,
       OutputStream diagnostics,
       Optional<Duration> elapsed) {
-    this(style, workingFolder, diagnostics, elapsed, false);
+    this(style, workingFolder, diagnostics, elapsed, gap -> false);
   }
 
   private ConsoleReport(
@@ -50,17 +51,23 @@ public final class ConsoleReport implements Report {
       Path workingFolder,
       OutputStream diagnostics,
       Optional<Duration> elapsed,
-      boolean listGaps) {
+      Predicate<CoverageGap> listed) {
     this.style = style;
     this.workingFolder = workingFolder.toAbsolutePath().normalize();
     this.diagnostics = diagnostics;
     this.elapsed = elapsed;
-    this.listGaps = listGaps;
+    this.listed = listed;
   }
 
-  /** Returns a report that lists each coverage gap instead of only counting them. */
+  /** Returns a report that lists each coverage gap instead of a few for each cause. */
   public ConsoleReport withGapList() {
-    return new ConsoleReport(style, workingFolder, diagnostics, elapsed, true);
+    return new ConsoleReport(style, workingFolder, diagnostics, elapsed, gap -> true);
+  }
+
+  /** Returns a report that lists each coverage gap that is not advisory. */
+  public ConsoleReport withFailingGapList() {
+    return new ConsoleReport(
+        style, workingFolder, diagnostics, elapsed, gap -> !gap.kind().isAdvisory());
   }
 
   @Override
@@ -109,15 +116,23 @@ public final class ConsoleReport implements Report {
       if (gaps.isEmpty()) {
         return;
       }
-      if (listGaps) {
-        for (CoverageGap gap : gaps) {
+      List<CoverageGap> others = gaps.stream().filter(listed.negate()).toList();
+      for (String line : new GapLines(GapCause.of(others), this::example).digest()) {
+        rest.write(line + "\n");
+      }
+      for (GapCause cause : GapCause.of(gaps.stream().filter(listed).toList())) {
+        for (CoverageGap gap : cause.gaps()) {
           rest.write(line(gap));
         }
       }
       rest.write(
           "Not checked: "
               + SummaryLine.ofGaps(gaps)
-              + (listGaps ? ".\n" : ". For details, run with --show-gaps.\n"));
+              + (others.isEmpty() ? ".\n" : ". To list all, run with --show-gaps.\n"));
+    }
+
+    private String example(CoverageGap gap) {
+      return position(gap.site()) + ": " + Printable.oneLine(gap.reason());
     }
 
     private String line(CoverageGap gap) {

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Notice;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,7 +57,7 @@ record Entry(
   /** Returns what made the analysis incomplete, as a gap where there is one: it has a remedy. */
   static List<Entry> failures(LintResult result) {
     Map<Site, List<CoverageGap>> gaps =
-        result.coverage().gaps().stream().collect(Collectors.groupingBy(CoverageGap::site));
+        result.coverage().failingGaps().stream().collect(Collectors.groupingBy(CoverageGap::site));
     return incomplete(result)
         .flatMap(
             notice -> {
@@ -67,18 +68,27 @@ record Entry(
         .toList();
   }
 
+  /** Returns the gaps that can fail a run and are not among the {@link #failures}. */
+  static List<Entry> failingGaps(LintResult result) {
+    return gaps(result).stream().filter(gap -> !gap.kind().isAdvisory()).map(Entry::ofGap).toList();
+  }
+
+  /** Returns one entry for each cause of advisory gaps, of which there can be hundreds. */
+  static List<Entry> advisoryCauses(LintResult result, SitePaths paths) {
+    return causes(gaps(result).stream().filter(gap -> gap.kind().isAdvisory()).toList(), paths);
+  }
+
   /** Returns the gaps that are not among the {@link #failures}. */
-  static List<Entry> gaps(LintResult result) {
+  static List<CoverageGap> gaps(LintResult result) {
     Set<Site> failed = incomplete(result).map(Notice::site).collect(Collectors.toSet());
     return result.coverage().gaps().stream()
-        .filter(gap -> !failed.contains(gap.site()))
-        .map(Entry::ofGap)
+        .filter(gap -> gap.kind().isAdvisory() || !failed.contains(gap.site()))
         .toList();
   }
 
-  /** Returns the failures, and then the other gaps. */
-  static List<Entry> notChecked(LintResult result) {
-    return Stream.concat(failures(result).stream(), gaps(result).stream()).toList();
+  /** Returns one entry for each cause, with a few of its places. */
+  static List<Entry> causes(List<CoverageGap> gaps, SitePaths paths) {
+    return GapCause.of(gaps).stream().map(cause -> ofCause(cause, paths)).toList();
   }
 
   /** Returns position, message, details and steps as printable lines. */
@@ -111,7 +121,22 @@ record Entry(
     return new Entry(notice.site(), "incomplete-analysis", notice.message(), List.of());
   }
 
-  private static Entry ofGap(CoverageGap gap) {
+  private static Entry ofCause(GapCause cause, SitePaths paths) {
+    List<CoverageGap> shown = cause.examples();
+    Entry first = ofGap(shown.get(0));
+    List<String> details = new ArrayList<>();
+    shown.stream()
+        .skip(1)
+        .forEach(gap -> details.add("Also: " + paths.position(gap.site()) + ": " + gap.reason()));
+    if (shown.size() < cause.gaps().size()) {
+      details.add(
+          "Also: " + (cause.gaps().size() - shown.size()) + " more, which the JSON report lists.");
+    }
+    details.addAll(first.details());
+    return new Entry(first.site(), first.name(), first.message(), details);
+  }
+
+  static Entry ofGap(CoverageGap gap) {
     return new Entry(
         gap.site(),
         "coverage-gap/" + Wording.of(gap.kind()),

@@ -29,7 +29,8 @@ final class GitHubReport implements Report {
     List<Entry> warnings = Entry.findings(result, Severity.WARNING, paths);
     List<Entry> notices = new ArrayList<>(Entry.findings(result, Severity.INFO, paths));
     errors.addAll(Entry.failures(result));
-    (failOnGaps ? errors : notices).addAll(Entry.gaps(result));
+    (failOnGaps ? errors : notices).addAll(Entry.failingGaps(result));
+    notices.addAll(Entry.advisoryCauses(result, paths));
 
     StringBuilder log = new StringBuilder();
     errors.forEach(entry -> log.append(command("error", entry, paths)));

@@ -55,7 +55,9 @@ final class JUnitReport implements Report {
       Entry.findings(result, severity, paths).forEach(entry -> cases.add(new Case(entry, status)));
     }
     Status ofGaps = failOnGaps ? Status.FAILURE : Status.SKIPPED;
-    Entry.gaps(result).forEach(entry -> cases.add(new Case(entry, ofGaps)));
+    Entry.failingGaps(result).forEach(entry -> cases.add(new Case(entry, ofGaps)));
+    Entry.advisoryCauses(result, paths)
+        .forEach(entry -> cases.add(new Case(entry, Status.SKIPPED)));
     Entry.failures(result).forEach(entry -> cases.add(new Case(entry, Status.ERROR)));
     return cases;
   }

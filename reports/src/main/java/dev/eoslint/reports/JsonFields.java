@@ -44,11 +44,27 @@ final class JsonFields {
     json.writeEndObject();
   }
 
-  static void gap(JsonGenerator json, CoverageGap gap) throws IOException {
+  /** Writes the gaps to {@code field}, and what they have in common to {@code gapCauses}. */
+  static void gaps(JsonGenerator json, String field, List<CoverageGap> gaps) throws IOException {
+    objects(json, field, gaps, gap -> gap(json, gap));
+    objects(
+        json,
+        "gapCauses",
+        GapCause.of(gaps),
+        cause -> {
+          json.writeStringField("kind", Wording.of(cause.kind()));
+          json.writeStringField("remedy", cause.remedy());
+          json.writeNumberField("count", cause.gaps().size());
+        });
+  }
+
+  private static void gap(JsonGenerator json, CoverageGap gap) throws IOException {
     json.writeStringField("kind", Wording.of(gap.kind()));
     json.writeStringField("reason", gap.reason());
     json.writeStringField("remedy", gap.remedy());
     location(json, gap.site());
+    json.writeBooleanField("advisory", gap.kind().isAdvisory());
+    strings(json, "pipelines", gap.pipelines());
   }
 
   /** Writes the steps, and no field if there are none. */

@@ -174,8 +174,9 @@ public final class JsonReport implements Report {
       json.writeNumberField("consumers", coverage.consumers());
       json.writeNumberField("streamsApplications", coverage.streamsApplications());
       json.writeNumberField("pipelines", coverage.pipelines());
+      json.writeNumberField("unknownPipelines", coverage.unknownPipelines());
       json.writeNumberField("partlyKnownClients", coverage.partlyKnownClients());
-      JsonFields.objects(json, "gaps", coverage.gaps(), gap -> JsonFields.gap(json, gap));
+      JsonFields.gaps(json, "gaps", coverage.gaps());
       json.writeEndObject();
     }
   }

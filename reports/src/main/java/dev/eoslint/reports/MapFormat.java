@@ -45,7 +45,7 @@ public enum MapFormat {
   /** Returns a writer of this format. */
   public Report report(ReportOptions options) {
     return switch (this) {
-      case TEXT -> new MapTextReport(options.workingFolder());
+      case TEXT -> new MapTextReport(options.workingFolder(), options.listGaps());
       case JSON -> new MapJsonReport(options.toolVersion());
       case MARKDOWN -> new MapMarkdownReport();
       case HTML -> new MapHtmlReport(options.toolVersion());

@@ -48,7 +48,7 @@ record MapJsonReport(String toolVersion) implements Report {
     json.writeEndObject();
     objects(json, "pipelines", map.pipelines(), fields::pipeline);
     objects(json, "routes", map.routes(), fields::route);
-    objects(json, "coverageGaps", result.coverage().gaps(), gap -> JsonFields.gap(json, gap));
+    JsonFields.gaps(json, "coverageGaps", result.coverage().gaps());
     json.writeEndObject();
   }
 

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What the script of the HTML map shows. {@code page.d.ts} has the types. */
 final class MapPageData {
@@ -54,7 +55,16 @@ final class MapPageData {
         "suppressed",
         result.suppressed(),
         it -> finding(it.finding(), "Suppressed: " + it.reason()));
-    objects(json, "notChecked", Entry.notChecked(result), this::notChecked);
+    objects(
+        json,
+        "notChecked",
+        Stream.concat(
+                Entry.failures(result).stream().map(failure -> new NotChecked(failure, List.of())),
+                GapCause.of(Entry.gaps(result)).stream()
+                    .flatMap(cause -> cause.gaps().stream())
+                    .map(gap -> new NotChecked(Entry.ofGap(gap), gap.pipelines())))
+            .toList(),
+        this::notChecked);
     json.writeEndObject();
   }
 
@@ -85,11 +95,22 @@ final class MapPageData {
     location(json, place.site());
   }
 
-  private void notChecked(Entry entry) throws IOException {
+  /** A failure or a gap, with the ids of the pipelines that have it in their verdicts. */
+  private record NotChecked(Entry entry, List<String> verdicts) {}
+
+  private void notChecked(NotChecked item) throws IOException {
+    Entry entry = item.entry();
     json.writeStringField("name", entry.name());
     json.writeStringField("message", entry.message());
     strings(json, "details", entry.details());
-    place(entry.site());
+    strings(json, "verdicts", item.verdicts());
+    if (item.verdicts().isEmpty()) {
+      place(entry.site());
+    } else {
+      // The details of a pipeline show such a gap with its verdict already.
+      location(json, entry.site());
+      strings(json, "pipelines", List.of());
+    }
   }
 
   private void place(Site site) throws IOException {

@@ -7,9 +7,10 @@ import static java.util.stream.Collectors.toList;
 
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.Counterexample;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.model.guarantee.Guarantee;
+import dev.eoslint.analyzer.model.guarantee.Advice;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.model.guarantee.Route;
@@ -27,15 +28,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The map as a table, followed by the routes, how weak verdicts fail, what would settle unknown
- * ones, and advice.
+ * The map as a table, followed by the routes, how weak verdicts fail, the coverage gaps, and
+ * advice.
  */
-record MapTextReport(Path workingFolder) implements Report {
+record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
 
   private static final String NOTHING = "-";
   private static final int GUTTER = 2;
@@ -53,8 +53,8 @@ record MapTextReport(Path workingFolder) implements Report {
                     List.of("VERDICT", "WEAKEST LINK", "END TO END"),
                     map.routes().stream().map(route -> row(route, map)).toList()),
                 failures(result),
-                notes("Unknown", result, MapTextReport::gaps),
-                notes("Advice", result, MapTextReport::advice),
+                gaps(result),
+                advice(result),
                 MapSummary.of(result) + "\n")
             .filter(part -> !part.isEmpty())
             .collect(joining("\n"));
@@ -179,30 +179,40 @@ record MapTextReport(Path workingFolder) implements Report {
     return "  " + position + Printable.oneLine(" (" + pipeline.name() + ")") + "\n";
   }
 
-  private record Note(String text, Site site) {}
-
-  private static Stream<Note> gaps(PipelineVerdict pipeline) {
-    boolean unknown =
-        MapRow.of(pipeline).stream().anyMatch(row -> row.guarantee() == Guarantee.UNKNOWN);
-    return pipeline.verdict().grounds().gaps().stream()
-        .filter(gap -> unknown)
-        .map(gap -> new Note(gap.reason() + " " + gap.remedy(), gap.site()));
+  private String gaps(LintResult result) {
+    Map<String, String> names = new HashMap<>();
+    result.guarantees().map().pipelines().forEach(each -> names.put(each.id(), each.name()));
+    GapLines lines =
+        new GapLines(
+            GapCause.of(result.coverage().gaps()),
+            gap ->
+                SitePaths.positionFrom(workingFolder, result.root(), gap.site())
+                    + Printable.oneLine(owners(gap, names) + ": " + gap.reason()));
+    return (listGaps ? lines.all() : lines.examples())
+            .stream().map(line -> line + "\n").collect(joining())
+        + (!listGaps && lines.examplesOmitSome()
+            ? "To list all gaps, run with --show-gaps, or open the HTML map.\n"
+            : "");
   }
 
-  private static Stream<Note> advice(PipelineVerdict pipeline) {
-    return pipeline.advice().stream().map(advice -> new Note(advice.text(), advice.site()));
+  private static String owners(CoverageGap gap, Map<String, String> names) {
+    List<String> ids = gap.pipelines();
+    if (ids.isEmpty()) {
+      return "";
+    }
+    String others = ids.size() == 1 ? "" : " and " + (ids.size() - 1) + " more";
+    return " (" + names.getOrDefault(ids.get(0), ids.get(0)) + others + ")";
   }
 
   /** Prints each text once, above its places. */
-  private String notes(
-      String label, LintResult result, Function<PipelineVerdict, Stream<Note>> notes) {
+  private String advice(LintResult result) {
     Map<String, Set<String>> places = new LinkedHashMap<>();
     for (PipelineVerdict pipeline : result.guarantees().map().pipelines()) {
-      for (Note note : notes.apply(pipeline).toList()) {
+      for (Advice advice : pipeline.advice()) {
         places
             .computeIfAbsent(
-                Printable.oneLine(label + ": " + note.text()), key -> new LinkedHashSet<>())
-            .add(place(note.site(), pipeline, result));
+                Printable.oneLine("Advice: " + advice.text()), key -> new LinkedHashSet<>())
+            .add(place(advice.site(), pipeline, result));
       }
     }
     return places.entrySet().stream()

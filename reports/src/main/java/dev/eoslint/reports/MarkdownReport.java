@@ -2,10 +2,12 @@ package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.Counterexample;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.rule.Severity;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,16 +33,30 @@ final class MarkdownReport implements Report {
             + section("Errors", Entry.findings(result, Severity.ERROR, paths), paths, limit)
             + section("Warnings", Entry.findings(result, Severity.WARNING, paths), paths, limit)
             + section("Infos", Entry.findings(result, Severity.INFO, paths), paths, limit)
-            + section("Not checked", Entry.notChecked(result), paths, limit);
+            + notChecked(result, paths, limit);
     out.write(page.getBytes(StandardCharsets.UTF_8));
     out.flush();
   }
 
+  /** The heading counts gaps, and the list has one item for each cause. */
+  private static String notChecked(LintResult result, SitePaths paths, int limit) {
+    List<CoverageGap> gaps = Entry.gaps(result);
+    List<Entry> entries = new ArrayList<>(Entry.failures(result));
+    int count = entries.size() + gaps.size();
+    entries.addAll(Entry.causes(gaps, paths));
+    return section("Not checked", count, entries, paths, limit);
+  }
+
   private static String section(String title, List<Entry> entries, SitePaths paths, int limit) {
+    return section(title, entries.size(), entries, paths, limit);
+  }
+
+  private static String section(
+      String title, int count, List<Entry> entries, SitePaths paths, int limit) {
     if (entries.isEmpty()) {
       return "";
     }
-    StringBuilder section = new StringBuilder("\n### " + title + " (" + entries.size() + ")\n\n");
+    StringBuilder section = new StringBuilder("\n### " + title + " (" + count + ")\n\n");
     int omitted = 0;
     for (Entry entry : entries) {
       String item = item(entry, paths);

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,6 +44,22 @@ public final class MavenConsoleLines {
     return "%s coverage gap (%s): %s"
         .formatted(
             position(gap.site()), Wording.of(gap.kind()), Printable.oneLine(Wording.of(gap)));
+  }
+
+  /** Returns the advisory gaps by cause, each with a few places; empty if there are none. */
+  public List<String> advisoryGaps() {
+    List<CoverageGap> gaps =
+        result.coverage().gaps().stream().filter(gap -> gap.kind().isAdvisory()).toList();
+    List<String> lines =
+        new ArrayList<>(
+            new GapLines(
+                    GapCause.of(gaps),
+                    gap -> position(gap.site()) + " " + Printable.oneLine(gap.reason()))
+                .digest());
+    if (!gaps.isEmpty()) {
+      lines.add("The SARIF report and the debug log (-X) list all gaps.");
+    }
+    return lines;
   }
 
   /** Returns {@code /absolute/path:[line,column] message}. */

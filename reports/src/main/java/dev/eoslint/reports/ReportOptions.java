@@ -10,6 +10,18 @@ import java.nio.file.Path;
  * @param workingFolder the folder that the paths in a text report are relative to
  * @param failOn which findings fail the run
  * @param failOnGaps whether coverage gaps fail the run
+ * @param listGaps whether the text map lists each coverage gap, instead of a few for each cause
  */
 public record ReportOptions(
-    String toolVersion, Path workingFolder, FailingLevel failOn, boolean failOnGaps) {}
+    String toolVersion,
+    Path workingFolder,
+    FailingLevel failOn,
+    boolean failOnGaps,
+    boolean listGaps) {
+
+  /** Creates options for a text map with a few gaps for each cause. */
+  public ReportOptions(
+      String toolVersion, Path workingFolder, FailingLevel failOn, boolean failOnGaps) {
+    this(toolVersion, workingFolder, failOn, failOnGaps, false);
+  }
+}

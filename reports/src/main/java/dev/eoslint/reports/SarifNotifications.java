@@ -33,7 +33,7 @@ final class SarifNotifications {
     }
     for (CoverageGap gap : result.coverage().gaps()) {
       json.writeStartObject();
-      writeFields("warning", Wording.of(gap), gap.site());
+      writeFields(gap.kind().isAdvisory() ? "note" : "warning", Wording.of(gap), gap.site());
       json.writeObjectFieldStart("descriptor");
       json.writeStringField("id", "coverage-gap/" + Wording.of(gap.kind()));
       json.writeEndObject();

@@ -80,7 +80,12 @@ final class SummaryLine {
     addCount(parts, coverage.producers(), "producer");
     addCount(parts, coverage.consumers(), "consumer");
     addCount(parts, coverage.streamsApplications(), "Streams application");
-    addCount(parts, coverage.pipelines(), "pipeline");
+    if (coverage.pipelines() > 0) {
+      int unknown = coverage.unknownPipelines();
+      parts.add(
+          counted(coverage.pipelines(), "pipeline")
+              + (unknown == 0 ? "" : " (" + unknown + " unknown)"));
+    }
     if (parts.isEmpty()) {
       boolean looksClean = result.summary().usesKafka() && result.findings().isEmpty();
       return looksClean ? " Recognized no Kafka clients." : "";

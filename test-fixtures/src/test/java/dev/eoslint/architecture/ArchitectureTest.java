@@ -132,9 +132,10 @@ final class ArchitectureTest {
             ENVIRONMENT,
             FACTS),
         new Room(LINK, KAFKA, MODEL, PROJECT, INFRA, IR, SYMBOLS, FACTS),
-        new Room(COVERAGE, KAFKA, MODEL, SOURCE, CONFIG),
+        new Room(COVERAGE, KAFKA, MODEL, SOURCE, CONFIG, IR, SYMBOLS, ENGINE),
         new Room(
             ANALYSIS,
+            COVERAGE,
             KAFKA,
             MODEL,
             SOURCE,

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
+import dev.eoslint.analyzer.coverage.Brokers;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.dialect.spi.Dialect;
@@ -161,6 +162,10 @@ public final class ApplicationReader {
         application,
         List.copyOf(notices),
         List.copyOf(gaps),
+        Brokers.ofKafka(
+            units.stream().flatMap(unit -> unit.endpoints().stream()).toList(),
+            sources,
+            aboutKafka),
         (int)
             reported.stream()
                 .filter(file -> parsed.contains(file.path()) || Configurations.isRelevant(file))

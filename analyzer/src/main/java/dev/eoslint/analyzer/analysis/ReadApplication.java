@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.analysis;
 
+import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.source.Notice;
@@ -11,6 +12,7 @@ import java.util.List;
  * @param application the model
  * @param notices what had to be given up, in their natural order
  * @param gaps what was not checked, in natural order
+ * @param endpoints where the analyzed modules consume or send
  * @param analyzedFiles how many files were parsed
  * @param usesKafka whether anything in the tree uses Kafka
  */
@@ -18,11 +20,13 @@ public record ReadApplication(
     KafkaApplication application,
     List<Notice> notices,
     List<CoverageGap> gaps,
+    List<Endpoint> endpoints,
     int analyzedFiles,
     boolean usesKafka) {
 
   public ReadApplication {
     notices = List.copyOf(notices);
     gaps = List.copyOf(gaps);
+    endpoints = List.copyOf(endpoints);
   }
 }

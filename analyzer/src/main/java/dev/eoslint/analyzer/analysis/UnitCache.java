@@ -2,8 +2,12 @@ package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
+import dev.eoslint.analyzer.coverage.Inventory;
+import dev.eoslint.analyzer.frontend.java.JavaFrontend;
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.AnalysisUnit;
+import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.ReadSet;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -51,9 +55,32 @@ final class UnitCache {
     ReadSet reads = new ReadSet(visible);
     SourceTree tracked = reads.track(visible);
     ConfigurationFiles configuration = workspace.configuration().readingFrom(tracked);
-    UnitFacts facts = UnitAnalysis.run(inputs, workspace, tracked, configuration);
+    UnitFacts facts =
+        withInventory(
+            UnitAnalysis.run(inputs, workspace, tracked, configuration),
+            inputs.unit(),
+            workspace,
+            tracked);
     entries.put(inputs.unit().main(), new Entry(inputs, reads, configuration.readSoFar(), facts));
     return facts;
+  }
+
+  /** The findings do not depend on the inventory, and outlast its failure. */
+  private static UnitFacts withInventory(
+      UnitFacts facts, AnalysisUnit unit, Workspace workspace, SourceTree tracked) {
+    try {
+      return facts.withEndpoints(
+          Inventory.of(
+              workspace.files().of(unit.members()),
+              workspace.files().readingFrom(tracked).treeOf(unit.classPath()),
+              new JavaFrontend(tracked)));
+    } catch (RuntimeException | StackOverflowError fault) {
+      return facts.withNotice(
+          Notice.ofFault(
+              Site.startOf("."),
+              "The polls, listeners and sends of a module were not listed",
+              fault));
+    }
   }
 
   /** Forgets the units that no longer exist. */

@@ -1,10 +1,12 @@
 package dev.eoslint.analyzer.analysis;
 
+import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The immutable result of analysing one unit. It refers to no syntax tree, and holds until its
@@ -15,10 +17,36 @@ import java.util.Set;
  * @param gaps what could not be checked
  * @param notices what could not be parsed, and where the analysis itself failed
  * @param parsed the paths of the Java files that were parsed
+ * @param endpoints where its own modules consume or send, by their syntax alone
  */
 record UnitFacts(
     KafkaApplication model,
     Claims claimed,
     List<CoverageGap> gaps,
     List<Notice> notices,
-    Set<String> parsed) {}
+    Set<String> parsed,
+    List<Endpoint> endpoints) {
+
+  UnitFacts(
+      KafkaApplication model,
+      Claims claimed,
+      List<CoverageGap> gaps,
+      List<Notice> notices,
+      Set<String> parsed) {
+    this(model, claimed, gaps, notices, parsed, List.of());
+  }
+
+  UnitFacts withNotice(Notice notice) {
+    return new UnitFacts(
+        model,
+        claimed,
+        gaps,
+        Stream.concat(notices.stream(), Stream.of(notice)).toList(),
+        parsed,
+        endpoints);
+  }
+
+  UnitFacts withEndpoints(List<Endpoint> inventory) {
+    return new UnitFacts(model, claimed, gaps, notices, parsed, inventory);
+  }
+}

@@ -1,7 +1,11 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.guarantee.Guarantee;
+import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * What a run understood, and what it did not check.
@@ -9,10 +13,11 @@ import java.util.List;
  * @param producers the producers found
  * @param consumers the consumers found
  * @param streamsApplications the Kafka Streams applications found
- * @param pipelines the poll loops and listener methods found
+ * @param pipelines the pipelines on the map
  * @param partlyKnownClients how many of the producers, consumers and Streams applications have
  *     settings that the sources do not fully determine
  * @param gaps what was not checked, in natural order
+ * @param unknownPipelines how many of the pipelines have the verdict {@code unknown}
  */
 public record Coverage(
     int producers,
@@ -20,7 +25,8 @@ public record Coverage(
     int streamsApplications,
     int pipelines,
     int partlyKnownClients,
-    List<CoverageGap> gaps) {
+    List<CoverageGap> gaps,
+    int unknownPipelines) {
 
   /** No clients and no gaps. */
   public static final Coverage EMPTY = new Coverage(0, 0, 0, 0, 0, List.of());
@@ -29,10 +35,50 @@ public record Coverage(
     gaps = gaps.stream().distinct().sorted().toList();
   }
 
+  /** Creates a coverage without unknown pipelines. */
+  public Coverage(
+      int producers,
+      int consumers,
+      int streamsApplications,
+      int pipelines,
+      int partlyKnownClients,
+      List<CoverageGap> gaps) {
+    this(producers, consumers, streamsApplications, pipelines, partlyKnownClients, gaps, 0);
+  }
+
+  /** Returns the gaps that fail a run with {@code failOnGaps}: those that are not advisory. */
+  public List<CoverageGap> failingGaps() {
+    return gaps.stream().filter(gap -> !gap.kind().isAdvisory()).toList();
+  }
+
   /** Returns the same counts with other gaps. */
   public Coverage withGaps(List<CoverageGap> others) {
     return new Coverage(
-        producers, consumers, streamsApplications, pipelines, partlyKnownClients, others);
+        producers,
+        consumers,
+        streamsApplications,
+        pipelines,
+        partlyKnownClients,
+        others,
+        unknownPipelines);
+  }
+
+  /** Returns the gaps at the given sites, and counts only those of {@code all} that start there. */
+  Coverage restrictedTo(Predicate<Site> sites, List<PipelineVerdict> all) {
+    List<PipelineVerdict> dropped = all.stream().filter(each -> !sites.test(each.site())).toList();
+    return new Coverage(
+        producers,
+        consumers,
+        streamsApplications,
+        pipelines - dropped.size(),
+        partlyKnownClients,
+        gaps.stream().filter(gap -> sites.test(gap.site())).toList(),
+        unknownPipelines - unknownAmong(dropped));
+  }
+
+  static int unknownAmong(List<PipelineVerdict> pipelines) {
+    return (int)
+        pipelines.stream().filter(each -> each.verdict().guarantee() == Guarantee.UNKNOWN).count();
   }
 
   /** Returns whether Kafka is used from an unsupported language or framework. */

@@ -1,13 +1,16 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.analysis.ReadApplication;
+import dev.eoslint.analyzer.coverage.Unreached;
 import dev.eoslint.analyzer.coverage.UnsupportedCode;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
-import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.ArrayList;
@@ -46,20 +49,24 @@ final class CoverageSurvey {
   /**
    * Returns the coverage.
    *
-   * @param analysisGaps the gaps that the analysis recorded
+   * @param flows those of all pipelines, whether or not the run reports on them
+   * @param pipelines the verdicts that the run reports
    * @param notices the notices that the run reports; each incomplete one is a gap too
    */
   Coverage of(
-      KafkaApplication application, List<CoverageGap> analysisGaps, Collection<Notice> notices) {
+      ReadApplication read,
+      Collection<Notice> notices,
+      List<Flow> flows,
+      List<PipelineVerdict> pipelines) {
+    KafkaApplication application = read.application();
     List<Client> producers = reported(application.producers());
     List<Client> consumers = reported(application.consumers());
     List<Client> streams = reported(application.streams().applications());
-    long pipelines =
-        application.pipelines().stream()
-            .map(Pipeline::entry)
-            .filter(this::isReported)
-            .distinct()
-            .count();
+    List<CoverageGap> gaps = new ArrayList<>(gaps(read.gaps(), notices));
+    gaps.addAll(
+        Unreached.gaps(read.endpoints(), flows, gaps).stream()
+            .filter(gap -> isReported(gap.site()))
+            .toList());
     int partlyKnown =
         Stream.of(producers, consumers, streams)
             .mapToInt(clients -> count(clients.stream().filter(CoverageSurvey::isPartlyKnown)))
@@ -68,9 +75,10 @@ final class CoverageSurvey {
         count(producers.stream()),
         count(consumers.stream()),
         count(streams.stream()),
-        (int) pipelines,
+        pipelines.size(),
         partlyKnown,
-        gaps(analysisGaps, notices));
+        VerdictGaps.addedTo(gaps, pipelines),
+        Coverage.unknownAmong(pipelines));
   }
 
   private List<Client> reported(List<? extends Client> clients) {

@@ -2,35 +2,45 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
+import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.model.guarantee.WeakenedGuarantee;
 import dev.eoslint.analyzer.source.Deferred;
+import dev.eoslint.analyzer.verdict.Verdicts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The verdicts of a run, which are worked out when they are first asked for. */
+/** The verdicts of a run. The routes among them are worked out when they are first asked for. */
 public final class Guarantees {
 
   /** No pipelines. */
   public static final Guarantees NONE = of(GuaranteeMap.EMPTY);
 
+  private final List<PipelineVerdict> pipelines;
   private final Deferred<GuaranteeMap> map;
   private final Deferred<GuaranteeMap> earlier;
 
-  Guarantees(Supplier<GuaranteeMap> judge) {
-    this(judge, () -> GuaranteeMap.EMPTY);
+  Guarantees(List<PipelineVerdict> pipelines) {
+    this(pipelines, () -> Verdicts.map(pipelines), () -> GuaranteeMap.EMPTY);
   }
 
-  private Guarantees(Supplier<GuaranteeMap> judge, Supplier<GuaranteeMap> earlier) {
-    this.map = new Deferred<>(judge);
+  private Guarantees(
+      List<PipelineVerdict> pipelines, Supplier<GuaranteeMap> map, Supplier<GuaranteeMap> earlier) {
+    this.pipelines = pipelines;
+    this.map = new Deferred<>(map);
     this.earlier = new Deferred<>(earlier);
   }
 
   /** Returns verdicts that are known already. */
   public static Guarantees of(GuaranteeMap map) {
-    return new Guarantees(() -> map);
+    return new Guarantees(map.pipelines(), () -> map, () -> GuaranteeMap.EMPTY);
+  }
+
+  /** Returns the pipelines of the map, without the cost of its routes. */
+  List<PipelineVerdict> pipelines() {
+    return pipelines;
   }
 
   /** Returns the verdicts. Rule settings, suppressions and baselines do not change them. */
@@ -44,7 +54,7 @@ public final class Guarantees {
    * @param revision is asked only by {@link #weakened}, and may throw {@link UncheckedIOException}
    */
   public Guarantees since(Supplier<GuaranteeMap> revision) {
-    return new Guarantees(map, revision);
+    return new Guarantees(pipelines, map, revision);
   }
 
   /**
@@ -54,16 +64,17 @@ public final class Guarantees {
    */
   public List<WeakenedGuarantee> weakened() throws IOException {
     try {
-      return map().pipelines().isEmpty()
-          ? List.of()
-          : WeakenedGuarantee.between(earlier.get(), map());
+      return pipelines.isEmpty() ? List.of() : WeakenedGuarantee.between(earlier.get(), map());
     } catch (UncheckedIOException unreadable) {
       throw new IOException(unreadable.getMessage(), unreadable);
     }
   }
 
   Guarantees restrictedTo(Predicate<Site> sites) {
-    return new Guarantees(() -> map().restrictedTo(sites), earlier);
+    return new Guarantees(
+        pipelines.stream().filter(each -> sites.test(each.site())).toList(),
+        () -> map().restrictedTo(sites),
+        earlier);
   }
 
   @Override

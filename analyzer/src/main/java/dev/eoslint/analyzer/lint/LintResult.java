@@ -200,7 +200,7 @@ public record LintResult(
         rules,
         summary,
         sources,
-        coverage.withGaps(coverage.gaps().stream().filter(gap -> sites.test(gap.site())).toList()),
+        coverage.restrictedTo(sites, guarantees.pipelines()),
         docsUrl,
         known.filter(kept),
         guarantees.restrictedTo(sites),

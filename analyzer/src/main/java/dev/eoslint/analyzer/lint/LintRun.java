@@ -6,8 +6,10 @@ import dev.eoslint.analyzer.analysis.ReadOptions;
 import dev.eoslint.analyzer.fix.Fixes;
 import dev.eoslint.analyzer.lint.suppression.SuppressionReader;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Problem;
@@ -96,11 +98,12 @@ final class LintRun {
     notices.addAll(IneffectiveSettings.in(settings, sources));
     Supplier<Promises> promises = promises(read, sources, judged);
     Suppressions.Divided divided = divide(judged, sources);
+    Judged verdicts = verdicts(promises);
     notices.removeIf(
         notice -> !notice.site().equals(NO_FILE) && !selection.contains(notice.site().file()));
     Coverage coverage =
         new CoverageSurvey(sources, selection::contains)
-            .of(read.application(), read.gaps(), notices);
+            .of(read, notices, verdicts.flows(), verdicts.reported());
     return new LintResult(
         sources.root(),
         divided.open().stream().filter(this::isReported).sorted().toList(),
@@ -115,7 +118,7 @@ final class LintRun {
         coverage,
         settings.docsUrl(),
         KnownFindings.NONE,
-        new Guarantees(() -> Verdicts.map(promises.get().judge(this::isReported))),
+        new Guarantees(verdicts.reported()),
         Fixes.of(
             read.application(),
             sources,
@@ -123,7 +126,22 @@ final class LintRun {
             divided.open().stream().filter(this::isEnabled).toList()));
   }
 
-  /** Adds the findings on promises to {@code judged}. Without a promise, nothing is judged yet. */
+  /** The flows of all pipelines, and the verdicts of those that the run reports on. */
+  private record Judged(List<Flow> flows, List<PipelineVerdict> reported) {}
+
+  /** The findings do not depend on the verdicts, and outlast a failure of these. */
+  private Judged verdicts(Supplier<Promises> promises) {
+    try {
+      return new Judged(
+          promises.get().pipelines().stream().flatMap(each -> each.flows().stream()).toList(),
+          promises.get().judge(this::isReported));
+    } catch (RuntimeException | StackOverflowError fault) {
+      notices.add(Notice.ofFault(NO_FILE, "The verdicts were not worked out", fault));
+      return new Judged(List.of(), List.of());
+    }
+  }
+
+  /** Adds the findings on promises to {@code judged}. */
   private Supplier<Promises> promises(
       ReadApplication read, SourceTree sources, List<Finding> judged) {
     List<PromiseComment> comments = PromiseComment.in(sources);

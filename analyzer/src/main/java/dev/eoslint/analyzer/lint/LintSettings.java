@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * @param kafkaVersion the version of the Kafka clients; empty when the build files say it
  * @param rules what is said about single rules, by name
  * @param clients what is said about classes with effects outside of Kafka
- * @param failOnGaps whether coverage gaps make the run fail
+ * @param failOnGaps whether coverage gaps that are not advisory make the run fail
  * @param docsUrl where the rule pages are published; empty if they are not
  * @param runtime what the sources cannot show
  * @param overrides rule settings for some paths; the last that matches wins

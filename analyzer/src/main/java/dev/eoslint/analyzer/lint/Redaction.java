@@ -94,7 +94,8 @@ final class Redaction {
   }
 
   private static CoverageGap of(CoverageGap gap) {
-    return new CoverageGap(gap.site(), gap.kind(), of(gap.reason()), of(gap.remedy()));
+    return new CoverageGap(
+        gap.site(), gap.kind(), of(gap.reason()), of(gap.remedy()), gap.pipelines());
   }
 
   private static List<RelatedSite> of(List<RelatedSite> places) {

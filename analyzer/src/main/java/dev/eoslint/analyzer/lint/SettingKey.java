@@ -11,7 +11,7 @@ enum SettingKey {
   EFFECTS("effects", "Classes whose calls have effects outside Kafka."),
   EXCLUDE("exclude", "Patterns of paths that are not read."),
   FAIL_ON("failOn", "The lowest severity that fails the run."),
-  FAIL_ON_GAPS("failOnGaps", "Whether a coverage gap fails the run."),
+  FAIL_ON_GAPS("failOnGaps", "Whether a coverage gap that is not advisory fails the run."),
   GUARANTEES("guarantees", "The guarantees that pipelines must keep, by id or name."),
   INCLUDE_TESTS("includeTests", "Whether test sources are analyzed."),
   INSTANCES("instances", "How many instances run at once: one number, or one per folder."),

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.model;
 
 import java.util.Comparator;
+import java.util.List;
 
 /**
  * Something that may bear on delivery guarantees and was not checked.
@@ -9,14 +10,31 @@ import java.util.Comparator;
  * @param kind the cause
  * @param reason one sentence: what was not checked, and why
  * @param remedy one sentence: what would close the gap
+ * @param pipelines the ids of the pipelines in whose verdicts it is a gap, in order
  */
-public record CoverageGap(Site site, Kind kind, String reason, String remedy)
+public record CoverageGap(
+    Site site, Kind kind, String reason, String remedy, List<String> pipelines)
     implements Comparable<CoverageGap> {
   private static final Comparator<CoverageGap> ORDER =
       Comparator.comparing(CoverageGap::site)
           .thenComparing(CoverageGap::kind)
           .thenComparing(CoverageGap::reason)
           .thenComparing(CoverageGap::remedy);
+
+  /** Copies the ids. */
+  public CoverageGap {
+    pipelines = List.copyOf(pipelines);
+  }
+
+  /** Creates a gap that is in no verdict. */
+  public CoverageGap(Site site, Kind kind, String reason, String remedy) {
+    this(site, kind, reason, remedy, List.of());
+  }
+
+  /** Returns the same gap in the verdicts of other pipelines. */
+  public CoverageGap withPipelines(List<String> ids) {
+    return new CoverageGap(site, kind, reason, remedy, ids);
+  }
 
   @Override
   public int compareTo(CoverageGap other) {
@@ -36,6 +54,33 @@ public record CoverageGap(Site site, Kind kind, String reason, String remedy)
     /** A file is malformed, inaccessible or past a limit. */
     UNREADABLE_FILE,
     /** A rule or the analysis failed because of a bug in eoslint. */
-    INTERNAL_ERROR
+    INTERNAL_ERROR,
+    /** A poll, listener or send is in no pipeline. */
+    UNREACHED_CODE,
+    /** A poll or send is in a private method that nothing calls. */
+    DEAD_CODE,
+    /** A pipeline runs code that is not in the sources. */
+    UNSEEN_CODE,
+    /** The analysis of a pipeline stopped at one of its bounds. */
+    ANALYSIS_LIMIT,
+    /** The sources do not determine a setting that a verdict depends on. */
+    UNKNOWN_SETTING,
+    /** The code of a pipeline leaves its verdict open in another way. */
+    UNDECIDED;
+
+    /** Returns whether a gap of this kind is only reported, and fails no run with failOnGaps. */
+    public boolean isAdvisory() {
+      return switch (this) {
+        case UNSUPPORTED_FRAMEWORK,
+            UNSUPPORTED_LANGUAGE,
+            BUDGET_EXHAUSTED,
+            UNRESOLVED_FACTORY,
+            UNREADABLE_FILE,
+            INTERNAL_ERROR ->
+            false;
+        case UNREACHED_CODE, DEAD_CODE, UNSEEN_CODE, ANALYSIS_LIMIT, UNKNOWN_SETTING, UNDECIDED ->
+            true;
+      };
+    }
   }
 }

@@ -119,6 +119,7 @@ public final class SampleProject {
               .application(),
           frontend.notices(),
           List.of(),
+          List.of(),
           texts.size(),
           !texts.isEmpty());
     }

@@ -137,21 +137,27 @@ function findingsView(open) {
 
 /** @param {OpenPipeline} open */
 function notCheckedView(open) {
-  const questions = undecided().flatMap((pipeline) =>
-    pipeline.gaps.map((gap) => [pipelineLink(pipeline.id, open), ': ', ...gapItem(gap)]),
-  );
+  /** @type {Map<string, NotChecked[]>} */
+  const causes = new Map();
+  for (const entry of data.notChecked) {
+    const cause = [entry.name, ...entry.details].join('\n');
+    causes.set(cause, [...(causes.get(cause) ?? []), entry]);
+  }
+  /** @param {NotChecked} entry */
+  const item = (entry) => [
+    ...statementItem({ text: entry.message, location: entry.location }),
+    ...entry.verdicts.flatMap((id, index) => [index === 0 ? ' In ' : ', ', pipelineLink(id, open)]),
+  ];
+  /** @param {NotChecked[]} entries */
+  const section = (entries) => {
+    const title = entries.slice(0, 1).flatMap((first) => [`${first.name} (${entries.length}).`, ...first.details]);
+    return titledList(title.join(' '), entries.map(item), 'h2');
+  };
   return html(
     'div',
     { class: 'reading' },
-    data.notChecked.length + questions.length === 0 && html('p', {}, 'There are no coverage gaps.'),
-    titledList('Coverage gaps', data.notChecked.map(notCheckedItem), 'h2'),
-    titledList('What would settle the unknown verdicts', questions, 'h2'),
-  );
-}
-
-function undecided() {
-  return data.map.pipelines.filter((pipeline) =>
-    [pipeline, ...writesOf(pipeline)].some(({ verdict }) => verdict === 'unknown'),
+    causes.size === 0 && html('p', {}, 'There are no coverage gaps.'),
+    ...[...causes.values()].map(section),
   );
 }
 

@@ -18,7 +18,7 @@ const views = [
   ...(drawings.length > 0 ? [{ name: 'Table', element: tableView(rows.values()), filtered: true }] : []),
   { name: `Findings (${openFindings.length})`, element: findingsView(openPipeline), filtered: false },
   {
-    name: `Not checked (${data.notChecked.length + undecided().length})`,
+    name: `Not checked (${data.notChecked.length})`,
     element: notCheckedView(openPipeline),
     filtered: false,
   },
