@@ -27,8 +27,8 @@ final class CheckCoverageTest {
 
     assertThat(outcome.exitCode()).isZero();
     assertThat(outcome.err())
-        .contains("1 coverage gap (unsupported language: 1)", "--show-gaps")
-        .doesNotContain("Nothing here uses Kafka", "No findings.", "Relay.kt");
+        .contains("1 coverage gap (unsupported language: 1)", "Relay.kt:1:1: ", "--show-gaps")
+        .doesNotContain("Nothing here uses Kafka", "No findings.");
   }
 
   @Test

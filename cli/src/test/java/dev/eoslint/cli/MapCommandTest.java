@@ -160,8 +160,26 @@ final class MapCommandTest {
 
     assertThat(project.run("map").out())
         .containsPattern("exactly-once.*priced.*\nunknown +\\(anything else\\)")
-        .containsSubsequence("Unknown: ", "book", "Pricing.java:14:");
+        .containsSubsequence(
+            "Gap: unseen code", "Pricing.java:14:", "(Pricing.on)", "book", "fix: ");
     assertThat(summary()).containsSubsequence("exactly-once to unknown", "Why: ", "book");
+  }
+
+  @Test
+  void checkAndMapGiveOneAccountThatFailsNoRun() throws Exception {
+    project.replace(LISTENER, SEND, SEND + "com.vendor.Ledger.book(id);".repeat(5));
+    String gaps = "Not checked: 5 coverage gaps (unseen code: 5).";
+
+    assertThat(project.run("check", "--fail-on-gaps").exitCode()).isZero();
+    assertThat(project.run("check").err()).contains(gaps, "1 pipeline (1 unknown)", "and 2 more");
+    assertThat(project.run("check", "--show-gaps").err().lines())
+        .filteredOn(line -> line.endsWith("[unseen-code]"))
+        .hasSize(5);
+    assertThat(project.run("map").out())
+        .contains(gaps, "1 pipeline: 1 unknown", "and 2 more", "--show-gaps");
+    assertThat(project.run("map", "--show-gaps").out().lines())
+        .filteredOn(line -> line.contains("(Pricing.on): "))
+        .hasSize(5);
   }
 
   @Test

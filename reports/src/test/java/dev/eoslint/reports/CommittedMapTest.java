@@ -34,6 +34,14 @@ final class CommittedMapTest {
   }
 
   @Test
+  void comparesAMapOfTheFirstFormatWithoutAdvisoryGaps() throws IOException {
+    String first = Written.resource("shop-map-format-1.md");
+
+    assertThat(stalenessOf(first.getBytes(UTF_8))).isEmpty();
+    assertThat(whyStale(first.replace("Legacy.kt", "Older.kt"))).contains("is stale");
+  }
+
+  @Test
   void showsTheFirstDifference() throws IOException {
     assertThat(whyStale(MAP.replace("1 unknown", "1 none")))
         .containsSubsequence(
@@ -43,8 +51,8 @@ final class CommittedMapTest {
 
   @Test
   void namesAnotherFormatAndAForeignFile() throws IOException {
-    assertThat(whyStale(MAP.replace("format 1", "format 2")))
-        .endsWith("has format 2, and this release of eoslint writes format 1.");
+    assertThat(whyStale(MAP.replace("format 2", "format 3")))
+        .endsWith("has format 3, and this release of eoslint writes format 2.");
     assertThat(whyStale("")).endsWith("was not written by 'eoslint map'.");
   }
 }

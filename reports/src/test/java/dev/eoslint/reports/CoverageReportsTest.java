@@ -1,9 +1,20 @@
 package dev.eoslint.reports;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.CoverageGap.Kind;
+import dev.eoslint.analyzer.model.Site;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +31,85 @@ final class CoverageReportsTest {
 
     assertThat(Written.schemaErrors("eoslint-report-1.schema.json", json)).isEmpty();
     assertThat(json.at("/coverage/gaps/0/location/path").asText()).isEqualTo(FILE);
+  }
+
+  @Test
+  void consoleShowsAFewPlacesOfTheLargestCauseOfEachKind() throws IOException {
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+    new ConsoleReport(ConsoleStyle.PLAIN, root, err, Optional.empty())
+        .write(manyGaps(), OutputStream.nullOutputStream());
+
+    assertThat(err.toString(UTF_8))
+        .startsWith(
+            """
+            Gap: unseen code, 5 gaps in 1 pipeline
+              A.java:1:1: Call 0 is unknown.
+              A.java:2:1: Call 0 is unknown.
+              A.java:5:1: Call 1 is unknown.
+              and 2 more
+              fix: Declare it.
+            Gap: undecided, 1 gap
+              B.java:1:1: Open.
+              fix: Remedy 0.
+            Not shown: 4 gaps with 4 other causes.
+            Not checked: 10 coverage gaps (unseen code: 5, undecided: 5). To list all, run with --show-gaps.
+            """);
+  }
+
+  @Test
+  void jsonAndSarifListEachAdvisoryGap() {
+    JsonNode json = Written.json(new JsonReport("0.1.0"), manyGaps());
+    JsonNode sarif = Written.json(new SarifReport(SarifOptions.reproducible("0.1.0")), manyGaps());
+
+    assertThat(Written.schemaErrors("eoslint-report-1.schema.json", json)).isEmpty();
+    assertThat(json.at("/coverage/gaps"))
+        .hasSize(10)
+        .allMatch(gap -> gap.get("advisory").asBoolean());
+    assertThat(json.at("/coverage/gaps/0/pipelines/0").asText()).isEqualTo("A.run");
+    assertThat(json.at("/coverage/gapCauses/0/count").asInt()).isEqualTo(5);
+    assertThat(
+            sarif.at("/runs/0/invocations/0/toolExecutionNotifications").findValuesAsText("level"))
+        .hasSize(10)
+        .containsOnly("note");
+  }
+
+  @Test
+  void advisoryGapsFailNoCiReport() throws IOException {
+    assertThat(text(new GitHubReport(true)).lines())
+        .hasSize(6)
+        .allMatch(line -> line.startsWith("::notice "));
+    assertThat(text(new JUnitReport(FailingLevel.WARNING, true)))
+        .contains("<skipped")
+        .doesNotContain("<failure");
+  }
+
+  @Test
+  void markdownCountsGapsAndGivesEachRemedyOnce() throws IOException {
+    assertThat(text(new MarkdownReport()))
+        .contains("### Not checked (10)", "2 more")
+        .containsOnlyOnce("Declare it.");
+  }
+
+  private String text(Report report) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    report.write(manyGaps(), out);
+    return out.toString(UTF_8);
+  }
+
+  private LintResult manyGaps() {
+    ResultBuilder result = new ResultBuilder(root);
+    for (int index = 0; index < 5; index++) {
+      Site site = new Site("A.java", index + 1, 1, index + 1, 2);
+      String reason = "Call " + index / 4 + " is unknown.";
+      result =
+          result
+              .gap(new CoverageGap(site, Kind.UNSEEN_CODE, reason, "Declare it.", List.of("A.run")))
+              .gap(
+                  new CoverageGap(
+                      Site.startOf("B.java"), Kind.UNDECIDED, "Open.", "Remedy " + index + "."));
+    }
+    return result.build();
   }
 
   @Test

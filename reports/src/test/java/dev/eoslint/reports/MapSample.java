@@ -2,6 +2,7 @@ package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.lint.Guarantees;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
@@ -88,6 +89,13 @@ final class MapSample {
         .file("Shop.java", "\n".repeat(line - 1) + "  submit(\"hunter2\");\n")
         .finding(ResultBuilder.finding("a-rule", site))
         .gap("Legacy.kt")
+        .gap(
+            new CoverageGap(
+                site,
+                CoverageGap.Kind.UNKNOWN_SETTING,
+                "The acks are not known.",
+                "Set them.",
+                List.of(audit.id())))
         .build()
         .withGuarantees(
             Guarantees.of(new GuaranteeMap(List.of(audit, relay, billing), List.of(route))));

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Makes results of runs over files that it writes. */
 final class ResultBuilder {
@@ -154,6 +155,11 @@ final class ResultBuilder {
                     CoverageGap.Kind.UNSUPPORTED_LANGUAGE,
                     "Not checked.",
                     "Review it.")));
+    return this;
+  }
+
+  ResultBuilder gap(CoverageGap gap) {
+    coverage = coverage.withGaps(Stream.concat(coverage.gaps().stream(), Stream.of(gap)).toList());
     return this;
   }
 
