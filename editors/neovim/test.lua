@@ -26,6 +26,11 @@ local function request(buffer, method, params)
   return assert(answer.result, vim.inspect(answer))
 end
 
+-- What a verdict leaves open is a hint, which no suppression or setting of a rule removes.
+local function problems(buffer)
+  return vim.diagnostic.get(buffer, { severity = { min = vim.diagnostic.severity.INFO } })
+end
+
 local function start_of(diagnostic)
   return { line = diagnostic.lnum, character = diagnostic.col }
 end
@@ -75,7 +80,7 @@ local function run()
   vim.api.nvim_buf_set_lines(properties, -1, -1, true, { '# eoslint:ignore[no-such-rule] a typo' })
   await('half-typed code keeps its findings, while other files get new ones', function()
     local kept = find(java, 'pipeline-reads-uncommitted')
-    return #vim.diagnostic.get(properties) == 2 and kept and kept.lnum == line + 2
+    return #problems(properties) == 2 and kept and kept.lnum == line + 2
   end)
   vim.api.nvim_buf_set_lines(java, 2, 4, true, {})
 
@@ -96,12 +101,12 @@ local function run()
   end)
   apply(yaml, SHARED_ID, '^Suppress')
   await('a suppression', function()
-    return #vim.diagnostic.get(yaml) == 0
+    return #problems(yaml) == 0
   end)
 
   vim.fn.writefile({ 'rules:', '  transactional-id-shared-in-process: off' }, '.eoslint.yml')
   await('a settings file that another program writes', function()
-    return #vim.diagnostic.get(java) == 0
+    return #problems(java) == 0
   end)
 
   if vim.fn.has('nvim-0.11') == 1 then

@@ -72,6 +72,22 @@ final class ModuleLogTest {
   }
 
   @Test
+  void advisoryGapsAreNoWarningsAndCloseTheRunByCause() {
+    LintResult result = Results.withAdvisoryGapIn("A.java", result(root, List.of(), List.of()));
+
+    new ModuleLog(log).write(result);
+    close(result, Optional.empty());
+
+    String place = root.resolve("A.java") + ":[1,1]";
+    assertThat(log.lines())
+        .startsWith(
+            "[DEBUG] " + place + " coverage gap (unseen-code): It is not seen. Fix: Include it.",
+            "[INFO] Gap: unseen code, 1 gap",
+            "[INFO]   " + place + " It is not seen.",
+            "[INFO]   fix: Include it.");
+  }
+
+  @Test
   void warnsOnlyOfWhatIsMissing() {
     new ModuleLog(log)
         .write(result(root, List.of(), List.of(incomplete("A.java"), note("B.java"))));

@@ -25,6 +25,17 @@ final class ModuleVerdictTest {
   @TempDir private Path root;
 
   @Test
+  void advisoryGapsNeverFail() {
+    LintResult result = Results.withAdvisoryGapIn("A.java", findings());
+
+    assertThatCode(
+            () ->
+                new ModuleVerdict(result, FailingLevel.NEVER, true, true)
+                    .pronounce(List.of(), REPORT))
+        .doesNotThrowAnyException();
+  }
+
+  @Test
   void gapsFailOnlyOnRequest() {
     LintResult result = Results.withGapIn("compose.yml", findings());
 

@@ -53,12 +53,23 @@ final class Results {
   }
 
   static LintResult withGapIn(String file, LintResult result) {
-    CoverageGap gap =
+    return withGap(
         new CoverageGap(
             Site.startOf(file),
             CoverageGap.Kind.UNREADABLE_FILE,
             "It cannot be parsed.",
-            "Correct it.");
+            "Correct it."),
+        result);
+  }
+
+  static LintResult withAdvisoryGapIn(String file, LintResult result) {
+    return withGap(
+        new CoverageGap(
+            Site.startOf(file), CoverageGap.Kind.UNSEEN_CODE, "It is not seen.", "Include it."),
+        result);
+  }
+
+  private static LintResult withGap(CoverageGap gap, LintResult result) {
     return new LintResult(
         result.root(),
         result.findings(),

@@ -67,6 +67,8 @@ public record Endpoint(
     ORDINARY,
     /** The call is a statement of its own. */
     RESULT_DISCARDED,
+    /** It is in the method by which a client of the project passes the call on. */
+    FORWARDING,
     /** It is in a private method that its file never mentions. */
     DEAD
   }

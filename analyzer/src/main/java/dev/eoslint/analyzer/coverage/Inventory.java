@@ -170,7 +170,7 @@ public final class Inventory {
   private void add(Row row, Expression use, String name, Optional<String> channel) {
     Site site = use.site();
     Optional<Method> method = syntax.methodAround(site);
-    Use kind = syntax.isStatement(use) ? Use.RESULT_DISCARDED : Use.ORDINARY;
+
     found.add(
         new Endpoint(
             row.role(),
@@ -180,7 +180,24 @@ public final class Inventory {
             memberAround(site),
             method.map(Method::site).orElse(site),
             channel,
-            method.filter(syntax::isDead).isPresent() ? Use.DEAD : kind));
+            useOf(use, method)));
+  }
+
+  private Use useOf(Expression use, Optional<Method> around) {
+    if (around.filter(syntax::isDead).isPresent()) {
+      return Use.DEAD;
+    } else if (around.filter(this::implementsClient).isPresent()) {
+      return Use.FORWARDING;
+    }
+    return syntax.isStatement(use) ? Use.RESULT_DISCARDED : Use.ORDINARY;
+  }
+
+  private boolean implementsClient(Method method) {
+    return syntax.typesAround(method.site()).stream()
+        .limit(1)
+        .flatMap(
+            type -> types.listedAbove(new DeclaredTypes.Declared(type, syntax.file())).stream())
+        .anyMatch(client -> EndpointTable.find(client, method.name()).isPresent());
   }
 
   private Optional<String> channel(Row row, Expression.Call call) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,8 +21,16 @@ public final class Unreached {
   private final Map<String, List<CoverageGap>> gapsByFile;
   private final Map<Site, String> names = new HashMap<>();
 
+  /** A pipeline has the call inside a client of the project, and not the call of that client. */
+  private final Set<Site> forwarding;
+
   private Unreached(List<Endpoint> endpoints, List<Flow> flows, List<CoverageGap> known) {
     this.gapsByFile = known.stream().collect(Collectors.groupingBy(gap -> gap.site().file()));
+    this.forwarding =
+        endpoints.stream()
+            .filter(endpoint -> endpoint.use() == Use.FORWARDING)
+            .map(Endpoint::site)
+            .collect(Collectors.toSet());
     endpoints.forEach(endpoint -> names.put(endpoint.site(), endpoint.name()));
     for (Flow flow : flows) {
       Stream.of(starts(flow), flow.reached().stream(), sends(flow), producers(flow))
@@ -63,7 +72,10 @@ public final class Unreached {
                   || (flow.origin().kind() == Flow.Kind.TOPOLOGY && runs(flow, site)));
       case LISTENER, CONTAINER -> consumes && startsThere;
       case INJECTED_STREAM -> flow.entry().contains(site);
-      case SEND -> sends(flow).anyMatch(site::equals);
+      case SEND ->
+          sends(flow)
+              .anyMatch(
+                  send -> send.equals(site) || (forwarding.contains(send) && runs(flow, site)));
       case REPLY, OUTGOING ->
           sends(flow).anyMatch(endpoint.extent()::contains)
               || (startsThere && !flow.outputs().isEmpty());
@@ -76,7 +88,9 @@ public final class Unreached {
   private boolean pollsAgain(Flow flow, Endpoint poll) {
     return flow.origin().kind() == Flow.Kind.LOOP
         && runs(flow, poll.site())
-        && (poll.use() == Use.RESULT_DISCARDED || poll.name().equals(names.get(flow.entry())));
+        && (poll.use() == Use.RESULT_DISCARDED
+            || forwarding.contains(flow.entry())
+            || poll.name().equals(names.get(flow.entry())));
   }
 
   /** A dialect can put its gap beside the endpoint, as where a container gets its listener. */
