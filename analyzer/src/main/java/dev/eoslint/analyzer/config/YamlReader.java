@@ -5,6 +5,8 @@ import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Reads YAML, and JSON as the YAML that it is.
@@ -18,6 +20,12 @@ final class YamlReader implements ConfigReader {
 
   /** How many lines of one document of a template may be passed over. */
   private static final int MAXIMUM_SPOILT_LINES = 20;
+
+  /** Gradle's {@code expand()} removes the backslash, which YAML rejects between double quotes. */
+  private static final Pattern ESCAPED_DOLLAR = Pattern.compile("(?<!\\\\)\\\\(?=\\$)");
+
+  /** A private-use character of the same width, so that positions stay. */
+  private static final String BACKSLASH_MASK = "\uE002";
 
   private final boolean json;
 
@@ -40,10 +48,14 @@ final class YamlReader implements ConfigReader {
     TemplateText template = TemplateText.of(content);
     List<ConfigDocument> documents = new ArrayList<>();
     List<Notice> notices = new ArrayList<>();
-    for (Chunk chunk : chunks(template.masked(), budget)) {
+    Matcher escapes = ESCAPED_DOLLAR.matcher(template.masked());
+    boolean escaped = !json && escapes.find();
+    String masked = escaped ? escapes.replaceAll(BACKSLASH_MASK) : template.masked();
+    for (Chunk chunk : chunks(masked, budget)) {
       readChunk(chunk, text, template, budget, documents, notices);
     }
-    return new ConfigFile(documents, notices);
+    ConfigFile file = new ConfigFile(documents, notices);
+    return escaped ? file.mapValues(value -> value.replace(BACKSLASH_MASK, "\\")) : file;
   }
 
   private static void readChunk(

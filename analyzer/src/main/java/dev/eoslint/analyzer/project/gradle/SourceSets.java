@@ -21,7 +21,10 @@ final class SourceSets {
 
   private final String folder;
   private final List<Root> roots = new ArrayList<>();
-  private final List<List<String>> expanded = new ArrayList<>();
+  private final List<Expansion> expanded = new ArrayList<>();
+
+  /** A call of {@code expand}, whose values are only known if they are the project's properties. */
+  private record Expansion(List<String> includes, boolean ofProject) {}
 
   SourceSets(String folder) {
     this.folder = folder;
@@ -65,9 +68,9 @@ final class SourceSets {
    * Reads the {@code processResources} task, or a part of it that is limited to {@code includes}.
    */
   void processResources(Statement statement, List<String> includes) {
-    if (statement.name().equals("expand")
-        && statement.arguments().matches("[( ]*project\\.properties[ )]*")) {
-      expanded.add(includes);
+    if (statement.name().equals("expand")) {
+      expanded.add(
+          new Expansion(includes, statement.arguments().matches("[( ]*project\\.properties[ )]*")));
     }
     List<String> matching =
         statement.name().equals("filesMatching") ? Expressions.strings(statement.text()) : includes;
@@ -85,13 +88,16 @@ final class SourceSets {
             root ->
                 expanded.stream()
                     .map(
-                        includes ->
+                        expansion ->
                             new ResourceFilter(
                                 root.folder(),
-                                includes,
+                                expansion.includes(),
                                 List.of(),
-                                List.of(ResourceFilter.Delimiter.DOLLAR),
-                                name -> Expressions.variable(name).flatMap(variables))))
+                                List.of(ResourceFilter.Delimiter.GROOVY),
+                                name ->
+                                    Expressions.variable(name)
+                                        .filter(any -> expansion.ofProject())
+                                        .flatMap(variables))))
         .toList();
   }
 }

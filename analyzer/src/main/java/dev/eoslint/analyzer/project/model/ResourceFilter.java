@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.project.model;
 
 import dev.eoslint.analyzer.source.ignore.Excludes;
 import dev.eoslint.analyzer.source.ignore.TreePath;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -42,9 +43,11 @@ public record ResourceFilter(
       String filtered = value;
       for (Delimiter delimiter : delimiters) {
         filtered =
-            delimiter == Delimiter.DOLLAR
-                ? Interpolator.expand(filtered, properties)
-                : Interpolator.expandAtSigns(filtered, properties);
+            switch (delimiter) {
+              case DOLLAR -> Interpolator.expand(filtered, properties);
+              case AT -> Interpolator.expandAtSigns(filtered, properties);
+              case GROOVY -> expandTemplate(filtered);
+            };
       }
       return filtered;
     } catch (BuildFileException pastLimit) {
@@ -52,10 +55,20 @@ public record ResourceFilter(
     }
   }
 
+  private String expandTemplate(String value) {
+    List<String> parts = new ArrayList<>();
+    for (String part : value.split("\\\\\\$", -1)) {
+      parts.add(Interpolator.expand(part, properties));
+    }
+    return String.join("$", parts);
+  }
+
   /** How a resource refers to a property. */
   public enum Delimiter {
     /** {@code ${name}}. */
     DOLLAR,
+    /** The same in a Groovy template, where a backslash before the dollar sign keeps it. */
+    GROOVY,
     /** The name between two at signs. */
     AT
   }
