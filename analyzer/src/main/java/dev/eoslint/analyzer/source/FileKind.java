@@ -6,7 +6,7 @@ import java.util.Optional;
 public enum FileKind {
   /** Java source: {@code .java}. */
   JAVA,
-  /** Java properties: {@code .properties}. */
+  /** Java properties: {@code .properties}, and Spring Boot's lists of auto-configurations. */
   PROPERTIES,
   /** YAML: {@code .yaml}, {@code .yml}. */
   YAML,
@@ -46,9 +46,16 @@ public enum FileKind {
       case "gradle" -> Optional.of(GRADLE);
       case "kt", "scala", "groovy" -> Optional.of(OTHER_JVM_SOURCE);
       case "kts" -> gradle(fileName, ".gradle.kts");
+      case "factories", "imports" ->
+          Optional.of(PROPERTIES).filter(any -> registersBeans(fileName));
       case "toml" -> gradle(fileName, ".versions.toml");
       default -> Optional.empty();
     };
+  }
+
+  /** Returns whether Spring Boot finds the names of configuration classes in a file. */
+  public static boolean registersBeans(String fileName) {
+    return fileName.endsWith("spring.factories") || fileName.endsWith(".AutoConfiguration.imports");
   }
 
   private static Optional<FileKind> gradle(String fileName, String ending) {

@@ -1,0 +1,6 @@
+package ferry.kiosk;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication(scanBasePackages = "ferry")
+public class Application {}
