@@ -121,7 +121,7 @@ final class TextbookMutations {
             "TRANSACTIONAL_ID_CONFIG",
             Edit.replace(
                 LEDGER,
-                "TRANSACTIONAL_ID_CONFIG, \"milk-ledger-\" + System.getenv(\"REGION\")",
+                "TRANSACTIONAL_ID_CONFIG, \"milk-ledger-\" + System.getenv(\"HOSTNAME\")",
                 "TRANSACTIONAL_ID_CONFIG, \"milk-ledger\"")));
   }
 

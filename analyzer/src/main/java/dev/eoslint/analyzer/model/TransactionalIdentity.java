@@ -1,5 +1,9 @@
 package dev.eoslint.analyzer.model;
 
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
 /**
  * The identity that the transaction coordinator knows a producer by.
  *
@@ -7,4 +11,45 @@ package dev.eoslint.analyzer.model;
  * @param site where it is set
  * @param prefix whether a framework appends its own counter
  */
-public record TransactionalIdentity(Value value, Site site, boolean prefix) {}
+public record TransactionalIdentity(Value value, Site site, boolean prefix) {
+
+  /**
+   * Returns whether all that the environment adds to it is also part of the group id of a consumer
+   * in {@code module}. Replicas share their group, and so this identity.
+   */
+  public boolean followsGroupId(ApplicationModule module, KafkaApplication application) {
+    List<Value> variable = partsOf(value).filter(part -> part.text().isEmpty()).toList();
+    return !variable.isEmpty()
+        && variable.stream()
+            .allMatch(
+                part ->
+                    part instanceof Value.External external
+                        && namesGroup(external, module, application));
+  }
+
+  /**
+   * A group may be meant for one instance, unless its name or a transaction over its records says
+   * otherwise.
+   */
+  private static boolean namesGroup(
+      Value.External part, ApplicationModule module, KafkaApplication application) {
+    Stream<Consumer> consumers =
+        part.name().toLowerCase(Locale.ROOT).contains("group")
+            ? application.consumers().stream()
+            : application.pipelines().stream()
+                .filter(pipeline -> pipeline.transaction().isPresent())
+                .map(Pipeline::consumer);
+    return consumers
+        .filter(consumer -> consumer.module().equals(module))
+        .flatMap(consumer -> consumer.configs().stream())
+        .flatMap(config -> config.lastSetting("group.id").stream())
+        .flatMap(group -> partsOf(group.value()))
+        .anyMatch(part::sameMeaning);
+  }
+
+  private static Stream<Value> partsOf(Value value) {
+    return value instanceof Value.Composite composite
+        ? composite.parts().stream()
+        : Stream.of(value);
+  }
+}

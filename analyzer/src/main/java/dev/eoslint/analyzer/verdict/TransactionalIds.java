@@ -28,11 +28,13 @@ final class TransactionalIds {
 
   private static final String OWN_ID = "Give each producer an id of its own.";
 
+  private final KafkaApplication application;
   private final Map<Site, List<Producer>> byCreation;
   private final Map<String, List<Producer>> byId = new HashMap<>();
   private final Map<ApplicationModule, Deployment> scaled = new HashMap<>();
 
   TransactionalIds(KafkaApplication application) {
+    this.application = application;
     this.byCreation =
         application.producers().stream().collect(Collectors.groupingBy(Producer::creation));
     for (Producer producer : application.producers()) {
@@ -70,6 +72,15 @@ final class TransactionalIds {
           ? Grounds.broken(
               Harm.LOSS, site, text + " A fenced container skips the rest of its poll.")
           : Grounds.open(Doubt.LOSS, site, text, OWN_ID);
+    } else if (deployment != null
+        && !producer.framework().takesCheckpoints()
+        && identity.followsGroupId(producer.module(), application)) {
+      return Grounds.open(
+          Doubt.LOSS,
+          site,
+          "%s instances in one consumer group share the transactional id '%s' and fence each other."
+              .formatted(deployment.instances(), id.display()),
+          OWN_ID);
     } else if (id.isConstantInProcess()
         && (hasCopies(producer) || isUsedByOthers(producer, identity))) {
       return Grounds.open(

@@ -33,11 +33,13 @@ public final class FixedTransactionalIdWithReplicas implements Rule {
   public List<Problem> judge(KafkaApplication application) {
     Identities identities = new Identities(application);
     List<Problem> problems = new ArrayList<>();
-    for (Identities.Identified identified : identities.constant()) {
+    for (Identities.Identified identified : identities.sharedByReplicas()) {
       Optional<Deployment> scaled = identities.scaledDeployment(identified);
       if (scaled.isPresent() && !identities.isShared(identified)) {
         problems.add(
             problem(identified, scaled.get())
+                // The sources do not rule out that each replica is given a group of its own.
+                .withSeverity(identified.constant().isPresent() ? Severity.ERROR : Severity.WARNING)
                 .withIntent(PerInstanceId.intent(identified, identities, application)));
       }
     }

@@ -28,7 +28,7 @@ public final class HardcodedTransactionalId implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     Identities identities = new Identities(application);
-    return identities.constant().stream()
+    return identities.sharedByReplicas().stream()
         .filter(each -> identities.scaledDeployment(each).isEmpty())
         .filter(each -> !identities.isShared(each))
         .filter(each -> identities.reusedBy(each).isEmpty())
@@ -57,7 +57,10 @@ public final class HardcodedTransactionalId implements Rule {
     TransactionalIdentity identity = identified.identity();
     return Problem.at(
             identity.site(),
-            "%s is the same in every instance.".formatted(IdentityText.subject(identity)))
+            "%s is the same in every instance%s."
+                .formatted(
+                    IdentityText.subject(identity),
+                    identified.constant().isPresent() ? "" : " of the consumer group"))
         .withWhy(
             "As soon as two instances run, even during a rolling update, they fence each"
                 + " other and their open transactions abort.")

@@ -62,6 +62,7 @@ final class Identities {
 
   private final List<Identified> all = new ArrayList<>();
   private final List<Shared> shared;
+  private final List<Identified> ofGroups;
   private final Set<Site> sharedSites;
   private final Map<Optional<String>, List<Identified>> byText;
   private final Map<Optional<ApplicationModule>, List<Deployment>> deployments;
@@ -76,6 +77,12 @@ final class Identities {
                     .forEach(identity -> all.add(new Identified(producer, identity))));
     all.sort(Comparator.comparing(each -> each.identity().site()));
     this.shared = findShared();
+    this.ofGroups =
+        all.stream()
+            .filter(
+                each ->
+                    !each.isOfJob() && each.identity().followsGroupId(each.module(), application))
+            .toList();
     this.sharedSites =
         shared.stream()
             .map(each -> each.identified().identity().site())
@@ -156,6 +163,14 @@ final class Identities {
   /** Returns the identities that are the same text everywhere. */
   List<Identified> constant() {
     return all.stream().filter(each -> each.constant().isPresent()).toList();
+  }
+
+  /**
+   * Returns the identities that all replicas share: the constant ones, and those that follow the
+   * group id.
+   */
+  List<Identified> sharedByReplicas() {
+    return Stream.concat(constant().stream(), ofGroups.stream()).toList();
   }
 
   private List<Identified> constantInProcess() {

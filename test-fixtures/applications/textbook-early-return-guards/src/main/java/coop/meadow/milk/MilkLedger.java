@@ -89,7 +89,7 @@ public final class MilkLedger {
   private static Map<String, Object> producerSettings() {
     Map<String, Object> settings = new HashMap<>();
     settings.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv("KAFKA"));
-    settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "milk-ledger-" + System.getenv("REGION"));
+    settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "milk-ledger-" + System.getenv("HOSTNAME"));
     settings.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
     settings.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
     return settings;
