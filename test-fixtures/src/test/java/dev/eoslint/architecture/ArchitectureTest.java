@@ -116,7 +116,7 @@ final class ArchitectureTest {
         new Room(FRONTEND, KAFKA, MODEL, SOURCE, IR, SYMBOLS),
         new Room(CHECKER, KAFKA, MODEL),
         new Room(ENGINE, KAFKA, MODEL, SOURCE, IR, SYMBOLS, CHECKER),
-        new Room(ENVIRONMENT, KAFKA, MODEL, SOURCE, CONFIG, PROJECT, INFRA, ENGINE),
+        new Room(ENVIRONMENT, KAFKA, MODEL, SOURCE, CONFIG, PROJECT, INFRA, IR, SYMBOLS, ENGINE),
         new Room(FACTS, KAFKA, MODEL, CONFIG, IR, SYMBOLS, CHECKER, ENGINE),
         new Room(
             DIALECT,

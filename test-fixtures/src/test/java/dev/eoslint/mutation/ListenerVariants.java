@@ -119,7 +119,7 @@ final class ListenerVariants {
                 "spring.kafka.producer.transaction-id-prefix=billing-${HOSTNAME}-\n"),
         new Variant(
             "imported configuration",
-            UNKNOWN,
+            EXACTLY_ONCE,
             "outside the sources",
             property("spring.config.import=configserver:http://config")),
         new Variant("configuration class that cannot be parsed", UNKNOWN, "was not analyzed")

@@ -286,7 +286,7 @@ final class LoopVariants {
             replace("\"read_committed\"", "System.getProperty(\"isolation\", \"read_committed\")")),
         new Variant(
             "settings that can be overridden",
-            UNKNOWN,
+            EXACTLY_ONCE,
             "enable.auto.commit",
             replace(
                 "return settings;", "settings.putAll(System.getProperties()); return settings;")),

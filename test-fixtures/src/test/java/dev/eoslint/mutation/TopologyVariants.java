@@ -30,17 +30,17 @@ final class TopologyVariants {
             Edit.removeLines(RELAY, "processing.guarantee")),
         new Variant(
             "guarantee from the environment",
-            UNKNOWN,
+            AT_LEAST_ONCE,
             "not in the sources",
             replace("\"exactly_once_v2\"", "System.getenv(\"GUARANTEE\")")),
         new Variant(
             "guarantee under a condition",
-            UNKNOWN,
+            AT_LEAST_ONCE,
             "on some paths",
             before("settings.put(\"processing", "if (Boolean.getBoolean(\"eos\"))")),
         new Variant(
             "no application in the sources",
-            UNKNOWN,
+            AT_LEAST_ONCE,
             "outside the sources",
             Edit.removeLines(RELAY, START)),
         new Variant(

@@ -29,6 +29,14 @@ final class ImportedModules {
   private static final Pattern TOP_LEVEL_TYPE =
       Pattern.compile("(\\w+\\.\\w+\\.)[a-z0-9_.]*(?<=\\.)([A-Z]\\w*)");
 
+  private static final Pattern PRODUCER_BEAN =
+      Pattern.compile("@Bean\\b[^;{]{0,200}?\\bKafkaProducer<[^;{()]{0,100}>\\s++\\w++\\(");
+
+  /** A parameter in the file of a Spring component. */
+  private static final Pattern INJECTED_PRODUCER =
+      Pattern.compile(
+          "(?s)\\A(?=.*@(?:Component|Service|RestController)\\b).*\\bKafkaProducer<[^;{()]{0,100}>\\s++\\w++[,)]");
+
   private final SourceTree sources;
   private final Frontend frontend;
   private final Modules modules;
@@ -63,7 +71,37 @@ final class ImportedModules {
                     missing.computeIfAbsent(importer, first -> new LinkedHashSet<>()).add(module));
       }
     }
+    addClientBeans(files, missing);
     return missing;
+  }
+
+  /**
+   * No import leads from an injected client to its bean, so without build files the only such bean
+   * is meant.
+   */
+  private void addClientBeans(
+      List<SourceFile> files, Map<ApplicationModule, Set<ApplicationModule>> missing) {
+    List<SourceFile> undeclared =
+        files.stream()
+            .filter(
+                file -> modules.dependenciesOf(modules.owning(file.path())).artifacts().isEmpty())
+            .toList();
+    List<ApplicationModule> makers =
+        undeclared.stream()
+            .filter(file -> PRODUCER_BEAN.matcher(sources.text(file).content()).find())
+            .map(file -> modules.owning(file.path()))
+            .distinct()
+            .toList();
+    if (makers.size() != 1) {
+      return;
+    }
+    for (SourceFile file : undeclared) {
+      ApplicationModule user = modules.owning(file.path());
+      if (!modules.partsOf(user).contains(makers.get(0))
+          && INJECTED_PRODUCER.matcher(sources.text(file).content()).find()) {
+        missing.computeIfAbsent(user, first -> new LinkedHashSet<>()).add(makers.get(0));
+      }
+    }
   }
 
   private Optional<ApplicationModule> declaring(String imported, String importingPackage) {

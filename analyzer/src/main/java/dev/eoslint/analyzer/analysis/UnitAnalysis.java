@@ -62,6 +62,11 @@ final class UnitAnalysis {
     this.workspace = workspace;
     this.frontend = new JavaFrontend(sources);
     ModuleFiles files = workspace.files().readingFrom(sources);
+    this.project =
+        new JavaProject(
+            files.treeOf(unit.classPath()),
+            frontend,
+            name -> semantics.stream().anyMatch(each -> each.knowsType(name)));
     this.configurations =
         new Configurations(
             unit,
@@ -70,12 +75,8 @@ final class UnitAnalysis {
             configuration,
             workspace.environment(),
             inputs.activeProfiles(),
-            claimed.files());
-    this.project =
-        new JavaProject(
-            files.treeOf(unit.classPath()),
-            frontend,
-            name -> semantics.stream().anyMatch(each -> each.knowsType(name)));
+            claimed.files(),
+            project);
     this.own =
         workspace
             .files()

@@ -53,6 +53,14 @@ final class ClassPathResources {
     return merged;
   }
 
+  /** Returns the first resource of this name on the class path. */
+  static Optional<SourceFile> named(String name, AnalysisUnit unit, ModuleFiles files) {
+    return files
+        .of(unit.classPath())
+        .filter(file -> !file.test() && resourceName(file).filter(name::equals).isPresent())
+        .findFirst();
+  }
+
   private static Optional<String> resourceName(SourceFile file) {
     int folder = file.path().lastIndexOf(FOLDER);
     return folder < 0

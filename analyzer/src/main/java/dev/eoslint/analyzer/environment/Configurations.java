@@ -24,6 +24,7 @@ import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
+import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +45,9 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
   private final DeploymentEnvironment deployments;
   private final List<String> activeProfiles;
   private final Set<String> claimed;
+  private final JavaProject project;
+  private final Deferred<PropertySources> propertySources =
+      new Deferred<>(this::readPropertySources);
   private final Deferred<SpringEnvironment> springEnvironment =
       new Deferred<>(this::readSpringEnvironment);
   private final Deferred<MicroProfileConfig> microProfileConfig =
@@ -62,7 +66,9 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
       ConfigurationFiles reader,
       DeploymentEnvironment deployments,
       List<String> activeProfiles,
-      Set<String> claimed) {
+      Set<String> claimed,
+      JavaProject project) {
+    this.project = project;
     this.unit = unit;
     this.modules = modules;
     this.moduleFiles = moduleFiles;
@@ -98,8 +104,25 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
         SpringEnvironment.of(
                 files.stream().flatMap(file -> reader.read(file).stream()).toList(),
                 deployments.variables(unit.main()))
-            .withActiveProfiles(activeProfiles);
+            .withActiveProfiles(activeProfiles)
+            .withDefaults(propertySources.get().documents());
     return library || hasUnreadFactories() ? environment.incomplete() : environment;
+  }
+
+  /** Returns whether code adds sources to Spring's environment that are not read. */
+  public boolean hasUnreadPropertySources() {
+    return !propertySources.get().complete();
+  }
+
+  private PropertySources readPropertySources() {
+    if (unit.kind() == AnalysisUnit.Kind.SHARED_LIBRARY) {
+      return PropertySources.NONE;
+    }
+    List<ApplicationModule> deployed = modules.deployedWith(unit.main());
+    return PropertySources.of(
+        project,
+        file -> deployed.contains(modules.owning(file.path())),
+        name -> ClassPathResources.named(name, unit, moduleFiles).flatMap(reader::read));
   }
 
   /** Returns what MicroProfile Config makes of the unit's files and variables. */

@@ -31,7 +31,7 @@ public final class ConfigView {
    */
   public static ClientConfig of(
       ClientRole role, AbstractValue map, State state, List<FrameworkDefault> frameworkDefaults) {
-    Optional<ConfigMap> known = state.object(map, ConfigMap.class);
+    Optional<ConfigMap> known = ConfigMap.of(map, state);
     if (known.isEmpty()) {
       return ClientConfig.unknown(role);
     }
@@ -58,7 +58,8 @@ public final class ConfigView {
                         site(entry),
                         entry.spelling(),
                         entry.conditional(),
-                        isLong(entry))));
+                        isLong(entry),
+                        entry.overridable())));
     return settings;
   }
 

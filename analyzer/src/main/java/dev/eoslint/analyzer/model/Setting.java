@@ -11,9 +11,23 @@ package dev.eoslint.analyzer.model;
  * @param conditional whether it is set on some paths only
  * @param isLong whether it is certainly given as a {@code Long}, which Kafka does not take where it
  *     wants an {@code Integer}
+ * @param overridable whether it is conditional only because settings from outside the sources are
+ *     written after it
  */
 public record Setting(
-    String key, Value value, Site site, String spelling, boolean conditional, boolean isLong) {
+    String key,
+    Value value,
+    Site site,
+    String spelling,
+    boolean conditional,
+    boolean isLong,
+    boolean overridable) {
+
+  /** Creates a setting that nothing from outside the sources is seen to be written over. */
+  public Setting(
+      String key, Value value, Site site, String spelling, boolean conditional, boolean isLong) {
+    this(key, value, site, spelling, conditional, isLong, false);
+  }
 
   /** Creates a setting that Kafka reads like a text. */
   public Setting(String key, Value value, Site site, String spelling, boolean conditional) {

@@ -22,8 +22,54 @@ public record SettingValue(Optional<String> text, Site site, Grounds caveats) {
    */
   public static SettingValue of(
       List<ClientConfig> configs, String key, String fallback, Site creation) {
-    List<SettingValue> all =
-        configs.stream().map(config -> of(config, key, fallback, creation)).toList();
+    return agreed(
+        configs.stream().map(config -> of(config, key, fallback, creation)).toList(),
+        key,
+        creation);
+  }
+
+  /**
+   * Returns the value of {@code key} under the stated assumption that settings from outside the
+   * sources leave it alone. A verdict can rest on it, and a finding cannot.
+   *
+   * @param fallback what is assumed without the key and a framework's default
+   * @param creation the place to name if the configurations have none
+   */
+  public static SettingValue assuming(
+      List<ClientConfig> configs, String key, String fallback, Site creation) {
+    if (configs.isEmpty()) {
+      return known(
+          fallback,
+          creation,
+          Grounds.assumed(
+              creation,
+              "The client, which is created outside the sources, has %s=%s."
+                  .formatted(key, fallback)));
+    }
+    return agreed(
+        configs.stream().map(config -> assuming(config, key, fallback, creation)).toList(),
+        key,
+        creation);
+  }
+
+  private static SettingValue assuming(
+      ClientConfig config, String key, String fallback, Site creation) {
+    Optional<Setting> setting = config.lastSetting(key);
+    if (setting.filter(Setting::overridable).isPresent()) {
+      return ofValue(setting.get(), /* complete= */ false);
+    } else if (setting.isPresent() || config.complete()) {
+      return of(config, key, fallback, creation);
+    }
+    Site missing = config.siteOfMissing(creation);
+    String value = byDefault(config, key, fallback);
+    return known(
+        value,
+        missing,
+        Grounds.assumed(
+            missing, "Settings from outside the sources leave %s at %s.".formatted(key, value)));
+  }
+
+  private static SettingValue agreed(List<SettingValue> all, String key, Site creation) {
     if (all.isEmpty()) {
       return unknown(
           creation,
@@ -59,23 +105,37 @@ public record SettingValue(Optional<String> text, Site site, Grounds caveats) {
           "Settings from outside the sources can set %s.".formatted(key),
           "Set it in the sources.");
     }
-    String value =
-        config.frameworkDefaults().stream()
-            .filter(each -> each.key().equals(key))
-            .map(FrameworkDefault::value)
-            .findFirst()
-            .orElse(fallback);
-    return known(value, missing, Grounds.NONE);
+    return known(byDefault(config, key, fallback), missing, Grounds.NONE);
+  }
+
+  private static String byDefault(ClientConfig config, String key, String fallback) {
+    return config.frameworkDefaults().stream()
+        .filter(each -> each.key().equals(key))
+        .map(FrameworkDefault::value)
+        .findFirst()
+        .orElse(fallback);
   }
 
   private static SettingValue of(Setting setting, boolean complete) {
+    if (setting.overridable()) {
+      return unknown(
+          setting.site(),
+          "Settings from outside the sources can override %s.".formatted(setting.key()),
+          "Set it after them.");
+    }
+    return setting.conditional()
+        ? unknown(
+            setting.site(),
+            "%s is only set on some paths.".formatted(setting.key()),
+            "Set it unconditionally.")
+        : ofValue(setting, complete);
+  }
+
+  private static SettingValue ofValue(Setting setting, boolean complete) {
     String key = setting.key();
     Site site = setting.site();
     Value value = setting.value();
-    if (setting.conditional()) {
-      return unknown(
-          site, "%s is only set on some paths.".formatted(key), "Set it unconditionally.");
-    } else if (value.text().isPresent()) {
+    if (value.text().isPresent()) {
       return known(
           value.text().get(),
           site,

@@ -25,12 +25,17 @@ import java.util.stream.Stream;
 record ClientEvidence(Flow flow, Surroundings surroundings) {
 
   private static final String ISOLATION = "isolation.level";
+  private static final String AUTO_COMMIT = "enable.auto.commit";
   private static final String SERVERS = "bootstrap.servers";
   private static final KafkaVersion SAFE_DEFAULTS = KafkaVersion.of(3, 0);
   private static final KafkaVersion FAILED_SEND_FAILS_COMMIT = KafkaVersion.of(3, 2);
 
   private static SettingValue value(Client client, String key, String fallback) {
     return SettingValue.of(client.configs(), key, fallback, client.creation());
+  }
+
+  private static SettingValue assumed(Client client, String key, String fallback) {
+    return SettingValue.assuming(client.configs(), key, fallback, client.creation());
   }
 
   /** Returns what bears on everything that the flow does with its records. */
@@ -72,13 +77,14 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
     if (topic.isEmpty()) {
       return Grounds.NONE;
     }
-    SettingValue isolation = value(consumer, ISOLATION, "read_uncommitted");
+    SettingValue isolation = assumed(consumer, ISOLATION, "read_uncommitted");
     return isolation.is("read_uncommitted")
         ? Grounds.broken(
-            Harm.DUPLICATE,
-            isolation.site(),
-            "'%s' is written in transactions, and read_uncommitted delivers the aborted attempts too."
-                .formatted(topic.get().name()))
+                Harm.DUPLICATE,
+                isolation.site(),
+                "'%s' is written in transactions, and read_uncommitted delivers the aborted attempts too."
+                    .formatted(topic.get().name()))
+            .and(isolation.caveats())
         : isolation.caveats(Doubt.DUPLICATE);
   }
 
@@ -87,7 +93,10 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
     if (flow.consumer().isEmpty()) {
       return Grounds.NONE;
     }
-    SettingValue autoCommit = value(flow.consumer().get(), "enable.auto.commit", "true");
+    SettingValue assumed = assumed(flow.consumer().get(), AUTO_COMMIT, "true");
+    // Code that commits in transactions expects the outside to turn it off, which nothing shows.
+    SettingValue autoCommit =
+        assumed.is("true") ? value(flow.consumer().get(), AUTO_COMMIT, "true") : assumed;
     Site site = autoCommit.site();
     if (autoCommit.is("false")) {
       return Grounds.shown(site, "enable.auto.commit is false.").and(autoCommit.caveats());
@@ -96,9 +105,7 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
           "enable.auto.commit is true, so offsets are also committed outside the transaction.";
       return Grounds.broken(Harm.LOSS, site, text).and(Grounds.broken(Harm.DUPLICATE, site, text));
     }
-    return autoCommit.text().isEmpty()
-        ? autoCommit.caveats()
-        : invalid(autoCommit, "enable.auto.commit");
+    return autoCommit.text().isEmpty() ? autoCommit.caveats() : invalid(autoCommit, AUTO_COMMIT);
   }
 
   private static Grounds invalid(SettingValue value, String key) {
@@ -134,15 +141,16 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
               "The consumer is created outside the sources, so its settings are not known.",
               "Create it in the sources that are checked.");
     }
-    SettingValue isolation = value(flow.consumer().get(), ISOLATION, "read_uncommitted");
+    SettingValue isolation = assumed(flow.consumer().get(), ISOLATION, "read_uncommitted");
     if (isolation.is("read_committed")) {
       return Grounds.shown(isolation.site(), "isolation.level is read_committed.")
           .and(isolation.caveats());
     } else if (isolation.is("read_uncommitted")) {
       return Grounds.broken(
-          Harm.DUPLICATE,
-          isolation.site(),
-          "isolation.level is read_uncommitted, so aborted input is processed too.");
+              Harm.DUPLICATE,
+              isolation.site(),
+              "isolation.level is read_uncommitted, so aborted input is processed too.")
+          .and(isolation.caveats());
     }
     return isolation.text().isEmpty()
         ? isolation.caveats(Doubt.DUPLICATE)
@@ -321,14 +329,19 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
     SettingValue idempotence = value(producer, "enable.idempotence", String.valueOf(safeDefaults));
     SettingValue acks =
         value(producer, "acks", idempotence.is("true") || safeDefaults ? "all" : "1");
+    SettingValue assumedAcks = assumed(producer, "acks", "all");
+    if (assumedAcks.is("0", "1")) {
+      acks = assumedAcks;
+    }
     Grounds grounds;
     if (acks.is("0", "1")) {
       grounds =
           Grounds.broken(
-              Harm.LOSS,
-              acks.site(),
-              "With acks=%s, a broker failure loses records that count as sent."
-                  .formatted(acks.text().orElseThrow()));
+                  Harm.LOSS,
+                  acks.site(),
+                  "With acks=%s, a broker failure loses records that count as sent."
+                      .formatted(acks.text().orElseThrow()))
+              .and(acks.caveats());
     } else {
       grounds =
           acks.text().isPresent()

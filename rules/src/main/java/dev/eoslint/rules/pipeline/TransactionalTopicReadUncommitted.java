@@ -41,7 +41,7 @@ public final class TransactionalTopicReadUncommitted implements Rule {
     for (Consumer consumer : application.consumers()) {
       Optional<Action.Send> send = firstSendRead(consumer, written);
       if (send.isPresent()
-          && consumer.readsRecords()
+          && (consumer.readsRecords() || consumer.subscribes())
           && !inPipelines.contains(consumer.creation())) {
         consumer.configs().stream()
             .flatMap(config -> Isolation.uncommitted(consumer, config, application).stream())

@@ -52,6 +52,7 @@ public final class SpringEnvironment {
 
   private final List<RankedLayer> layers;
   private final Map<Optional<String>, SpringProperties> views = new ConcurrentHashMap<>();
+  private final List<ConfigDocument> defaults;
   private final ConfigImports imports;
   private final Map<String, List<String>> groups;
   private final boolean complete;
@@ -60,11 +61,13 @@ public final class SpringEnvironment {
 
   private SpringEnvironment(
       List<RankedLayer> layers,
+      List<ConfigDocument> defaults,
       ConfigImports imports,
       boolean complete,
       EnvironmentVariables variables,
       List<String> fixedProfiles) {
     this.layers = layers;
+    this.defaults = defaults;
     this.imports = imports;
     this.groups = groups(layers);
     this.complete = complete;
@@ -105,7 +108,12 @@ public final class SpringEnvironment {
     ConfigImports imports = ConfigImports.of(files);
     complete &= layers.stream().allMatch(layer -> isClosed(layer.layer().document(), imports));
     return new SpringEnvironment(
-        List.copyOf(layers), imports, complete, new EnvironmentVariables(variables), List.of());
+        List.copyOf(layers),
+        List.of(),
+        imports,
+        complete,
+        new EnvironmentVariables(variables),
+        List.of());
   }
 
   /**
@@ -147,6 +155,9 @@ public final class SpringEnvironment {
   private SpringProperties view(Optional<String> profile) {
     ActiveProfiles active = active(profile);
     List<Layer> ordered = new ArrayList<>();
+    defaults.forEach(
+        document ->
+            ordered.add(new Layer(document, Optional.empty(), Optional.empty(), Optional.empty())));
     layers.stream()
         .filter(layer -> layer.layer().holds(active))
         .sorted(RankedLayer.order(active))
@@ -191,7 +202,7 @@ public final class SpringEnvironment {
 
   /** Returns this environment as one to which unknown sources add properties. */
   public SpringEnvironment incomplete() {
-    return new SpringEnvironment(layers, imports, false, variables, fixedProfiles);
+    return new SpringEnvironment(layers, defaults, imports, false, variables, fixedProfiles);
   }
 
   /**
@@ -199,7 +210,23 @@ public final class SpringEnvironment {
    * an empty list, each profile keeps its own view.
    */
   public SpringEnvironment withActiveProfiles(List<String> profiles) {
-    return new SpringEnvironment(layers, imports, complete, variables, List.copyOf(profiles));
+    return new SpringEnvironment(
+        layers, defaults, imports, complete, variables, List.copyOf(profiles));
+  }
+
+  /** Returns this environment with documents that all its files override, later ones winning. */
+  public SpringEnvironment withDefaults(List<ConfigDocument> documents) {
+    List<ConfigDocument> others =
+        documents.stream()
+            .filter(
+                document ->
+                    layers.stream()
+                        .noneMatch(
+                            layer ->
+                                layer.file().profile().isEmpty()
+                                    && layer.layer().document().path().equals(document.path())))
+            .toList();
+    return new SpringEnvironment(layers, others, imports, complete, variables, fixedProfiles);
   }
 
   private static boolean isSpringFile(ConfigFile file) {

@@ -56,7 +56,20 @@ final class FailureHandling {
     this.beans = beans;
   }
 
+  /**
+   * A verdict may assume that properties from outside change nothing. A finding needs the handler,
+   * and may not.
+   */
   Outcome of(Binding input, Site entry, boolean transactional, FunctionRoots roots, Execution at) {
+    Outcome shown = inSources(input, entry, transactional, roots, at);
+    return binders.isComplete()
+        ? shown
+        : new Outcome(
+            Optional.empty(), shown.claim(), CloudStreamWording.ofListener(input.first()));
+  }
+
+  private Outcome inSources(
+      Binding input, Site entry, boolean transactional, FunctionRoots roots, Execution at) {
     Wording wording = CloudStreamWording.ofListener(input.first());
     Optional<SpringProperty> function = input.any(view -> view.common("error-handler-definition"));
     Optional<SpringProperty> bean =
@@ -66,7 +79,7 @@ final class FailureHandling {
             view ->
                 view.kafka("consumer.enable-dlq")
                     .filter(set -> !BindingView.is(Optional.of(set), "false")));
-    if (!binders.isComplete()
+    if (!binders.isDecidedByProperties()
         || binders.code().mentions("ListenerContainerWithDlqAndRetryCustomizer")) {
       return new Outcome(Optional.empty(), Optional.empty(), wording);
     } else if (isCustomized() || bean.isPresent()) {

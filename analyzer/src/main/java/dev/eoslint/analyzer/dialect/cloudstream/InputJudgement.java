@@ -155,6 +155,9 @@ record InputJudgement(
                   Grounds.Harm.LOSS,
                   entry,
                   "The binding has no group, so it skips the records that arrive while it is down."));
+    } else if (binders.isDecidedByProperties() && input.always(IneffectiveOptions::isAnonymous)) {
+      flow.note(
+          Grounds.assumed(entry, "A property from outside the sources gives the binding a group."));
     } else if (input.ever(IneffectiveOptions::isAnonymous)) {
       flow.note(
           Grounds.open(
@@ -187,16 +190,27 @@ record InputJudgement(
               "The function is reactive, so the container does not wait for its work.",
               "Take one record instead of a Flux."));
     } else {
-      mode.ifPresentOrElse(
-          known -> stateCommit(known, flow, consumer),
-          () ->
-              flow.note(
-                  Grounds.open(
-                      Grounds.Doubt.LOSS_AND_DUPLICATE,
-                      entry,
-                      "The ack mode differs between profiles, or is left to a customizer or to properties that are not in the sources.",
-                      "Set %s in the sources."
-                          .formatted(input.first().kafkaKey("consumer.ack-mode")))));
+      if (!binders.isComplete() && binders.isDecidedByProperties()) {
+        flow.note(
+            Grounds.assumed(
+                entry,
+                "No property from outside the sources changes the ack mode or the error handling of the binding."));
+      }
+      // Code that acknowledges expects a manual mode, and not the default.
+      mode.or(
+              () ->
+                  AckMode.assumed(input, binders)
+                      .filter(any -> !trace.has(step -> step.is(Operation.Basic.ACKNOWLEDGE))))
+          .ifPresentOrElse(
+              known -> stateCommit(known, flow, consumer),
+              () ->
+                  flow.note(
+                      Grounds.open(
+                          Grounds.Doubt.LOSS_AND_DUPLICATE,
+                          entry,
+                          "The ack mode differs between profiles, or is left to a customizer or to properties that are not in the sources.",
+                          "Set %s in the sources."
+                              .formatted(input.first().kafkaKey("consumer.ack-mode")))));
     }
   }
 

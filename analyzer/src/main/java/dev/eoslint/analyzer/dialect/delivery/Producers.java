@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Wording.Mistake;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.Framework;
 import java.util.Optional;
 
 /**
@@ -22,6 +23,16 @@ public final class Producers {
         facts.producers().stream().allMatch(producer -> producer.identities().isEmpty());
   }
 
+  /**
+   * Returns whether the sources show if a producer sends in transactions. In SmallRye and Micronaut
+   * only code begins one, so no setting from outside can.
+   */
+  public static boolean showsTransactions(ClientFact producer) {
+    return producer.framework() == Framework.SMALLRYE
+        || producer.framework() == Framework.MICRONAUT_KAFKA
+        || producer.configs().stream().allMatch(ClientConfig::complete);
+  }
+
   boolean isTransactional(Step send) {
     return producerOf(send).filter(producer -> !producer.identities().isEmpty()).isPresent();
   }
@@ -29,10 +40,7 @@ public final class Producers {
   public boolean isPlain(Step send) {
     boolean known =
         producerOf(send)
-            .filter(
-                producer ->
-                    producer.identities().isEmpty()
-                        && producer.configs().stream().allMatch(ClientConfig::complete))
+            .filter(producer -> producer.identities().isEmpty() && showsTransactions(producer))
             .isPresent();
     return known
         || (templateOf(send).filter(Operation.Template::configurationComplete).isPresent()

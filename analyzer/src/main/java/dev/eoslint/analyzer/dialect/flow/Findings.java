@@ -20,9 +20,15 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
 
   void report() {
     Set<List<Object>> reported = new HashSet<>();
+    boolean assumesCommits =
+        code.loop()
+            .map(loop -> AutoCommit.of(code, loop))
+            .filter(it -> it.assumed() && it.isOn())
+            .isPresent();
     for (Search.Part part : search.parts()) {
       part.violations()
           .filter(this::isWorthReporting)
+          .filter(each -> !(assumesCommits && part.isPipeline() && each.cause().loses()))
           .filter(each -> !new OtherFindings(code, search, facts).explain(each))
           .sorted(Comparator.comparing(this::isSecondary).thenComparing(Violation::cause))
           .filter(

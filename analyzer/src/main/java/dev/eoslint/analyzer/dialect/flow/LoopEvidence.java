@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.flow;
 
 import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
-import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.OffsetsFact;
@@ -35,12 +34,11 @@ record LoopEvidence(FlowCode code, PollLoop loop, Search search, FactCollector f
       stateTransaction(flow);
       return;
     }
-    SettingValue autoCommit =
-        SettingValue.of(
-            loop.consumer().map(ClientFact::configs).orElse(List.of()),
-            "enable.auto.commit",
-            "true",
-            poll);
+    AutoCommit automatic = AutoCommit.of(code, loop);
+    SettingValue autoCommit = automatic.setting();
+    if (automatic.assumed()) {
+      flow.note(autoCommit.caveats());
+    }
     List<Event> commits =
         code.events(event -> event.calls("commitSync", "commitAsync") && loop.isOfConsumer(event))
             .toList();

@@ -69,7 +69,7 @@ final class Programs {
 
   private static Optional<Described> loop(FlowCode code, PollLoop loop) {
     Event poll = loop.poll();
-    boolean autoCommit = setting(loop, "enable.auto.commit", "true").is("true");
+    boolean autoCommit = AutoCommit.of(code, loop).isOn();
     return loop.site()
         .flatMap(site -> threadOf(poll, code))
         .map(

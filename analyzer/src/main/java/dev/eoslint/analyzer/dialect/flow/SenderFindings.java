@@ -11,7 +11,6 @@ import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.facts.Wording.Mistake;
-import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.DeliveryHazard.SplitWrite;
@@ -27,8 +26,7 @@ record SenderFindings(FlowCode code, Search search, FactCollector facts) {
 
   void report(Violation violation) {
     if (violation.cause() == Cause.UNCONFIRMED_SEND
-        && code.producersAt(violation.site())
-            .anyMatch(producer -> producer.configs().stream().allMatch(ClientConfig::complete))) {
+        && code.producersAt(violation.site()).anyMatch(Producers::showsTransactions)) {
       boolean reliedOn =
           code.has(event -> event.is(Operation.Basic.DATABASE_WRITE))
               || code.journal().calls().all().anyMatch(Advices::retries)

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spi.Triggers;
+import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import java.util.List;
 
@@ -58,6 +59,11 @@ public final class KafkaDialect implements Dialect {
     public List<LibrarySemantics> semantics() {
       return List.of(
           new KafkaClientSemantics(module.constants(), module.facts()), new UuidSemantics());
+    }
+
+    @Override
+    public List<FrameworkModel> frameworks() {
+      return List.of(new ClientBeans(module));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.micronaut;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.config.spring.SpringProperties;
+import dev.eoslint.analyzer.config.spring.SpringProperty;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
@@ -47,7 +48,15 @@ final class ClientSettings {
           "DefaultProducerFactory");
 
   private final ModuleContext module;
-  private final Deferred<Optional<String>> unread = new Deferred<>(this::unreadSource);
+  private final Deferred<Optional<UnreadSource>> unread = new Deferred<>(this::unreadSource);
+
+  /**
+   * Something that can add settings and is not read.
+   *
+   * @param site where properties from it are turned on; empty for code and files of the
+   *     application, which are there to say something
+   */
+  private record UnreadSource(String name, Optional<Site> site) {}
 
   ClientSettings(ModuleContext module) {
     this.module = module;
@@ -135,29 +144,36 @@ final class ClientSettings {
         .orElse((root.isEmpty() ? "" : root + "/") + "src/main/resources/application.properties");
   }
 
-  private static CoverageGap gap(String source, Site client) {
+  /**
+   * A gap at a listener leaves its verdict open, whereas properties from outside are an assumption
+   * of it.
+   */
+  private static CoverageGap gap(UnreadSource source, Site client) {
     return new CoverageGap(
-        client,
+        source.site().orElse(client),
         CoverageGap.Kind.UNRESOLVED_FACTORY,
-        "Missing settings of this client were not checked: %s can add them.".formatted(source),
+        "Missing settings of %s were not checked: %s can add them."
+            .formatted(source.site().isPresent() ? "the clients" : "this client", source.name()),
         "State the settings that bear on delivery in the application's YAML or properties file.");
   }
 
-  private Optional<String> unreadSource() {
-    boolean distributed =
+  private Optional<UnreadSource> unreadSource() {
+    Optional<Site> distributed =
         environment().views().stream()
             .flatMap(view -> view.find("micronaut.config-client.enabled").stream())
-            .anyMatch(enabled -> enabled.value().text().filter("false"::equals).isEmpty());
-    if (distributed) {
-      return Optional.of("distributed configuration");
+            .filter(enabled -> enabled.value().text().filter("false"::equals).isEmpty())
+            .map(SpringProperty::site)
+            .findFirst();
+    if (distributed.isPresent()) {
+      return Optional.of(new UnreadSource("distributed configuration", distributed));
     } else if (module.modules().dependenciesOf(module.unit().main()).contains(TOML)) {
-      return Optional.of("TOML files");
+      return Optional.of(new UnreadSource("TOML files", Optional.empty()));
     }
     return Stream.concat(
             module.project().sources().files().stream()
                 .filter(file -> !file.test() && UNREAD_FILE.matcher(file.name()).matches()),
             module.project().matteringContaining(CUSTOMIZERS).stream().filter(this::isMicronauts))
-        .map(SourceFile::name)
+        .map(file -> new UnreadSource(file.name(), Optional.empty()))
         .findFirst();
   }
 

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.micronaut;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.model.Claim;
+import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
@@ -20,6 +21,11 @@ record ListenerClaims(Listener listener, FlowFact flow, boolean transactional) {
   void stateCommit(ClientFact consumer, boolean acknowledges) {
     String strategy = listener.offsetStrategy();
     Site site = listener.siteOf("offsetStrategy");
+    if (!consumer.configs().stream().allMatch(ClientConfig::complete)) {
+      flow.note(
+          Grounds.assumed(
+              listener.entry(), "No setting from outside the sources changes enable.auto.commit."));
+    }
     if (!isAwaited()) {
       flow.note(
           Grounds.open(

@@ -21,6 +21,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -106,6 +108,7 @@ final class TopologyFlows {
   void notFollowed(UnfollowedCall call) {
     boolean onUnknownStream =
         call.type().isEmpty()
+            && namesStreams(call.frame().type())
             && (TAKES_CODE.matcher(call.method()).matches() || call.method().equals("to"));
     boolean getsStream =
         call.arguments().stream()
@@ -130,6 +133,15 @@ final class TopologyFlows {
                   "What %s() adds to the topology is not followed.".formatted(call.method()),
                   "Assign the stream to a variable of type KStream, and build the topology in the sources."));
     }
+  }
+
+  /**
+   * Elsewhere, a {@code filter} or {@code map} of an unknown type is one of the JDK or another
+   * library.
+   */
+  private static boolean namesStreams(TypeSymbol type) {
+    return type.file().imports().stream()
+        .anyMatch(each -> each.name().startsWith("org.apache.kafka.streams"));
   }
 
   /** Says that the current execution turns off the changelog of a state store. */
@@ -204,10 +216,16 @@ final class TopologyFlows {
         byExecution.keySet().stream()
             .flatMap(execution -> applications.getOrDefault(execution, List.of()).stream())
             .toList();
+    List<ClientFact> all = bestSeen(facts.streams().applications());
+    // Where one place creates all applications, it also runs the topologies that are built apart.
+    boolean onePlace = all.stream().map(ClientFact::creation).distinct().count() == 1;
     List<ClientFact> free =
-        facts.streams().applications().stream()
+        all.stream()
             .filter(
-                each -> bound.stream().noneMatch(other -> other.creation().equals(each.creation())))
+                each ->
+                    onePlace
+                        || bound.stream()
+                            .noneMatch(other -> other.creation().equals(each.creation())))
             .toList();
     byExecution.forEach(
         (execution, topology) -> {
@@ -225,13 +243,29 @@ final class TopologyFlows {
         });
   }
 
+  /** An execution that saw nothing of a configuration adds nothing to one that saw some of it. */
+  private static List<ClientFact> bestSeen(List<ClientFact> applications) {
+    Set<Site> seen =
+        applications.stream()
+            .filter(TopologyFlows::hasSettings)
+            .map(ClientFact::creation)
+            .collect(Collectors.toSet());
+    return applications.stream()
+        .filter(each -> hasSettings(each) || !seen.contains(each.creation()))
+        .toList();
+  }
+
+  private static boolean hasSettings(ClientFact application) {
+    return application.configs().stream().anyMatch(config -> !config.settings().isEmpty());
+  }
+
   private void state(Topology topology, List<ClientFact> runners) {
     FlowFact flow = topology.flow();
     List<ClientConfig> configs =
         runners.stream().flatMap(runner -> runner.configs().stream()).toList();
     Site creation = runners.stream().map(ClientFact::creation).findFirst().orElse(flow.entry());
     configs.forEach(config -> config.settings().forEach(setting -> flow.reaches(setting.site())));
-    SettingValue guarantee = SettingValue.of(configs, GUARANTEE, "at_least_once", creation);
+    SettingValue guarantee = SettingValue.assuming(configs, GUARANTEE, "at_least_once", creation);
     boolean exactlyOnce = guarantee.is("exactly_once", "exactly_once_beta", "exactly_once_v2");
     Site site = guarantee.site();
     if (exactlyOnce) {
@@ -256,8 +290,23 @@ final class TopologyFlows {
               site,
               "Kafka Streams rejects this value of %s.".formatted(GUARANTEE),
               "Set it to exactly_once_v2 or at_least_once."));
+    } else {
+      flow.state(
+          Claim.Commit.AFTER_PROCESSING,
+          site,
+          "With any %s, no offset is committed before its output.".formatted(GUARANTEE));
+      flow.note(
+          Grounds.assumed(
+              site, "%s has the weaker of its values, at_least_once.".formatted(GUARANTEE)));
+      flow.note(StreamsSettings.acknowledgments(configs));
     }
-    flow.note(guarantee.caveats());
+    flow.note(guarantee.caveats(Doubt.DUPLICATE));
+    if (configs.isEmpty() || !configs.stream().allMatch(ClientConfig::complete)) {
+      flow.note(
+          Grounds.assumed(
+              creation,
+              "No setting from outside the sources lowers acks or names a handler that drops records."));
+    }
     StreamsSettings.stateFailures(flow, configs, facts.streams().droppingHandlers(), site);
     for (StreamsFacts.Output output : topology.outputs()) {
       flow.writes(

@@ -145,6 +145,11 @@ record CallEngine(Interpreter interpreter, Exits exits) implements Engine {
   }
 
   @Override
+  public List<AbstractValue> parameters(MethodSymbol method, State state, Frame frame) {
+    return interpreter.symbolicInputs().parameters(method, state, frame);
+  }
+
+  @Override
   public void close(AbstractValue value, Site call, State state, Frame frame) {
     interpreter.tries().close(value, call, new ExecutionContext(state, frame, exits));
   }

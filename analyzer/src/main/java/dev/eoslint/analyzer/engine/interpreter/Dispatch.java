@@ -48,7 +48,11 @@ final class Dispatch {
 
   /** Makes {@code call} on {@code receiver}. */
   AbstractValue call(AbstractValue receiver, EvaluatedCall call, ExecutionContext at) {
-    if (receiver instanceof AbstractValue.Choice choice) {
+    if ((call.name().equals("put") || call.name().equals("setProperty"))
+        && ConfigMap.areAlternatives(receiver, at.state())) {
+      return AbstractValue.join(
+          receiver.alternatives().stream().map(map -> call(map, call, at)).toList());
+    } else if (receiver instanceof AbstractValue.Choice choice) {
       return onOneOf(choice.alternatives(), call, at);
     }
     Optional<HeapObject> object = at.state().object(receiver, HeapObject.class);

@@ -94,18 +94,17 @@ final class MapSemantics implements LibrarySemantics {
   }
 
   private static ConfigMap copyOf(AbstractValue source, Invocation invocation) {
-    return invocation
-        .state()
-        .object(source, ConfigMap.class)
-        .orElseGet(() -> ConfigMap.empty().incomplete());
+    return ConfigMap.of(source, invocation.state()).orElseGet(() -> ConfigMap.empty().incomplete());
   }
 
   private static Optional<AbstractValue> staticCall(String type, Invocation invocation) {
     return switch (type + "." + invocation.method()) {
-      case "java.util.Map.of" -> Optional.of(mapOf(invocation));
+      case "java.util.Map.of", "com.google.common.collect.ImmutableMap.of" ->
+          Optional.of(mapOf(invocation));
       case "java.util.Map.entry" -> Optional.of(entry(invocation));
       case "java.util.Map.ofEntries" -> Optional.of(mapOfEntries(invocation));
       case "java.util.Map.copyOf",
+          "com.google.common.collect.ImmutableMap.copyOf",
           "java.util.Collections.unmodifiableMap",
           "java.util.Collections.synchronizedMap" ->
           invocation.argument(0).map(source -> made(copyOf(source, invocation), invocation));
@@ -197,10 +196,7 @@ final class MapSemantics implements LibrarySemantics {
       case "replace" -> new Effect(replace(map, key, invocation), valueOf(present));
       case "replaceAll" -> new Effect(map.withUnknownValues(), AbstractValue.opaque());
       case "merge" -> new Effect(merge(map, key, value), AbstractValue.opaque());
-      case "compute", "computeIfPresent" ->
-          new Effect(
-              key.text().map(map::withUnknown).orElseGet(map::overwritten).incomplete(),
-              AbstractValue.opaque());
+      case "compute", "computeIfPresent" -> recompute(map, key, value, invocation);
       case "putIfAbsent", "computeIfAbsent" ->
           new Effect(putIfAbsent(map, key, value, invocation), valueOf(present));
       case "putAll" -> new Effect(putAll(map, key, invocation), AbstractValue.opaque());
@@ -227,6 +223,22 @@ final class MapSemantics implements LibrarySemantics {
         .orElseGet(
             () ->
                 key.asValue() instanceof Value.Composite ? map.incomplete() : map.withOther(value));
+  }
+
+  /** What the function returns is in the map afterwards, with the data that flows into it. */
+  private static Effect recompute(
+      ConfigMap map, AbstractValue key, AbstractValue function, Invocation invocation) {
+    Timing timing = invocation.method().equals("compute") ? Timing.IN_PLACE : Timing.MAYBE;
+    AbstractValue computed =
+        invocation
+            .engine()
+            .run(
+                function,
+                List.of(key, AbstractValue.opaque()),
+                invocation.state(),
+                invocation.frame(),
+                timing);
+    return new Effect(merge(map, key, computed), AbstractValue.opaque());
   }
 
   /** A value that is merged under a key that was not there is put as it is. */
@@ -305,11 +317,7 @@ final class MapSemantics implements LibrarySemantics {
   }
 
   private static ConfigMap putAll(ConfigMap map, AbstractValue other, Invocation invocation) {
-    return invocation
-        .state()
-        .object(other, ConfigMap.class)
-        .map(map::withAll)
-        .orElseGet(map::overwritten);
+    return ConfigMap.of(other, invocation.state()).map(map::withAll).orElseGet(map::overwritten);
   }
 
   private static AbstractValue get(

@@ -73,6 +73,9 @@ public interface Engine {
    */
   void close(AbstractValue value, Site call, State state, Frame frame);
 
+  /** Returns what a container passes to {@code method}. */
+  List<AbstractValue> parameters(MethodSymbol method, State state, Frame frame);
+
   /** Returns what {@code expression} is in a static context of {@code type}. */
   AbstractValue evaluate(Expression expression, TypeSymbol type, State state, Frame frame);
 

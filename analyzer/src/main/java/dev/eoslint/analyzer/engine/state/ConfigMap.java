@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -51,8 +52,33 @@ public record ConfigMap(
     changed.replaceAll(
         (key, entry) ->
             new Entry(
-                change.apply(entry.value()), entry.site(), entry.spelling(), entry.conditional()));
+                change.apply(entry.value()),
+                entry.site(),
+                entry.spelling(),
+                entry.conditional(),
+                entry.overridable()));
     return new ConfigMap(changed, complete, others.stream().map(change).toList(), beginning);
+  }
+
+  /** Returns what {@code value} holds, if it is one map or one of several. */
+  public static Optional<ConfigMap> of(AbstractValue value, State state) {
+    if (value instanceof AbstractValue.Choice choice
+        && choice.alternatives().stream()
+            .allMatch(each -> state.object(each, ConfigMap.class).isPresent())) {
+      return state.objects(value, ConfigMap.class).stream().reduce(ConfigMap::joinedWith);
+    }
+    return state.object(value, ConfigMap.class);
+  }
+
+  /**
+   * Returns whether the maps that {@code value} can be have no names of their own. Each then exists
+   * only on the paths on which it is the one, so a change through {@code value} certainly reaches
+   * it.
+   */
+  public static boolean areAlternatives(AbstractValue value, State state) {
+    return value instanceof AbstractValue.Choice
+        && of(value, state).isPresent()
+        && Holders.in(state).holdOnlyTogether(Set.copyOf(value.references()), state);
   }
 
   /** Returns an empty map that is complete. */
@@ -105,7 +131,7 @@ public record ConfigMap(
    */
   public ConfigMap overwritten() {
     Map<String, Entry> changed = new LinkedHashMap<>(entries);
-    changed.replaceAll((key, entry) -> entry.asConditional());
+    changed.replaceAll((key, entry) -> entry.asOverridable());
     return new ConfigMap(changed, false, others, beginning);
   }
 
@@ -113,7 +139,7 @@ public record ConfigMap(
   public ConfigMap withAll(ConfigMap other) {
     Map<String, Entry> changed = new LinkedHashMap<>(entries);
     if (!other.complete) {
-      changed.replaceAll((key, entry) -> entry.asConditional());
+      changed.replaceAll((key, entry) -> entry.asOverridable());
     }
     other.entries.forEach(
         (key, entry) -> {
@@ -159,15 +185,30 @@ public record ConfigMap(
    * @param site the statement or argument that put it there
    * @param spelling how the key was written there
    * @param conditional whether it is there on some paths only
+   * @param overridable whether it is conditional only because something unseen was put after it
    */
-  public record Entry(AbstractValue value, Site site, String spelling, boolean conditional) {
+  public record Entry(
+      AbstractValue value, Site site, String spelling, boolean conditional, boolean overridable) {
+
+    /** Creates an entry over which nothing unseen was put. */
+    public Entry(AbstractValue value, Site site, String spelling, boolean conditional) {
+      this(value, site, spelling, conditional, false);
+    }
+
+    private boolean isPutOnAllPaths() {
+      return !conditional || overridable;
+    }
+
+    Entry asOverridable() {
+      return conditional ? this : new Entry(value, site, spelling, true, true);
+    }
 
     Entry withUnknownValue() {
       return new Entry(AbstractValue.opaque(), site, spelling, conditional);
     }
 
     Entry asConditional() {
-      return conditional ? this : new Entry(value, site, spelling, true);
+      return isPutOnAllPaths() ? new Entry(value, site, spelling, true) : this;
     }
 
     Entry or(Entry other) {
@@ -177,7 +218,8 @@ public record ConfigMap(
               AbstractValue.join(value, other.value),
               site,
               spelling,
-              conditional || other.conditional);
+              conditional || other.conditional,
+              (conditional || other.conditional) && isPutOnAllPaths() && other.isPutOnAllPaths());
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -68,6 +69,19 @@ record Holders(List<Place> places) {
     if (!references.isEmpty()) {
       places.add(new Place(owner, references, followed));
     }
+  }
+
+  /**
+   * Returns whether whatever refers to one of the objects can be any of them, and no list holds
+   * them.
+   */
+  boolean holdOnlyTogether(Set<Integer> ids, State state) {
+    return places.stream()
+        .filter(place -> !Collections.disjoint(place.references(), ids))
+        .allMatch(
+            place ->
+                place.references().equals(ids)
+                    && state.object(place.owner(), Sequence.class).isEmpty());
   }
 
   /** Returns whether anything refers to the object {@code id}. */

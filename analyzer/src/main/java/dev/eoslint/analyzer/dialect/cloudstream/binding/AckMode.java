@@ -19,14 +19,28 @@ public record AckMode(String name, Optional<Site> setting) {
 
   /** Returns the mode, if it is known and the same in all profiles. */
   public static Optional<AckMode> of(Binding binding, Binders binders) {
-    List<Optional<AckMode>> modes =
-        binding.views().stream().map(view -> of(view, binders)).toList();
+    return agreed(binding.views().stream().map(view -> of(view, binders)).toList());
+  }
+
+  /** Returns the mode as long as no property from outside the sources selects one. */
+  public static Optional<AckMode> assumed(Binding binding, Binders binders) {
+    return agreed(
+        binding.views().stream()
+            .map(view -> of(view, binders, binders.isDecidedByProperties()))
+            .toList());
+  }
+
+  private static Optional<AckMode> agreed(List<Optional<AckMode>> modes) {
     return modes.stream().map(mode -> mode.map(AckMode::name)).distinct().count() == 1
         ? modes.get(0)
         : Optional.empty();
   }
 
   static Optional<AckMode> of(BindingView view, Binders binders) {
+    return of(view, binders, binders.isComplete());
+  }
+
+  private static Optional<AckMode> of(BindingView view, Binders binders, boolean defaultApplies) {
     if (binders.code().mentions("ListenerContainer") && binders.code().mentions("setAckMode")) {
       return Optional.empty();
     }
@@ -42,9 +56,7 @@ public record AckMode(String name, Optional<Site> setting) {
     } else if (!binders.isBefore(4, 3, 1) && boot.isPresent()) {
       return named(boot.get());
     }
-    return binders.isComplete()
-        ? Optional.of(new AckMode("BATCH", Optional.empty()))
-        : Optional.empty();
+    return defaultApplies ? Optional.of(new AckMode("BATCH", Optional.empty())) : Optional.empty();
   }
 
   private static Optional<AckMode> named(SpringProperty property) {

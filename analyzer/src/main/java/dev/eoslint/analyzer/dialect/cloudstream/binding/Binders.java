@@ -41,12 +41,9 @@ public final class Binders {
   private static final List<String> OVERRIDERS =
       List.of("ProducerConfigCustomizer", "ConsumerConfigCustomizer", "ClientFactoryCustomizer");
 
-  /** Code that can add properties or change the options of bindings. */
+  /** Code that can change the options of bindings. */
   private static final List<String> CUSTOMIZERS =
       List.of(
-          "PropertySource",
-          "EnvironmentPostProcessor",
-          "setDefaultProperties",
           "NewDestinationBindingCallback",
           "ProducerMessageHandlerCustomizer",
           "BinderCustomizer",
@@ -57,7 +54,8 @@ public final class Binders {
   private final ProjectText code;
   private final Set<String> onClassPath;
   private final Optional<KafkaVersion> version;
-  private final Deferred<Boolean> complete;
+  private final Deferred<Boolean> decidedByProperties;
+  private final boolean allProperties;
 
   public Binders(ModuleContext module, ProjectText code) {
     ModuleDependencies dependencies = module.modules().dependenciesOf(module.unit().main());
@@ -72,11 +70,12 @@ public final class Binders {
             .collect(Collectors.toUnmodifiableSet());
     this.version =
         dependencies.version("org.springframework.cloud:spring-cloud-stream-binder-kafka");
-    this.complete =
+    this.allProperties =
+        environment.complete() && !module.configurations().hasUnreadPropertySources();
+    this.decidedByProperties =
         new Deferred<>(
             () ->
-                environment.complete()
-                    && configures(ROOT)
+                configures(ROOT)
                     && !mayOverrideSettings()
                     && CUSTOMIZERS.stream().noneMatch(code::mentions));
   }
@@ -106,7 +105,12 @@ public final class Binders {
 
   /** Returns whether an absent property is certainly not set. */
   public boolean isComplete() {
-    return complete.get();
+    return allProperties && isDecidedByProperties();
+  }
+
+  /** Returns whether only properties from outside the sources could change what the files say. */
+  public boolean isDecidedByProperties() {
+    return decidedByProperties.get();
   }
 
   boolean mayOverrideSettings() {

@@ -41,10 +41,25 @@ public final class RecordParameters {
                 frame.detachments(),
                 Subscriptions.of(consumer.get(), state),
                 Round.fresh()));
-        attributed.set(index, new AbstractValue.Opaque(type, Set.of(consumer.get())));
+        attributed.set(
+            index,
+            new AbstractValue.Opaque(
+                type.map(RecordParameters::withElements), Set.of(consumer.get())));
+      } else if (type.isPresent()) {
+        attributed.set(
+            index,
+            new AbstractValue.Opaque(
+                type.map(RecordParameters::withElements), arguments.get(index).sources()));
       }
     }
     return attributed;
+  }
+
+  /**
+   * The type arguments of {@code ConsumerRecords} are those of key and value, not of its elements.
+   */
+  private static JavaType withElements(JavaType type) {
+    return type.is(KafkaTypes.CONSUMER_RECORDS) ? KafkaTypes.records() : type;
   }
 
   private static boolean holdsRecords(JavaType type) {

@@ -164,7 +164,8 @@ public final class OffsetTransfers {
 
   /** A consumer that is passed in counts as subscribed unless the code assigns its partitions. */
   private boolean isFromGroup(int consumer, State state) {
-    boolean passedIn = facts.client(consumer).isEmpty();
+    boolean passedIn =
+        state.object(consumer, LibraryObject.class).flatMap(LibraryObject::creation).isEmpty();
     List<ConsumerTypestate.Polled> polls = PipelineJoining.polls(consumer, state);
     return !polls.isEmpty()
         && polls.stream()

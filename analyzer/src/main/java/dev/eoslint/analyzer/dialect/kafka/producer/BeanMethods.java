@@ -20,6 +20,7 @@ import java.util.Set;
 public final class BeanMethods {
 
   private static final String BEAN = "org.springframework.context.annotation.Bean";
+  private static final String FACTORY = "io.micronaut.context.annotation.Factory";
 
   /** Annotations of methods whose results have no scope unless another annotation gives one. */
   private static final Set<String> PRODUCES =
@@ -57,6 +58,12 @@ public final class BeanMethods {
     return areSingletons(makers) && makers.stream().allMatch(BeanMethods::createsProducer);
   }
 
+  /** Returns the methods that make beans of one of the library's {@code types}. */
+  public static List<MethodSymbol> making(Set<String> types, JavaProject project) {
+    return makers(
+        types, project.matteringContaining(List.of("Bean", "Produces", "Factory")), project);
+  }
+
   private static List<MethodSymbol> makers(
       Set<String> types, List<SourceFile> files, JavaProject project) {
     List<MethodSymbol> makers = new ArrayList<>();
@@ -73,7 +80,10 @@ public final class BeanMethods {
 
   private static boolean makesBean(Method method, TypeSymbol owner) {
     return Annotated.find(method.annotations(), Set.of(BEAN), owner).isPresent()
-        || Annotated.find(method.annotations(), PRODUCES, owner).isPresent();
+        || Annotated.find(method.annotations(), PRODUCES, owner).isPresent()
+        || (!method.annotations().isEmpty()
+            && Annotated.find(owner.declaration().annotations(), Set.of(FACTORY), owner)
+                .isPresent());
   }
 
   private static boolean areSingletons(List<MethodSymbol> makers) {

@@ -61,7 +61,15 @@ public final class Channel {
 
   /** Returns the value that an attribute certainly has in every profile, in lower case. */
   public Optional<String> value(String attribute, String byDefault) {
-    Optional<String> unset = isComplete() ? Optional.of(byDefault) : Optional.empty();
+    return valueOr(attribute, Optional.of(byDefault).filter(any -> isComplete()));
+  }
+
+  /** Returns the same value as long as no setting from outside the sources supplies it. */
+  public Optional<String> assumedValue(String attribute, String byDefault) {
+    return valueOr(attribute, Optional.of(byDefault));
+  }
+
+  private Optional<String> valueOr(String attribute, Optional<String> unset) {
     List<Optional<String>> values =
         profiles.stream()
             .map(

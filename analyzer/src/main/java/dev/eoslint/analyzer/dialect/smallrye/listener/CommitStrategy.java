@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.smallrye.listener;
 
 import dev.eoslint.analyzer.dialect.smallrye.channel.Channel;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +26,15 @@ enum CommitStrategy {
 
   /** Returns the strategy that {@code channel} has in every profile. */
   static CommitStrategy of(Channel channel) {
+    return of(channel, channel.value(KEY, "throttled"));
+  }
+
+  /** Returns its strategy as long as no setting from outside the sources names one. */
+  static CommitStrategy assumed(Channel channel) {
+    return of(channel, channel.assumedValue(KEY, "throttled"));
+  }
+
+  private static CommitStrategy of(Channel channel, Optional<String> named) {
     if (channel.setting(AUTO_COMMIT_KEY, "true").isPresent()) {
       return AUTO_COMMIT;
     }
@@ -35,7 +45,7 @@ enum CommitStrategy {
     if (shares || channel.settings(AUTO_COMMIT_KEY).anyMatch(setting -> !setting.is("false"))) {
       return OTHER;
     }
-    return switch (channel.value(KEY, "throttled").orElse("")) {
+    return switch (named.orElse("")) {
       case "throttled" -> THROTTLED;
       case "latest" -> LATEST;
       case "ignore" -> IGNORE;

@@ -23,7 +23,14 @@ record ListenerClaims(ListenerRun run, FlowFact flow) {
     flow.readBy(run.channel().client());
     run.confirmations().forEach(this::stateOutput);
     stateRecoveries();
-    CommitStrategy strategy = CommitStrategy.of(run.channel());
+    if (!run.channel().isComplete()) {
+      flow.note(
+          Grounds.assumed(
+              run.entry(),
+              "No setting from outside the sources changes the commit-strategy, failure-strategy or enable.auto.commit of channel '%s'."
+                  .formatted(run.channel().name())));
+    }
+    CommitStrategy strategy = CommitStrategy.assumed(run.channel());
     if (strategy == CommitStrategy.AUTO_COMMIT) {
       flow.state(
           Claim.Commit.REGARDLESS_OF_PROCESSING,
@@ -39,7 +46,7 @@ record ListenerClaims(ListenerRun run, FlowFact flow) {
       open(
           run.channel().siteOf(CommitStrategy.KEY),
           "The channel is not known to commit acknowledged records.",
-          "Use the commit-strategy throttled in every profile, with settings in the sources.");
+          "Use the commit-strategy throttled in every profile.");
     }
   }
 
@@ -193,7 +200,7 @@ record ListenerClaims(ListenerRun run, FlowFact flow) {
   private void stateFailure() {
     Channel channel = run.channel();
     Site site = channel.siteOf(FAILURE_STRATEGY);
-    switch (channel.value(FAILURE_STRATEGY, "fail").orElse("")) {
+    switch (channel.assumedValue(FAILURE_STRATEGY, "fail").orElse("")) {
       case "fail" ->
           flow.state(
               Claim.Failure.REDELIVERED,

@@ -134,7 +134,7 @@ record StrategyHazards(ListenerRun run, Channels channels) {
   private Optional<DeliveryHazard> acknowledgedBeforeProcessing(Site processing) {
     Signature signature = run.signature();
     if (signature.acknowledgment() != Signature.Acknowledgment.PRE_PROCESSING
-        || !strategy().commitsAcknowledged()) {
+        || !CommitStrategy.assumed(run.channel()).commitsAcknowledged()) {
       return Optional.empty();
     }
     Optional<Site> annotation = signature.acknowledgmentAnnotation().map(Annotation::site);

@@ -22,7 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Classes and records whose objects Spring Boot fills from the properties of the application.
+ * Classes and records whose objects Spring Boot or Micronaut fills from the properties of the
+ * application.
  *
  * <p>Source: <i>Type-safe Configuration Properties</i> in the reference of Spring Boot.
  */
@@ -30,6 +31,9 @@ public final class BoundSettings {
 
   private static final String ANNOTATION =
       "org.springframework.boot.context.properties.ConfigurationProperties";
+
+  private static final String OF_MICRONAUT =
+      "io.micronaut.context.annotation.ConfigurationProperties";
 
   /** Classes inside of classes beyond these are not filled. */
   private static final int DEEPEST = 4;
@@ -46,6 +50,7 @@ public final class BoundSettings {
           "short",
           "boolean");
 
+  private static final Set<String> WITH_PREFIX = Set.of("ConfigurationProperties", "EachProperty");
   private static final Set<String> MAPS = Set.of("java.util.Map", "java.util.Properties");
 
   private final SpringBeans beans;
@@ -72,7 +77,28 @@ public final class BoundSettings {
     return Annotations.find(type.declaration().annotations(), ANNOTATION, type)
         .or(() -> beans.annotationOfMaker(type, ANNOTATION))
         .flatMap(annotation -> annotation.member("prefix").or(() -> annotation.member("value")))
-        .flatMap(prefix -> new AnnotationValue(prefix, type).text());
+        .flatMap(prefix -> new AnnotationValue(prefix, type).text())
+        .or(() -> micronautPrefix(type));
+  }
+
+  /** Micronaut puts the prefix of an enclosing class before that of a nested one. */
+  private static Optional<String> micronautPrefix(TypeSymbol type) {
+    Optional<String> own =
+        Annotations.find(type.declaration().annotations(), OF_MICRONAUT, type)
+            .filter(any -> Filling.holdsSettings(type))
+            .flatMap(annotation -> AnnotationValue.of(annotation, "value", type))
+            .flatMap(AnnotationValue::text);
+    Optional<TypeSymbol> outer =
+        type.outer()
+            .filter(
+                around ->
+                    around.declaration().annotations().stream()
+                        .anyMatch(annotation -> WITH_PREFIX.contains(annotation.simpleName())));
+    return outer.isEmpty()
+        ? own
+        : outer
+            .flatMap(BoundSettings::micronautPrefix)
+            .flatMap(first -> own.map(rest -> first + "." + rest));
   }
 
   /** One object that is filled, with the objects inside of it. */
@@ -132,12 +158,22 @@ public final class BoundSettings {
     /** Entries that not every profile has are left open. */
     private AbstractValue map(String name) {
       List<SpringProperties> views = environment.views();
-      ConfigMap map = entries(views.get(0), name);
-      boolean same =
-          environment.complete()
-              && views.stream()
-                  .allMatch(view -> entries(view, name).entries().equals(map.entries()));
-      return state.reference(same ? map : map.overwritten());
+      List<ConfigMap> maps = views.stream().map(view -> entries(view, name)).toList();
+      ConfigMap map = ConfigMap.empty();
+      for (ConfigMap each : maps) {
+        for (Map.Entry<String, Entry> written : each.entries().entrySet()) {
+          Entry entry = written.getValue();
+          boolean same =
+              maps.stream().allMatch(other -> entry.equals(other.entries().get(written.getKey())));
+          if (!map.entries().containsKey(written.getKey())) {
+            map =
+                map.with(
+                    written.getKey(),
+                    new Entry(entry.value(), entry.site(), entry.spelling(), !same));
+          }
+        }
+      }
+      return state.reference(environment.complete() ? map : map.overwritten());
     }
 
     private static ConfigMap entries(SpringProperties view, String name) {

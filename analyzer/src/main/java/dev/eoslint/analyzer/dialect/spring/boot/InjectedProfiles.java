@@ -60,7 +60,8 @@ public final class InjectedProfiles {
                     property.site(),
                     setting.spelling(),
                     setting.conditional(),
-                    setting.isLong()))
+                    setting.isLong(),
+                    setting.overridable()))
         .orElse(setting);
   }
 

@@ -170,9 +170,9 @@ public final class AutoConfiguration {
     return factory;
   }
 
-  /** Property sources that code adds are not read, so a key may be set there. */
+  /** A key may be set in a property source that is not read. */
   private List<ClientConfig> withOtherSources(List<ClientConfig> configs) {
-    return beans.mentions("PropertySource", "EnvironmentPostProcessor", "setDefaultProperties")
+    return configurations.hasUnreadPropertySources()
         ? configs.stream().map(ClientConfig::asIncomplete).toList()
         : configs;
   }

@@ -1,0 +1,165 @@
+package dev.eoslint.analyzer.environment;
+
+import dev.eoslint.analyzer.config.ConfigDocument;
+import dev.eoslint.analyzer.config.ConfigEntry;
+import dev.eoslint.analyzer.config.ConfigFile;
+import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The property sources that the code of a Spring application adds to its environment.
+ *
+ * <p>Source: {@code PropertySourceProcessor} of the Spring Framework.
+ *
+ * @param documents what {@code @PropertySource} names, from the lowest to the highest precedence
+ * @param complete whether the code adds no others
+ */
+record PropertySources(List<ConfigDocument> documents, boolean complete) {
+
+  static final PropertySources NONE = new PropertySources(List.of(), true);
+
+  private static final String WORD = "PropertySource";
+  private static final Pattern ANNOTATION =
+      Pattern.compile("(?:@|annotation\\.)PropertySources?\\b");
+  private static final Pattern ON_CLASS_PATH = Pattern.compile("(?:classpath\\*?:)?/?([\\w./-]+)");
+
+  /** An expression, whose value is unknown. */
+  private static final String UNDECIDED = "#{undecided}";
+
+  private static final List<String> OTHER_SOURCES =
+      List.of("EnvironmentPostProcessor", "setDefaultProperties");
+
+  /**
+   * Finds the sources.
+   *
+   * @param deployed whether a file is part of the application, and not of another service
+   * @param resource reads a resource of the class path by its name
+   */
+  static PropertySources of(
+      JavaProject project,
+      Predicate<SourceFile> deployed,
+      Function<String, Optional<ConfigFile>> resource) {
+    PropertySources all =
+        new PropertySources(
+            List.of(),
+            OTHER_SOURCES.stream().allMatch(word -> project.filesContaining(word).isEmpty()));
+    for (SourceFile file : project.filesContaining(WORD)) {
+      String text = project.sources().text(file).content();
+      if (!deployed.test(file) || ANNOTATION.matcher(text).replaceAll("").contains(WORD)) {
+        all = all.incomplete();
+      }
+      if (deployed.test(file) && ANNOTATION.matcher(text).find()) {
+        for (TypeSymbol type : project.typesIn(file)) {
+          all = all.beside(ofClass(type, resource));
+        }
+      }
+    }
+    return all;
+  }
+
+  private static PropertySources ofClass(
+      TypeSymbol type, Function<String, Optional<ConfigFile>> resource) {
+    List<Annotation> annotations = type.declaration().annotations();
+    boolean conditional =
+        annotations.stream()
+            .map(Annotation::simpleName)
+            .anyMatch(name -> name.equals("Profile") || name.startsWith("Conditional"));
+    List<ConfigDocument> documents = new ArrayList<>();
+    boolean complete = true;
+    for (Annotation annotation : annotations) {
+      if (annotation.simpleName().equals(WORD) || annotation.simpleName().equals(WORD + "s")) {
+        for (Optional<String> name : names(annotation.members()).toList()) {
+          Optional<ConfigFile> file = name.filter(any -> !conditional).flatMap(resource);
+          file.ifPresent(content -> documents.addAll(content.documents()));
+          complete &= file.filter(ConfigFile::complete).isPresent();
+        }
+      }
+    }
+    return new PropertySources(documents, complete);
+  }
+
+  /** Returns the resources of an annotation, and nothing for each one that cannot be read. */
+  private static Stream<Optional<String>> names(Map<String, Expression> members) {
+    // Without a factory, Spring reads every file as properties.
+    Predicate<String> readable =
+        name -> name.endsWith(".properties") || members.containsKey("factory");
+    return Optional.ofNullable(members.get("value")).stream()
+        .flatMap(
+            value ->
+                value instanceof Expression.ArrayCreation array
+                    ? array.elements().stream()
+                    : Stream.of(value))
+        .flatMap(
+            element ->
+                element instanceof Expression.Creation nested
+                    ? names(membersOf(nested))
+                    : Stream.of(resourceName(element).filter(readable)));
+  }
+
+  private static Map<String, Expression> membersOf(Expression.Creation annotation) {
+    Map<String, Expression> members = new HashMap<>();
+    for (Expression argument : annotation.arguments()) {
+      if (argument instanceof Expression.Assignment member
+          && member.target() instanceof Expression.Name name) {
+        members.put(name.identifier(), member.value());
+      }
+    }
+    return members;
+  }
+
+  private static Optional<String> resourceName(Expression location) {
+    return location instanceof Expression.Literal literal
+        ? Optional.of(ON_CLASS_PATH.matcher(literal.text()))
+            .filter(Matcher::matches)
+            .map(name -> name.group(1))
+        : Optional.empty();
+  }
+
+  private PropertySources incomplete() {
+    return new PropertySources(documents, false);
+  }
+
+  /** The order of two classes is that of a scan, so a key on which they differ is not known. */
+  private PropertySources beside(PropertySources other) {
+    Map<String, String> values = new HashMap<>();
+    documents.forEach(
+        document -> document.entries().forEach(entry -> values.put(entry.key(), entry.value())));
+    Set<String> disputed =
+        other.documents.stream()
+            .flatMap(document -> document.entries().stream())
+            .filter(entry -> !values.getOrDefault(entry.key(), entry.value()).equals(entry.value()))
+            .map(ConfigEntry::key)
+            .collect(Collectors.toSet());
+    return new PropertySources(
+        Stream.concat(documents.stream(), other.documents.stream())
+            .map(
+                document ->
+                    new ConfigDocument(
+                        document.path(),
+                        document.index(),
+                        document.entries().stream()
+                            .map(
+                                entry ->
+                                    disputed.contains(entry.key())
+                                        ? entry.withValue(UNDECIDED)
+                                        : entry)
+                            .toList()))
+            .toList(),
+        complete && other.complete);
+  }
+}

@@ -1,0 +1,5 @@
+ferry:
+  writer:
+    properties:
+      bootstrap.servers: kafka:9092
+      acks: "1"

@@ -1,0 +1,24 @@
+package ferry;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Properties;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+class Gate {
+  void run(Properties outside, JdbcTemplate jdbc) throws IOException {
+    Properties settings = new Properties();
+    settings.put("group.id", "gate");
+    settings.putAll(outside);
+    KafkaConsumer<String, String> consumer = new KafkaConsumer<>(settings);
+    consumer.subscribe(List.of("tickets"));
+    while (true) {
+      for (ConsumerRecord<String, String> ticket : consumer.poll(Duration.ofSeconds(1))) {
+        jdbc.update("INSERT INTO tickets (id) VALUES (?) ON CONFLICT (id) DO NOTHING", ticket.key());
+      }
+    }
+  }
+}
