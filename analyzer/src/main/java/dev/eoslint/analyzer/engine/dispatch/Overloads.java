@@ -1,9 +1,11 @@
 package dev.eoslint.analyzer.engine.dispatch;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -27,6 +29,8 @@ final class Overloads {
           "java.lang.Boolean",
           "java.lang.Object");
 
+  private static final Set<String> MAPS = Set.of("java.util.Map", "java.util.Properties");
+
   private Overloads() {}
 
   /** Returns a number that is higher the better {@code method} fits. */
@@ -46,6 +50,13 @@ final class Overloads {
   private static int fit(JavaType parameter, AbstractValue argument, State state) {
     if (argument instanceof AbstractValue.Scalar) {
       return SCALARS.contains(parameter.name()) ? 2 : -4;
+    }
+    if (state.object(argument, HeapObject.Sequence.class).isPresent()
+        || argument.typeIfOpaque().filter(Sequences::isCollection).isPresent()) {
+      // A stream that was collected keeps its type.
+      return Sequences.isCollection(parameter) ? 2 : 0;
+    } else if (state.object(argument, ConfigMap.class).isPresent()) {
+      return MAPS.contains(parameter.name()) ? 2 : 0;
     }
     Optional<JavaType> type = typeOf(argument, state);
     if (type.isEmpty()) {

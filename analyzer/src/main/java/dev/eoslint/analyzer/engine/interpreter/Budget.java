@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  */
 public final class Budget {
   /** The steps of each entry point. */
-  public static final int STEPS = 300_000;
+  public static final int STEPS = 200_000;
 
   private static final int UNLIMITED = Integer.MAX_VALUE;
 

@@ -40,12 +40,12 @@ final class CallPruning {
       MethodSymbol method,
       List<AbstractValue> arguments,
       ExecutionContext at,
-      Supplier<AbstractValue> body) {
+      Supplier<Optional<AbstractValue>> body) {
     if (relevance.leadsToClient(method)
         || relevance.isWatched(at)
         || (!budget.limitsCall() && Relevance.holdCodeOrClient(arguments, at.state()))) {
       budget.liftCallLimit();
-      return Optional.of(body.get());
+      return body.get();
     } else if (pruned.contains(method)) {
       return Optional.empty();
     }
@@ -56,7 +56,7 @@ final class CallPruning {
     if (Relevance.handlesSettings(method)) {
       budget.extendCall(SETTINGS_STEPS);
     }
-    return outermost ? attempt(method, at.state(), body) : Optional.of(body.get());
+    return outermost ? attempt(method, at.state(), body) : body.get();
   }
 
   /** Says that a method of a library is about to be called. */
@@ -68,10 +68,10 @@ final class CallPruning {
   }
 
   private Optional<AbstractValue> attempt(
-      MethodSymbol method, State state, Supplier<AbstractValue> body) {
+      MethodSymbol method, State state, Supplier<Optional<AbstractValue>> body) {
     State before = state.fork();
     try {
-      return Optional.of(body.get());
+      return body.get();
     } catch (Budget.CallTooLong tooLong) {
       state.become(before);
       pruned.add(method);

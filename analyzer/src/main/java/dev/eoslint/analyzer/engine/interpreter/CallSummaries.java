@@ -33,37 +33,41 @@ final class CallSummaries {
   private static final int MOST_PER_METHOD = 16;
 
   private final Interpreter interpreter;
+  private final HeavyCalls heavy;
   private final Set<MethodSymbol> longCalls = new HashSet<>();
   private final Map<MethodSymbol, List<CallSummary>> summaries = new HashMap<>();
 
-  CallSummaries(Interpreter interpreter) {
+  CallSummaries(Interpreter interpreter, HeavyCalls heavy) {
+    this.heavy = heavy;
     this.interpreter = interpreter;
   }
 
   /** Summaries refer to the objects and the recording of their execution. */
   void startExecution() {
     summaries.clear();
+    heavy.startExecution();
   }
 
   /**
-   * Returns the result of {@code body}, which runs in {@code frame}, or of an earlier run like it.
+   * Returns the result of {@code body}, which runs in {@code frame}, or of an earlier run like it;
+   * nothing for a {@link HeavyCalls heavy call} that is not run again.
    */
-  AbstractValue call(
+  Optional<AbstractValue> call(
       MethodSymbol method,
       List<AbstractValue> arguments,
       Frame frame,
       ExecutionContext at,
       Function<ExecutionContext, AbstractValue> body) {
+    List<AbstractValue> inputs = new ArrayList<>(arguments);
+    inputs.add(frame.self());
     if (!longCalls.contains(method)) {
       int start = interpreter.budget().taken();
-      AbstractValue result = body.apply(at);
+      Optional<AbstractValue> result = heavy.call(method, inputs, at, () -> body.apply(at));
       if (interpreter.budget().taken() - start >= LONG_CALL) {
         longCalls.add(method);
       }
       return result;
     }
-    List<AbstractValue> inputs = new ArrayList<>(arguments);
-    inputs.add(frame.self());
     CallSummary.Surroundings surroundings = CallSummary.Surroundings.of(at);
     List<CallSummary> all = summaries.computeIfAbsent(method, first -> new ArrayList<>());
     List<CallSummary> fitting =
@@ -71,7 +75,10 @@ final class CallSummaries {
     return reuse(fitting, inputs, frame, at)
         .or(() -> approximate(all, fitting, inputs, frame, at))
         .map(result -> result.withSources(AbstractValue.union(arguments)))
-        .orElseGet(() -> observe(all, surroundings, inputs, frame, at, body));
+        .or(
+            () ->
+                heavy.call(
+                    method, inputs, at, () -> observe(all, surroundings, inputs, frame, at, body)));
   }
 
   private Optional<AbstractValue> reuse(

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
+import dev.eoslint.analyzer.engine.dispatch.CallTargets;
 import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.exception.Thrown;
@@ -14,6 +15,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -171,8 +173,18 @@ final class Calls {
     return Optional.empty();
   }
 
+  /** Of overloads that fit equally well, a method rather calls another one than itself. */
   private Optional<MethodSymbol> choose(TypeSymbol type, EvaluatedCall call, ExecutionContext at) {
-    return interpreter.callTargets().choose(type, call, at.state());
+    List<MethodSymbol> overloads = type.methods(call.name(), call.arguments().size());
+    Optional<MethodSymbol> running = at.frame().method();
+    return CallTargets.best(
+        overloads.size() < 2
+            ? overloads
+            : overloads.stream()
+                .sorted(Comparator.comparing(each -> running.filter(each::equals).isPresent()))
+                .toList(),
+        call.arguments(),
+        at.state());
   }
 
   private AbstractValue enterStatic(MethodSymbol method, EvaluatedCall call, ExecutionContext at) {

@@ -75,7 +75,7 @@ public final class Interpreter {
   private final LaterChanges laterChanges;
   private final SymbolicInputs symbolicInputs;
   private final ConstructedBeans beans = new ConstructedBeans(this);
-  private final CallSummaries summaries = new CallSummaries(this);
+  private final CallSummaries summaries;
   private final LoopRounds rounds = new LoopRounds();
   private final EnumConstants enumConstants = new EnumConstants(this);
   private final EnclosingInstances enclosingInstances = new EnclosingInstances(this);
@@ -110,6 +110,7 @@ public final class Interpreter {
     this.progress = progress;
     this.relevance = new Relevance(callers);
     this.pruning = new CallPruning(budget, relevance);
+    this.summaries = new CallSummaries(this, new HeavyCalls(budget, relevance));
     this.semantics = List.copyOf(semantics);
     this.framework = framework;
     FieldChanges fieldChanges = new FieldChanges(framework.annotations(AnnotationRole.INITIALISER));

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Runs the bodies of methods and lambdas, each with local variables of its own. */
 final class MethodRuns {
@@ -81,32 +82,27 @@ final class MethodRuns {
     return result.orElseGet(() -> leaveOut(method, arguments, at));
   }
 
-  private AbstractValue run(
+  private Optional<AbstractValue> run(
       MethodSymbol method,
       AbstractValue self,
       List<AbstractValue> arguments,
       Site site,
       ExecutionContext at) {
     if (interpreter.framework().runsElsewhere(method, self, at.frame())) {
-      return runElsewhere(method, self, arguments, site, at);
+      return Optional.of(runElsewhere(method, self, arguments, site, at));
     }
     FollowedResults.Extent followed = interpreter.followedResults().by(method, site, at.frame());
     Frame frame = frameOf(method, self, site, at);
-    return interpreter
-        .summaries()
-        .call(
-            method,
-            arguments,
-            frame,
-            at,
-            caller ->
-                interpreter
-                    .recorder()
-                    .method(
-                        method,
-                        caller.frame(),
-                        frame,
-                        () -> runBody(method, arguments, followed, caller.with(frame))));
+    Function<ExecutionContext, AbstractValue> body =
+        caller ->
+            interpreter
+                .recorder()
+                .method(
+                    method,
+                    caller.frame(),
+                    frame,
+                    () -> runBody(method, arguments, followed, caller.with(frame)));
+    return interpreter.summaries().call(method, arguments, frame, at, body);
   }
 
   /** A method that looks at an exception calls itself to look at the cause, which soon ends. */

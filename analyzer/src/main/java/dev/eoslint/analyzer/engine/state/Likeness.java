@@ -6,9 +6,11 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
 public final class Likeness {
 
   private static final int DEEPEST = 4;
+  private static final int DEEPEST_OUTLINE = 1;
 
   private final State left;
   private final State right;
@@ -31,6 +34,34 @@ public final class Likeness {
       List<AbstractValue> earlier, State left, List<AbstractValue> later, State right) {
     Likeness likeness = new Likeness(left, right);
     return likeness.all(earlier, later, DEEPEST) ? Optional.of(likeness.pairs) : Optional.empty();
+  }
+
+  /**
+   * Returns what tells {@code value} from others in any execution: its constants, types and code.
+   */
+  public static Object outline(AbstractValue value, State state) {
+    return outline(value, state, DEEPEST_OUTLINE);
+  }
+
+  private static Object outline(AbstractValue value, State state, int depth) {
+    if (value instanceof AbstractValue.Scalar scalar) {
+      return scalar.value();
+    }
+    Set<Object> parts = new HashSet<>();
+    for (HeapObject object : state.objects(value, HeapObject.class)) {
+      if (object instanceof Instance instance) {
+        parts.add(instance.type());
+      } else if (object instanceof Closure closure) {
+        parts.add(closure.code().site());
+      } else if (object instanceof LibraryObject library) {
+        library.creation().ifPresent(parts::add);
+      }
+      if (depth > 0) {
+        Sources.held(object).forEach(part -> parts.add(outline(part, state, depth - 1)));
+      }
+    }
+    parts.remove(Set.of());
+    return parts;
   }
 
   private boolean all(List<AbstractValue> these, List<AbstractValue> those, int depth) {

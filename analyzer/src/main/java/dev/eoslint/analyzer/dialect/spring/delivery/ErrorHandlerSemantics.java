@@ -264,9 +264,11 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
     return callbacks.stream().filter(method -> inert).map(Method::nameSite).findFirst();
   }
 
+  /** A container's handler says that it is done, and a listener's returns the reply. */
   private static boolean returnsHandled(Statement statement) {
-    return statement instanceof Statement.Return exit
-        && exit.value().orElse(null) instanceof Expression.Literal literal
-        && literal.text().equals("true");
+    Expression value =
+        statement instanceof Statement.Return exit ? exit.value().orElse(null) : null;
+    return value instanceof Expression.Name
+        || (value instanceof Expression.Literal literal && !literal.text().equals("false"));
   }
 }

@@ -1,0 +1,87 @@
+package dev.eoslint.analyzer.engine.interpreter;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.Likeness;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Keeps execution from going through the same large part of a program again and again, such as a
+ * runtime that many entry points start. Such a part cannot be summarized, as it creates and drives
+ * clients, but a further run with the same inputs shows little that is new.
+ */
+final class HeavyCalls {
+
+  /** The steps from which on a call is heavy. */
+  static final int STEPS = 4_000;
+
+  /** A pipeline has to see all that it calls, and gets runs of its own. */
+  private static final int RUNS_OF_A_PIPELINE = 2;
+
+  /** A call of so many steps runs once, whoever makes it. */
+  static final int HUGE_STEPS = 20_000;
+
+  /** After so many steps, the threads of an execution's threads are left to be entry points. */
+  private static final int STEPS_OF_THREADS = 30_000;
+
+  private final Budget budget;
+  private final Relevance relevance;
+  private final Set<MethodSymbol> heavy = new HashSet<>();
+  private final Set<MethodSymbol> huge = new HashSet<>();
+  private final Set<Call> inUnit = new HashSet<>();
+  private final Map<Call, Integer> inExecution = new HashMap<>();
+
+  private record Call(MethodSymbol method, List<Object> inputs) {}
+
+  HeavyCalls(Budget budget, Relevance relevance) {
+    this.budget = budget;
+    this.relevance = relevance;
+  }
+
+  void startExecution() {
+    inExecution.clear();
+  }
+
+  /** Runs the body of {@code method}; returns nothing if it has run often enough. */
+  Optional<AbstractValue> call(
+      MethodSymbol method,
+      List<AbstractValue> inputs,
+      ExecutionContext at,
+      Supplier<AbstractValue> body) {
+    if (huge.contains(method)
+        || (budget.taken() > STEPS_OF_THREADS && at.frame().detachments() > 1)) {
+      return Optional.empty();
+    } else if (heavy.contains(method)) {
+      Call call = describe(method, inputs, at.state());
+      if (relevance.isWatched(at)
+          ? inExecution.getOrDefault(call, 0) >= RUNS_OF_A_PIPELINE
+          : inUnit.contains(call)) {
+        return Optional.empty();
+      }
+    }
+    State before = at.state().fork();
+    int start = budget.taken();
+    AbstractValue result = body.get();
+    if (budget.taken() - start >= STEPS) {
+      Call call = describe(method, inputs, before);
+      heavy.add(method);
+      if (budget.taken() - start >= HUGE_STEPS) {
+        huge.add(method);
+      }
+      inUnit.add(call);
+      inExecution.merge(call, 1, Integer::sum);
+    }
+    return Optional.of(result);
+  }
+
+  private static Call describe(MethodSymbol method, List<AbstractValue> inputs, State state) {
+    return new Call(method, inputs.stream().map(input -> Likeness.outline(input, state)).toList());
+  }
+}
