@@ -188,9 +188,22 @@ final class Judge {
                     choice ->
                         isUncertain(choice, harm, scenario)
                             && withinBudget()
-                            && avoids(harm, scenario.with(scenario.route().against(choice))))
+                            && avoidsAgainst(choice, harm, scenario))
                 .map(Choice::site)
                 .findFirst());
+  }
+
+  /** The other arm of {@code a || b} takes both operands, and the second is only asked then. */
+  private boolean avoidsAgainst(Choice choice, Harm harm, Scenario scenario) {
+    Scenario other = scenario.with(scenario.route().against(choice));
+    return avoids(harm, other)
+        || lives.run(other).choices().stream()
+            .filter(next -> next.kind() == Choice.Kind.OPAQUE && next.site().equals(choice.site()))
+            .filter(
+                next ->
+                    !lives.run(scenario).asks(next.symbol())
+                        && !other.route().choices().containsKey(next.symbol()))
+            .anyMatch(next -> withinBudget() && avoidsAgainst(next, harm, other));
   }
 
   /** A sender that answers otherwise after a failure has told its caller, who tries again. */

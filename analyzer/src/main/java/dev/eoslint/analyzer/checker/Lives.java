@@ -62,6 +62,10 @@ final class Lives {
         .isEmpty();
   }
 
+  boolean isTask() {
+    return program.container().flatMap(Container::task).isPresent();
+  }
+
   Scenario scenario(Route route) {
     return new Scenario(
         input,

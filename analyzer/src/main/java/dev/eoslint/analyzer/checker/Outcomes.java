@@ -181,6 +181,7 @@ final class Outcomes {
       if (passed
           && (!counts.containsKey(step) || lacksRound(step, record, expected, history))
           && !isKept(step, record, expected, history)
+          && !isSetUp(step, record, expected)
           && !isFailureRecorded(record, history)) {
         add(new Harm(blameForLoss(step, record, history), step, record, history));
       }
@@ -201,6 +202,22 @@ final class Outcomes {
     if (passed) {
       queued(record, history).ifPresent(this::add);
     }
+  }
+
+  /** A sink task opens a table or a writer for the first record, and later ones go on without. */
+  private boolean isSetUp(Step step, int record, Expectation expected) {
+    if (!lives.isTask()) {
+      return false;
+    }
+    List<Event> faultless = lives.run(scenario.withoutFaults()).events();
+    Set<Step> done = History.counts(faultless, record).keySet();
+    boolean waits =
+        faultless.stream()
+            .anyMatch(History.is(Kind.HELD, record).or(History.is(Kind.SPAWNED, record)));
+    return !done.contains(step)
+        && expected.counts().keySet().stream()
+            .dropWhile(each -> waits && !each.equals(step))
+            .anyMatch(done::contains);
   }
 
   /** A step that runs several times for one record can lose one round and keep the others. */

@@ -34,6 +34,7 @@ public final class FlowFact implements Frame.WatchedScope {
   private final Set<Grounds> unseenWork = new LinkedHashSet<>();
   private Optional<Site> transactionPerRecord = Optional.empty();
   private final Set<Site> reached = new TreeSet<>();
+  private Optional<Flow.PlugIn> plugIn = Optional.empty();
 
   /** As {@link Flow.Output}. */
   public record Output(
@@ -150,6 +151,15 @@ public final class FlowFact implements Frame.WatchedScope {
 
   public Optional<Site> transactionPerRecord() {
     return transactionPerRecord;
+  }
+
+  /** Says that it is a connector or a task, which linking joins. */
+  public void isPartOf(Flow.PlugIn part) {
+    plugIn = Optional.of(part);
+  }
+
+  public Optional<Flow.PlugIn> plugIn() {
+    return plugIn;
   }
 
   /** Says that it runs {@code code}. */

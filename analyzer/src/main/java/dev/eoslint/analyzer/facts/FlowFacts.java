@@ -73,7 +73,12 @@ public final class FlowFacts {
    * @param framework what people call the framework
    */
   public FlowFact listener(Site entry, MethodSymbol method, String framework) {
-    FlowFact flow = add(entry, origin(Flow.Kind.LISTENER, framework, method));
+    return listener(entry, origin(Flow.Kind.LISTENER, framework, method));
+  }
+
+  /** As above, for a listener that its method alone does not name. */
+  public FlowFact listener(Site entry, Flow.Origin origin) {
+    FlowFact flow = add(entry, origin);
     running = Optional.of(flow);
     listeners.add(flow);
     return flow;

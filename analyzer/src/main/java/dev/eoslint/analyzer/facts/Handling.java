@@ -10,6 +10,7 @@ public final class Handling {
   private boolean awaitsResult;
   private Optional<Boolean> retries = Optional.empty();
   private Optional<Recoverer> recoverer = Optional.empty();
+  private Optional<Task> task = Optional.empty();
 
   /**
    * Code of the project that takes a failed record.
@@ -18,6 +19,24 @@ public final class Handling {
    * @param trace the execution that ran {@code code}
    */
   public record Recoverer(Site handler, Trace trace, Recording.Root code) {}
+
+  /**
+   * A sink task of Kafka Connect, whose offsets are committed only after it has been asked to
+   * flush.
+   *
+   * @param flush its {@code preCommit} or else its {@code flush}, if it has one
+   * @param choosesOffsets whether {@code flush} returns the offsets to commit
+   * @param mayDrain whether {@code flush} does more than to log and copy offsets
+   */
+  public record Task(Optional<Recording.Root> flush, boolean choosesOffsets, boolean mayDrain) {}
+
+  public void runsAs(Task value) {
+    task = Optional.of(value);
+  }
+
+  public Optional<Task> task() {
+    return task;
+  }
 
   /** Says whether one call gets all records of a poll. */
   public void batch(boolean value) {

@@ -30,7 +30,8 @@ record FlowAssembly(ClientAssembly clients, Attribution modules) {
         fact.grounds(),
         fact.unseenWork(),
         fact.transactionPerRecord(),
-        fact.reached());
+        fact.reached(),
+        fact.plugIn());
   }
 
   private Flow.Output output(FlowFact.Output seen) {

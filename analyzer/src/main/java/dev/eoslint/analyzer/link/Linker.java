@@ -93,7 +93,7 @@ public final class Linker {
         brokerSettings,
         parts.merge(KafkaApplication::hazards, DeliveryHazard::site),
         externalTopics,
-        parts.merge(KafkaApplication::flows, Flow::entry),
+        ConnectorTasks.join(parts.merge(KafkaApplication::flows, Flow::entry)),
         parts.merge(KafkaApplication::jobs, CheckpointedJob::site));
   }
 

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param unseenWork what bears on code that is not seen, and on no known output or effect
  * @param transactionPerRecord what opens a transaction for each record, if anything does
  * @param reached the methods and lambdas that it runs
+ * @param plugIn what joins a connector of Kafka Connect and the project's own task for it
  */
 public record Flow(
     Site entry,
@@ -32,7 +33,8 @@ public record Flow(
     Grounds grounds,
     Grounds unseenWork,
     Optional<Site> transactionPerRecord,
-    List<Site> reached) {
+    List<Site> reached,
+    Optional<PlugIn> plugIn) {
 
   /** Copies the lists. */
   public Flow {
@@ -41,6 +43,56 @@ public record Flow(
     outputs = List.copyOf(outputs);
     effects = List.copyOf(effects);
     reached = List.copyOf(reached);
+  }
+
+  /** Creates a flow that is neither a connector nor a task. */
+  public Flow(
+      Site entry,
+      Origin origin,
+      ApplicationModule module,
+      Optional<Consumer> consumer,
+      List<Value> inputs,
+      List<Claim> claims,
+      List<Output> outputs,
+      List<SideEffect> effects,
+      Grounds grounds,
+      Grounds unseenWork,
+      Optional<Site> transactionPerRecord,
+      List<Site> reached) {
+    this(
+        entry,
+        origin,
+        module,
+        consumer,
+        inputs,
+        claims,
+        outputs,
+        effects,
+        grounds,
+        unseenWork,
+        transactionPerRecord,
+        reached,
+        Optional.empty());
+  }
+
+  /**
+   * The part that a flow plays in a plug-in of Kafka Connect.
+   *
+   * @param connectorClasses the class or alias that a configuration names, or the qualified names
+   *     of the connectors that start a task
+   */
+  public record PlugIn(Role role, List<String> connectorClasses) {
+    /** Copies the list. */
+    public PlugIn {
+      connectorClasses = List.copyOf(connectorClasses);
+    }
+
+    /** Which side of the plug-in it is. */
+    public enum Role {
+      CONFIGURATION,
+      SINK_TASK,
+      SOURCE_TASK
+    }
   }
 
   /** What drives a flow. Later releases may add more. */

@@ -35,7 +35,7 @@ final class UnsupportedCodeTest {
           A.java | import akka.kafka.*; class A { ProducerSettings s; } | Akka Streams
           A.java | import io.vertx.kafka.client.consumer.KafkaConsumer; | Vert.x
           application.properties | mp.messaging.incoming.a.connector=liberty-kafka | MicroProfile
-          A.java | import org.apache.kafka.connect.sink.SinkTask; | Kafka Connect plug-in
+          A.java | import org.apache.kafka.connect.transforms.Transformation; | Kafka Connect transformation
           axon.json | {"config": {"axon.kafka.default-topic": "events"}} | Axon
           axon.properties | axon.kafka.default-topic=events | Axon
           application.yml | camel: {component.kafka: {brokers: a}} | Apache Camel

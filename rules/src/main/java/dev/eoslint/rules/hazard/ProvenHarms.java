@@ -68,7 +68,7 @@ public final class ProvenHarms {
               harm,
               "Records wait in memory while their offsets are committed.",
               "A crash or a rebalance loses every record that is still in the buffer.",
-              "Write the buffer out before each commit and turn auto-commit off, or keep it in a store that survives a crash.",
+              "Write the buffer out before each commit, with auto-commit off or in the flush() of a sink task, or keep it in a store that survives a crash.",
               "commits past the buffered records");
       case COMMIT_AFTER_FAILURE ->
           at(

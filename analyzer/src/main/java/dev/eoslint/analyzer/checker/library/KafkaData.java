@@ -36,9 +36,15 @@ final class KafkaData {
       return null;
     }
     return switch (call.method()) {
-      case "offset", "getOffset" -> new Offset(record.offset());
-      case "partition", "getPartition", "topicPartition" -> new Partition(record.partition());
-      case "topic", "getTopic" -> TOPIC;
+      case "offset", "getOffset", "kafkaOffset", "originalKafkaOffset" ->
+          new Offset(record.offset());
+      case "partition",
+          "getPartition",
+          "topicPartition",
+          "kafkaPartition",
+          "originalKafkaPartition" ->
+          new Partition(record.partition());
+      case "topic", "getTopic", "originalTopic" -> TOPIC;
       case "value", "getPayload" -> Data.of("value", record);
       // A listener's payload is the record itself, and a conversion keeps all of it.
       case "toString", "getBytes", "trim", "strip", "toUpperCase", "toLowerCase" -> call.derived();

@@ -190,6 +190,8 @@ final class Calls {
         && (call.type().endsWith("Exception") || call.type().endsWith("Error"))) {
       return Optional.of(
           Failure.of(Exceptions.nameOf(call.op().type()), causeAmong(call.arguments())));
+    } else if (method.equals("preCommit") && call.type().equals("SinkTask")) {
+      return Optional.of(WorkerModel.preCommitByDefault(call, machine));
     } else if (isConfiguredPartition(call)) {
       return Optional.of(new Val.Partition(0));
     } else if (receiver instanceof Data flag && flag.is(Data.SIGNAL) && method.equals("get")) {
@@ -281,7 +283,8 @@ final class Calls {
     Val receiver = call.receiver();
     if (receiver != null
         && op.callbacks().size() == 1
-        && FUNCTION_METHODS.contains(op.method())
+        && (FUNCTION_METHODS.contains(op.method())
+            || call.arguments().stream().anyMatch(Response.class::isInstance))
         && !op.detaches()) {
       return machine.host.apply(receiver, call.arguments(), op);
     }

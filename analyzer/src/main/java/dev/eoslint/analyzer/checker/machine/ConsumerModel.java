@@ -353,6 +353,10 @@ final class ConsumerModel {
   }
 
   private Map<Integer, Integer> offsetsIn(Val given, Step step) {
+    return offsetsIn(given, step.site());
+  }
+
+  Map<Integer, Integer> offsetsIn(Val given, Site site) {
     Map<Integer, Integer> found = new TreeMap<>();
     Values.entries(given)
         .orElseGet(() -> Map.of(given, given))
@@ -361,7 +365,7 @@ final class ConsumerModel {
               if (key instanceof Partition partition && value instanceof Offset offset) {
                 found.put(partition.number(), offset.value());
               } else {
-                machine.doubt(step.site(), Run.Doubt.UNKNOWN_OFFSETS);
+                machine.doubt(site, Run.Doubt.UNKNOWN_OFFSETS);
               }
             });
     return found;

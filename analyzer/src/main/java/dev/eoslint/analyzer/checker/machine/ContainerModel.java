@@ -49,6 +49,9 @@ final class ContainerModel {
   }
 
   void drive(Container container) {
+    if (container.task().isPresent()) {
+      new WorkerModel(machine, container.site(), container.task().get()).drive();
+    }
     List<Routine> roots = machine.program.code().roots();
     roots
         .subList(0, roots.size() - 1)

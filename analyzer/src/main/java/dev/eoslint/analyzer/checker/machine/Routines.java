@@ -9,7 +9,10 @@ import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +26,7 @@ final class Routines {
 
   private final Machine machine;
   private final Proxies proxies;
-  private int depth;
+  private final Deque<Routine> running = new ArrayDeque<>();
 
   Routines(Machine machine) {
     this.machine = machine;
@@ -110,8 +113,11 @@ final class Routines {
   }
 
   private Val run(Routine routine, Val self, Map<String, Val> captured, List<Val> arguments) {
-    if (depth >= DEEPEST) {
+    if (running.size() >= DEEPEST) {
       throw new Halt(Run.End.STUCK);
+    } else if (!routine.isActive() && Collections.frequency(running, routine) > 1) {
+      // Both arms of its conditions run, so a walk over nested data would never end.
+      return Data.of(routine.name(), arguments);
     }
     if (machine.strand.startsUp) {
       // Of the threads that start with the process, one instance of the poll loop is the pipeline.
@@ -131,7 +137,7 @@ final class Routines {
               ? arguments.get(index)
               : routine.spreads() ? ABSENT : Data.named(name));
     }
-    depth++;
+    running.push(routine);
     try {
       Val value = machine.evaluator.evaluate(routine.body(), at);
       Val result = Op.RETURN.equals(at.exit) ? at.exitValue : value;
@@ -139,7 +145,7 @@ final class Routines {
           ? result
           : Evaluator.eitherResult(at.returnCondition, at.perhapsReturned, result);
     } finally {
-      depth--;
+      running.pop();
     }
   }
 }

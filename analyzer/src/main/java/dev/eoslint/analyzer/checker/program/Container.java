@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.checker.program;
 
 import dev.eoslint.analyzer.model.Site;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param ordersAcknowledgments whether an offset is held back until all earlier ones are
  *     acknowledged
  * @param signature what the code is given and what becomes of its result
+ * @param task present if the code is a sink task of Kafka Connect
  */
 public record Container(
     Site site,
@@ -23,7 +25,39 @@ public record Container(
     boolean awaitsResult,
     boolean ordersAcknowledgments,
     Failure failure,
-    Signature signature) {
+    Signature signature,
+    Optional<Task> task) {
+
+  /** Creates the container of a listener. */
+  public Container(
+      Site site,
+      Commit commit,
+      boolean transactional,
+      boolean batch,
+      boolean awaitsResult,
+      boolean ordersAcknowledgments,
+      Failure failure,
+      Signature signature) {
+    this(
+        site,
+        commit,
+        transactional,
+        batch,
+        awaitsResult,
+        ordersAcknowledgments,
+        failure,
+        signature,
+        Optional.empty());
+  }
+
+  /**
+   * A sink task. If the program has two roots, the first is asked to flush before each commit.
+   *
+   * @param choosesOffsets whether that returns the offsets to commit
+   * @param mayDrain whether that may wait for a thread outside the program
+   */
+  public record Task(boolean choosesOffsets, boolean mayDrain) {}
+
   /**
    * The parameters and the result of the code.
    *

@@ -4,6 +4,8 @@ import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spi.Triggers;
+import dev.eoslint.analyzer.engine.interpreter.Interpreter;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
@@ -32,16 +34,34 @@ public final class ConnectDialect implements Dialect {
 
   @Override
   public Triggers triggers() {
-    return new Triggers(WORDS, List.of(), List.of(), List.of());
+    return new Triggers(WORDS, List.of(PlugIns.PACKAGE), List.of(), List.of());
   }
 
   @Override
   public DialectSession open(ModuleContext module) {
-    return new Session(module.configurations(), module.facts());
+    return new Session(
+        module.configurations(),
+        module.facts(),
+        new PlugIns(module),
+        new SinkTasks(module.facts()));
   }
 
-  private record Session(Configurations configurations, FactCollector facts)
+  private record Session(
+      Configurations configurations, FactCollector facts, PlugIns plugIns, SinkTasks sinks)
       implements DialectSession {
+
+    @Override
+    public List<LibrarySemantics> semantics() {
+      return List.of(sinks.semantics());
+    }
+
+    @Override
+    public void runEntryPoints(Interpreter interpreter) {
+      plugIns.tasks(PlugIns.SINK_TASK, "put", 1).forEach(task -> sinks.run(task, interpreter));
+      plugIns
+          .tasks(PlugIns.SOURCE_TASK, "poll", 0)
+          .forEach(task -> SourceTasks.report(task, facts));
+    }
 
     @Override
     public void finish() {

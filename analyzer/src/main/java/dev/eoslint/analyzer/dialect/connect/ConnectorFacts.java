@@ -51,6 +51,7 @@ final class ConnectorFacts {
   }
 
   void report() {
+    flow.isPartOf(new Flow.PlugIn(Flow.PlugIn.Role.CONFIGURATION, List.of(connector.type())));
     Optional<ClientFact> consumer = ConnectClients.consumer(connector).map(this::addConsumer);
     stateFailures();
     if (connector.isSink()) {
@@ -106,10 +107,10 @@ final class ConnectorFacts {
                     Claim.Commit.AFTER_PROCESSING,
                     site,
                     "Connect commits offsets after the task has flushed."));
-    flow.note(
+    flow.affects(
+        SinkWrites.of(connector),
         Grounds.assumed(
             site, "The connector has written its records when it reports them as flushed."));
-    flow.affects(SinkWrites.of(connector), Grounds.NONE);
   }
 
   private void addSource(Optional<ClientFact> consumer) {

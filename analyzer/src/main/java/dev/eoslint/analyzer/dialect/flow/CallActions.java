@@ -308,6 +308,9 @@ final class CallActions {
                   .sorted()
                   .findFirst()
                   .orElse(Exceptions.UNCHECKED));
+    } else if (call.name().equals("ErrantRecordReporter.report")) {
+      // Connect waits for the dead-letter topic before it commits.
+      action = new Step.Unseen(true, List.of(), List.of());
     } else if (role == Programs.Role.USER_CODE && passesOn(call)) {
       action = new Step.Send("", Binding.NONE, Completion.MANAGED);
     } else {

@@ -4,13 +4,17 @@ import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Container.Commit;
 import dev.eoslint.analyzer.checker.program.Container.Failure;
 import dev.eoslint.analyzer.checker.program.Container.Outcome;
+import dev.eoslint.analyzer.engine.record.Recording.Root;
 import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Handling;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
+import dev.eoslint.analyzer.model.Grounds;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Turns what a dialect states of a listener into the container that the checker runs. */
 final class Containers {
@@ -53,7 +57,28 @@ final class Containers {
         handling.awaitsResult() || delivery.awaitsResult() || transactional,
         delivery.ordersAcknowledgments(),
         failure(flow, delivery, handling),
-        signature);
+        signature,
+        handling.task().map(task -> new Container.Task(task.choosesOffsets(), task.mayDrain())));
+  }
+
+  /** Returns the code that the container calls. */
+  static List<Root> roots(Root listener, Handling handling) {
+    return Stream.concat(
+            handling.task().flatMap(Handling.Task::flush).stream(), Stream.of(listener))
+        .toList();
+  }
+
+  /** A task that never returns an offset learns of its progress from code outside the program. */
+  static Grounds ofUncommitted(Search.Part part) {
+    return part.container().flatMap(Container::task).isEmpty()
+            || part.result().commits()
+            || !part.result().doubts().isEmpty()
+        ? Grounds.NONE
+        : Grounds.open(
+            Grounds.Doubt.LOSS_AND_DUPLICATE,
+            part.described().program().code().roots().get(0).site(),
+            "No run of the search gets the task to commit, so it is not known which offsets it releases.",
+            "Review that preCommit() returns only the offsets of written records.");
   }
 
   /** A handler that is not known is taken to do what the default one does. */

@@ -107,6 +107,7 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
                 event ->
                     (event.isSend() || event.is(Operation.Basic.DATABASE_WRITE))
                         && !event.frame().handlesException()
+                        && search.reaches(event)
                         && search
                             .violationsOf(event)
                             .noneMatch(other -> other.cause() == violation.cause())));

@@ -104,5 +104,6 @@ public final class FlowDialect implements Dialect {
       flow.note(hazards.ofWhole(code));
     }
     flow.note(search.ofWhole());
+    search.pipeline().map(Containers::ofUncommitted).ifPresent(flow::note);
   }
 }

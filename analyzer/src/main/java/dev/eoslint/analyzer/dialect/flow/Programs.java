@@ -127,7 +127,7 @@ final class Programs {
                 describe(
                     code,
                     code.journal(),
-                    List.of(root),
+                    Containers.roots(root, code.journal().trace().handling()),
                     Optional.of(
                         Containers.of(
                             code.flow(),

@@ -138,7 +138,7 @@ public final class Interpreter {
   }
 
   /** Runs a root that reports call {@code place}, with a fresh budget. */
-  void runGuarded(MethodSymbol place, Runnable execution) {
+  public void runGuarded(MethodSymbol place, Runnable execution) {
     startEntryPoint();
     int earlierFaults = faults.size();
     guarded(place.declaration().nameSite(), place.displayName(), execution);

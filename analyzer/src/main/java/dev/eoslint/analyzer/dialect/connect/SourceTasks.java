@@ -1,0 +1,51 @@
+package dev.eoslint.analyzer.dialect.connect;
+
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.FlowFact;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.stream.Stream;
+
+/**
+ * Says what is open about a project's own source task. Whether it loses records depends on the
+ * system that it reads, which the sources do not show.
+ *
+ * <p>Source: {@code AbstractWorkerSourceTask}, which stores the offset of each acknowledged record
+ * and calls {@code commitRecord}.
+ */
+final class SourceTasks {
+  private SourceTasks() {}
+
+  static void report(PlugIns.Task task, FactCollector facts) {
+    String name = task.type().displayName();
+    boolean acknowledges = acknowledges(task.type());
+    String reason =
+        acknowledges
+            ? "It was not checked that the source task '%s' acknowledges only records that Kafka has."
+                .formatted(name)
+            : "It was not checked that the source task '%s' resumes from the offsets of its records."
+                .formatted(name);
+    String remedy =
+        acknowledges
+            ? "Review that it releases data only for the records that commitRecord() was given; exclude the file to accept the gap."
+            : "Review that each record has an offset, and that the task starts at the one in offsetStorageReader(); exclude the file to accept the gap.";
+    facts.addGap(
+        new CoverageGap(task.entry(), CoverageGap.Kind.UNSUPPORTED_FRAMEWORK, reason, remedy));
+    FlowFact flow = facts.flows().add(task.entry(), task.origin());
+    flow.isPartOf(new Flow.PlugIn(Flow.PlugIn.Role.SOURCE_TASK, task.connectors()));
+    flow.reaches(task.work().declaration().site());
+    flow.note(Grounds.open(Grounds.Doubt.LOSS_AND_DUPLICATE, task.entry(), reason, remedy));
+  }
+
+  private static boolean acknowledges(TypeSymbol task) {
+    return Stream.of(
+            task.methods("commit", 0),
+            task.methods("commitRecord", 1),
+            task.methods("commitRecord", 2))
+        .flatMap(methods -> methods.stream())
+        .flatMap(method -> method.declaration().body().stream())
+        .anyMatch(body -> !body.statements().isEmpty());
+  }
+}
