@@ -26,4 +26,10 @@ public interface ChainObserver {
    * followed.
    */
   void passesUnknown(Publisher operator);
+
+  /** Says that {@code operator} hands the elements to any number of subscribers. */
+  void isShared(Publisher operator);
+
+  /** Says that a subscriber of the shared elements is in view. */
+  void isSubscribed();
 }

@@ -35,7 +35,8 @@ final class Gathering implements Downstream {
 
   private void note(Path path) {
     // Of several ways, the one that changes threads decides on the order.
-    if (context.filter(ElementContext::asynchronous).isEmpty()
+    // The replacement for a failed source has no context, and must not hide that of its elements.
+    if ((context.filter(ElementContext::asynchronous).isEmpty() && path.context().isPresent())
         || path.context().filter(ElementContext::asynchronous).isPresent()) {
       context = path.context();
     }

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** {@code Mono} and {@code Flux}: chains are remembered, and run when somebody subscribes. */
-public final class ReactiveSemantics implements LibrarySemantics {
+public final class ReactiveSemantics implements LibrarySemantics, PublisherSource {
 
   private static final Set<String> WAITING =
       Set.of("block", "blockOptional", "blockFirst", "blockLast");
@@ -67,6 +67,7 @@ public final class ReactiveSemantics implements LibrarySemantics {
   private static final Set<String> OF_STREAMS_TOO = Set.of("filter", "timeout", "retry");
 
   private final LibrarySemantics requests;
+  private final SharedChains shared = new SharedChains();
 
   /**
    * Creates the semantics.
@@ -86,6 +87,9 @@ public final class ReactiveSemantics implements LibrarySemantics {
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
     Optional<JavaType> type = invocation.type().filter(Publisher::isPublisher);
+    if (SharedChains.isConnectedBy(invocation)) {
+      return invocation.receiver();
+    }
     if (continuesUnseenPublisher(invocation)) {
       return Optional.of(
           invocation.method().equals("subscribe") ? subscribe(invocation) : made(invocation));
@@ -147,16 +151,26 @@ public final class ReactiveSemantics implements LibrarySemantics {
   }
 
   private AbstractValue subscribedOnce(Invocation invocation) {
-    onEscape(
-        invocation.receiver().orElseThrow(),
-        invocation.state(),
-        invocation.frame(),
-        invocation.engine());
+    AbstractValue chain = invocation.receiver().orElseThrow();
+    if (RecordChain.isOne(chain, invocation.state())) {
+      return shared.share(chain, new Subscription(requests, invocation.site(), true), invocation);
+    }
+    onEscape(chain, invocation.state(), invocation.frame(), invocation.engine());
     return invocation.derivedResult();
   }
 
+  @Override
+  public boolean subscribe(
+      Publisher origin, Subscription subscription, Path path, Downstream downstream) {
+    return shared.subscribe(origin, subscription, path, downstream);
+  }
+
   private static AbstractValue made(Invocation invocation) {
-    return invocation.state().reference(Publisher.madeBy(invocation));
+    State state = invocation.state();
+    AbstractValue made = state.reference(Publisher.madeBy(invocation));
+    return invocation.receiver().filter(chain -> RecordChain.isOne(chain, state)).isPresent()
+        ? RecordChain.marked(made, state)
+        : made;
   }
 
   private AbstractValue waitFor(boolean collects, Invocation invocation) {

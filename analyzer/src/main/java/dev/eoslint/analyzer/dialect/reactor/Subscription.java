@@ -147,6 +147,13 @@ public final class Subscription {
     path.meet(List.of(none, one, path.fork()));
   }
 
+  /** As {@link #each}, in one round, for a source that has any number of subscribers to run. */
+  void one(AbstractValue element, Site loop, Path path, Downstream downstream) {
+    Path none = path.fork();
+    downstream.next(element, inLoop(element, loop, path));
+    path.meet(List.of(none, path.fork()));
+  }
+
   private static Path inLoop(AbstractValue elements, Site loop, Path path) {
     Frame.Iteration round =
         new Frame.Iteration(

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.reactor.ElementContext;
 import dev.eoslint.analyzer.dialect.reactor.Path;
 import dev.eoslint.analyzer.dialect.reactor.Publisher;
 import dev.eoslint.analyzer.dialect.reactor.PublisherSource;
+import dev.eoslint.analyzer.dialect.reactor.RecordChain;
 import dev.eoslint.analyzer.dialect.reactor.Subscription;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -134,7 +135,8 @@ final class Receiving implements LibrarySemantics, PublisherSource {
                 Stream.of(call.receiver().orElseGet(AbstractValue::opaque)),
                 call.arguments().stream())
             .toList();
-    return Publisher.origin(RECEIVE, operands, true, call.site(), call.state());
+    return RecordChain.marked(
+        Publisher.origin(RECEIVE, operands, true, call.site(), call.state()), call.state());
   }
 
   /**

@@ -93,6 +93,11 @@ final class Reception implements ChainObserver {
   /** The calls that abort a transaction although nothing has failed. */
   final Set<Site> deliberateAborts = new LinkedHashSet<>();
 
+  /** The operators that hand the records to any number of subscribers. */
+  final Map<Site, String> sharing = new LinkedHashMap<>();
+
+  private boolean subscribed;
+
   Reception(Source source, PipelineFact pipeline, FlowFact flow, Trace trace) {
     this.source = source;
     this.pipeline = pipeline;
@@ -158,6 +163,21 @@ final class Reception implements ChainObserver {
   public void handles(Publisher operator, State state, int since) {
     handlers.computeIfAbsent(
         operator.site(), site -> ErrorHandler.of(operator, extent(site, since), state));
+  }
+
+  @Override
+  public void isShared(Publisher operator) {
+    sharing.putIfAbsent(operator.site(), operator.operator());
+  }
+
+  @Override
+  public void isSubscribed() {
+    subscribed = true;
+  }
+
+  /** Returns whether the chain is seen up to a subscriber. */
+  boolean hasSubscriber() {
+    return subscribed || source.complete();
   }
 
   @Override

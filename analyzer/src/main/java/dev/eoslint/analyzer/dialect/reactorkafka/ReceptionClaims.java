@@ -58,7 +58,14 @@ record ReceptionClaims(
                 abort,
                 "The chain may go on after this abort, and the receiver does not seek back.",
                 "Signal an error after the abort, and resubscribe."));
-    if (!reception.source.complete()) {
+    reception.sharing.forEach(
+        (site, operator) ->
+            open(
+                site,
+                "%s() goes on receiving while a subscriber is missing or has failed."
+                    .formatted(operator),
+                "Give each subscriber a receiver of its own, or review the chain manually."));
+    if (!reception.hasSubscriber()) {
       open(
           receive,
           "The chain leaves the analyzed code before anything subscribes to it.",

@@ -14,6 +14,8 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -191,16 +193,32 @@ final class ReceptionHazards {
     return work.stream()
         .filter(this::isAsynchronous)
         .findFirst()
+        .map(Step::site)
+        .or(this::waitBeforeUnseenWork)
         .map(
-            step ->
+            site ->
                 new DeliveryHazard.EarlyAcknowledgment(
                     reception.source.site(),
-                    step.site(),
+                    site,
                     Optional.empty(),
                     Explanation.of(
                         "receiveAutoAck() acknowledges records when it has emitted them, before their asynchronous work is done.",
                         LOST,
                         "Use receive(), and " + ACKNOWLEDGE_LAST)));
+  }
+
+  /**
+   * Whatever a subscriber out of view does comes after the asynchronous steps in view. A web client
+   * that watches the records cannot have them delivered again anyway.
+   */
+  private Optional<Site> waitBeforeUnseenWork() {
+    boolean served =
+        reception.source.subscriber().entered().stream()
+            .flatMap(method -> method.declaration().annotations().stream())
+            .anyMatch(annotation -> annotation.simpleName().endsWith("Mapping"));
+    return reception.awaited.keySet().stream()
+        .filter(any -> !reception.hasSubscriber() && !served)
+        .findFirst();
   }
 
   private boolean isAsynchronous(Step step) {
@@ -215,13 +233,18 @@ final class ReceptionHazards {
 
   /** The work whose failure no code of the application deals with. */
   private Stream<Step> unhandled() {
-    return handlers(ErrorHandler.Kind.HANDLES).findAny().isPresent()
-        ? Stream.empty()
-        : work.stream()
-            .filter(
-                step ->
-                    !step.is(Operation.Basic.OTHER_EFFECT)
-                        || work.stream().allMatch(other -> other.is(Operation.Basic.OTHER_EFFECT)));
+    // A handler knows the steps of its first round, and later rounds have the same sites.
+    Set<Site> handled =
+        work.stream()
+            .filter(step -> handlers(ErrorHandler.Kind.HANDLES).anyMatch(each -> each.covers(step)))
+            .map(Step::site)
+            .collect(Collectors.toSet());
+    return work.stream()
+        .filter(step -> !handled.contains(step.site()))
+        .filter(
+            step ->
+                !step.is(Operation.Basic.OTHER_EFFECT)
+                    || work.stream().allMatch(other -> other.is(Operation.Basic.OTHER_EFFECT)));
   }
 
   private Optional<DeliveryHazard> swallowed() {
@@ -258,7 +281,11 @@ final class ReceptionHazards {
   }
 
   private DeliveryHazard skipped(Site handler, String message, Step step, boolean transactional) {
-    boolean retried = handlers(ErrorHandler.Kind.RETRIES).anyMatch(retry -> retry.covers(step));
+    // Handlers are listed from the inside out, and a retry around this one never sees the failure.
+    boolean retried =
+        reception.handlers.values().stream()
+            .takeWhile(each -> !each.function().equals(handler))
+            .anyMatch(each -> each.kind() == ErrorHandler.Kind.RETRIES && each.covers(step));
     return new DeliveryHazard.SwallowedFailure(
         handler,
         retried ? Means.NO_RECOVERER : Means.CATCH,

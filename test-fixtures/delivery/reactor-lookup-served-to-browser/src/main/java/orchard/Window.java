@@ -1,0 +1,22 @@
+package orchard;
+
+import java.util.List;
+import java.util.Map;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.reactive.function.client.WebClient;
+import reactor.core.publisher.Flux;
+import reactor.kafka.receiver.KafkaReceiver;
+import reactor.kafka.receiver.ReceiverOptions;
+
+@RestController
+public class Window {
+  @GetMapping("/apples")
+  public Flux<String> apples() {
+    return KafkaReceiver.create(ReceiverOptions.<String, String>create(Map.of("bootstrap.servers", "kafka:9092", "group.id", "press")).subscription(List.of("apples")))
+          .receiveAutoAck()
+          .concatMap(poll -> poll)
+          .map(apple -> apple.value())
+          .flatMap(apple -> WebClient.create().get().uri("http://grades/" + apple).retrieve().bodyToMono(String.class));
+  }
+}

@@ -1,0 +1,9 @@
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>example</groupId>
+  <artifactId>orchard</artifactId>
+  <version>1</version>
+  <dependencies>
+    <dependency><groupId>io.projectreactor.kafka</groupId><artifactId>reactor-kafka</artifactId><version>1.3.23</version></dependency>
+  </dependencies>
+</project>
