@@ -223,6 +223,11 @@ public final class KafkaClientSemantics implements LibrarySemantics {
   }
 
   @Override
+  public boolean followsSubclassesOf(String qualifiedName) {
+    return symbolic(JavaType.library(qualifiedName)).isPresent();
+  }
+
+  @Override
   public Optional<AbstractValue> call(Invocation invocation) {
     Abandonment.noteWaiting(invocation);
     StopSignals.note(invocation);

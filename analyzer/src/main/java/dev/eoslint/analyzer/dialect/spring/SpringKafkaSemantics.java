@@ -45,6 +45,11 @@ final class SpringKafkaSemantics implements LibrarySemantics {
   }
 
   @Override
+  public boolean followsSubclassesOf(String qualifiedName) {
+    return qualifiedName.equals(SpringTypes.TEMPLATE);
+  }
+
+  @Override
   public Optional<AbstractValue> call(Invocation invocation) {
     String type = invocation.typeName();
     if (type.isEmpty()) {

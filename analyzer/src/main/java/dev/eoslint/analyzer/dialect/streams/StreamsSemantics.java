@@ -83,6 +83,11 @@ final class StreamsSemantics implements LibrarySemantics, BoundTopologies {
   }
 
   @Override
+  public boolean followsSubclassesOf(String qualifiedName) {
+    return qualifiedName.equals(StreamsTypes.KAFKA_STREAMS);
+  }
+
+  @Override
   public Optional<AbstractValue> call(Invocation invocation) {
     String type = invocation.typeName();
     if (type.equals(StreamsTypes.STREAMS_CONFIG) && PREFIXES.containsKey(invocation.method())) {

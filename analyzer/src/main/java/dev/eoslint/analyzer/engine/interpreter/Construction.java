@@ -111,6 +111,7 @@ final class Construction {
     TypeSymbol type = at.frame().type();
     Optional<TypeSymbol> target = call.toSuper() ? type.superClass() : Optional.of(type);
     if (target.isEmpty()) {
+      interpreter.libraryCalls().constructSuper(type, arguments, call.site(), at);
       return;
     }
     Optional<MethodSymbol> constructor = constructor(target.get(), arguments, at);

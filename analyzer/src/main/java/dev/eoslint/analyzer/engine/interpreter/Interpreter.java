@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
+import dev.eoslint.analyzer.engine.state.LibraryParts;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Expression;
@@ -186,7 +187,10 @@ public final class Interpreter {
     ExecutionContext body = new ExecutionContext(state, frame, exits);
     List<AbstractValue> parameters = symbolicInputs.parameters(method, state, frame);
     AbstractValue result =
-        recorder.method(method, frame, frame, () -> methodRuns.runBody(method, parameters, body));
+        LibraryParts.orWhole(
+            recorder.method(
+                method, frame, frame, () -> methodRuns.runBody(method, parameters, body)),
+            state);
     if (scopes.isEmpty()) {
       onEscape(result, body);
     } else {

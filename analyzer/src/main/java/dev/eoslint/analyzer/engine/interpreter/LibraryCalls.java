@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
+import dev.eoslint.analyzer.engine.state.LibraryParts;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Method;
@@ -102,6 +103,21 @@ final class LibraryCalls {
     return ask(type, receiver, call, at).orElseGet(() -> unknownResult(type, receiver, call, at));
   }
 
+  /** Runs {@code super(...)} in a class that extends a client. */
+  void constructSuper(
+      TypeSymbol type, List<AbstractValue> arguments, Site site, ExecutionContext at) {
+    EvaluatedCall call = new EvaluatedCall(Method.CONSTRUCTOR, arguments, site);
+    type.superTypes().stream()
+        .limit(1)
+        .filter(
+            parent ->
+                interpreter.semantics().stream()
+                    .anyMatch(each -> each.followsSubclassesOf(parent.name())))
+        .findFirst()
+        .flatMap(parent -> ask(Optional.of(parent), Optional.empty(), call, at))
+        .ifPresent(part -> LibraryParts.attach(part, at.frame().self(), at.state()));
+  }
+
   /** A method that is declared nowhere in the project may belong to a library super type. */
   Optional<AbstractValue> askSuperTypes(
       TypeSymbol type, AbstractValue receiver, EvaluatedCall call, ExecutionContext at) {
@@ -109,7 +125,11 @@ final class LibraryCalls {
       for (JavaType parent : symbol.superTypes()) {
         if (parent.symbol().isEmpty()) {
           Optional<AbstractValue> result =
-              ask(Optional.of(parent), Optional.of(receiver), call, at);
+              ask(
+                  Optional.of(parent),
+                  Optional.of(LibraryParts.orWhole(receiver, at.state())),
+                  call,
+                  at);
           if (result.isPresent()) {
             return result;
           }
@@ -218,8 +238,17 @@ final class LibraryCalls {
   AbstractValue unknownResult(
       Optional<JavaType> type,
       Optional<AbstractValue> receiver,
-      EvaluatedCall call,
+      EvaluatedCall written,
       ExecutionContext at) {
+    EvaluatedCall call =
+        new EvaluatedCall(
+            written.name(),
+            written.arguments().stream()
+                .map(
+                    each ->
+                        isTask(each, at.state()) ? each : LibraryParts.orWhole(each, at.state()))
+                .toList(),
+            written.site());
     interpreter.notFollowed(UnfollowedCall.Reason.NOT_IN_VIEW, type, receiver, call, at);
     for (AbstractValue argument : call.arguments()) {
       if (isTask(argument, at.state())) {

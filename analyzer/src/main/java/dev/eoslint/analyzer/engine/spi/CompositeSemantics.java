@@ -121,6 +121,11 @@ public record CompositeSemantics(List<LibrarySemantics> parts) implements Librar
   }
 
   @Override
+  public boolean followsSubclassesOf(String qualifiedName) {
+    return parts.stream().anyMatch(part -> part.followsSubclassesOf(qualifiedName));
+  }
+
+  @Override
   public boolean followsBeansOf(String qualifiedName) {
     return parts.stream().anyMatch(part -> part.followsBeansOf(qualifiedName));
   }

@@ -151,6 +151,11 @@ public interface LibrarySemantics {
     return false;
   }
 
+  /** Returns whether {@code super(...)} in a subclass of this type creates an object of it. */
+  default boolean followsSubclassesOf(String qualifiedName) {
+    return false;
+  }
+
   /** Returns the trackers with which these semantics follow data through opaque objects. */
   default List<FlowTracker> trackers() {
     return List.of();

@@ -123,6 +123,11 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
   }
 
   @Override
+  public boolean followsSubclassesOf(String qualifiedName) {
+    return RETRYING.contains(qualifiedName);
+  }
+
+  @Override
   public Optional<AbstractValue> call(Invocation call) {
     String type = call.typeName();
     if (!call.method().equals("<init>") || !isCreated(type)) {

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.engine.state.LibraryParts;
 import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
 import dev.eoslint.analyzer.model.Site;
@@ -107,8 +108,7 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
   }
 
   private static Found found(Optional<AbstractValue> written, boolean any, Execution at) {
-    Optional<AbstractValue> handler =
-        written.map(own -> ProjectHandlers.inherited(own, at).orElse(own));
+    Optional<AbstractValue> handler = written.map(own -> LibraryParts.orWhole(own, at.state()));
     return new Found(
         handler.flatMap(known -> ErrorHandlerSemantics.describe(known, at.state())),
         handler.flatMap(known -> ErrorHandlerSemantics.retrying(known, at.state())),

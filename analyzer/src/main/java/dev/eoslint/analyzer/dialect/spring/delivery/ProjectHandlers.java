@@ -6,18 +6,14 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.engine.record.Recording;
 import dev.eoslint.analyzer.engine.spi.Engine;
-import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.facts.Handling;
 import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
-import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,57 +21,6 @@ import java.util.Optional;
 /** Error handlers and recoverers that the project writes itself. */
 final class ProjectHandlers {
   private ProjectHandlers() {}
-
-  /** Returns the handler of the framework that a subclass makes with {@code super(...)}. */
-  static Optional<AbstractValue> inherited(AbstractValue handler, Execution at) {
-    return at.state()
-        .object(handler, Instance.class)
-        .map(Instance::type)
-        .flatMap(
-            type ->
-                type.superTypes().stream()
-                    .filter(parent -> ErrorHandlerSemantics.RETRYING.contains(parent.name()))
-                    .findFirst()
-                    .flatMap(parent -> superCall(type, parent, at)));
-  }
-
-  private static Optional<AbstractValue> superCall(TypeSymbol type, JavaType parent, Execution at) {
-    for (Method constructor : type.declaration().methods()) {
-      Optional<Statement> first =
-          constructor.body().flatMap(body -> body.statements().stream().findFirst());
-      if (first.orElse(null) instanceof Statement.ConstructorCall call && call.toSuper()) {
-        List<AbstractValue> arguments =
-            call.arguments().stream()
-                .map(argument -> evaluate(argument, constructor, type, at))
-                .toList();
-        return new ErrorHandlerSemantics()
-            .call(
-                new Invocation(
-                    call.site(),
-                    Optional.of(parent),
-                    Optional.empty(),
-                    "<init>",
-                    arguments,
-                    at.state(),
-                    at.frame(),
-                    at.engine()));
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** Of a parameter, only its type is known here. */
-  private static AbstractValue evaluate(
-      Expression argument, Method constructor, TypeSymbol type, Execution at) {
-    return constructor.parameters().stream()
-        .filter(
-            parameter ->
-                argument instanceof Expression.Name name
-                    && name.identifier().equals(parameter.name()))
-        .findFirst()
-        .<AbstractValue>map(parameter -> AbstractValue.ofType(type.resolve(parameter.type())))
-        .orElseGet(() -> at.engine().evaluate(argument, type, at.state(), at.frame()));
-  }
 
   /** Returns whether the handler of a listener passes each failure on to the container. */
   static boolean rethrows(AbstractValue handler, Execution at) {

@@ -1,0 +1,17 @@
+package orchard;
+
+import java.util.Properties;
+
+public class Line {
+  public static void main(String[] args) throws Exception {
+    Properties settings = new Properties();
+    settings.put("bootstrap.servers", "kafka:9092");
+    settings.put("transactional.id", "labeler");
+    try (Labeler labeler = new Labeler(settings)) {
+      com.vendor.Warmup.prepare(labeler);
+      labeler.beginTransaction();
+      labeler.label("first");
+      labeler.commitTransaction();
+    }
+  }
+}

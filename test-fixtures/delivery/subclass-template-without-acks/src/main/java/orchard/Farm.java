@@ -1,0 +1,6 @@
+package orchard;
+
+
+
+@org.springframework.boot.autoconfigure.SpringBootApplication
+public class Farm {}
