@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -180,6 +181,8 @@ final class Judge {
     if (harm.blame().cause() == Cause.REDELIVERED && harm.step().action() instanceof Step.Send) {
       // Outside a transaction, no condition keeps a crash from repeating a send.
       return unknown;
+    } else if (lives.isTask() && mayBeInBatch(harm)) {
+      return Optional.of(harm.step().site());
     }
     return unknown.or(
         () ->
@@ -187,23 +190,56 @@ final class Judge {
                 .filter(
                     choice ->
                         isUncertain(choice, harm, scenario)
-                            && withinBudget()
-                            && avoidsAgainst(choice, harm, scenario))
+                            && avoidsAgainst(choice, harm, scenario, new HashSet<>()))
                 .map(Choice::site)
                 .findFirst());
   }
 
-  /** The other arm of {@code a || b} takes both operands, and the second is only asked then. */
-  private boolean avoidsAgainst(Choice choice, Harm harm, Scenario scenario) {
+  /**
+   * A task that has serialized a batch may write a record without the call being seen to get it.
+   */
+  private static boolean mayBeInBatch(Harm harm) {
+    History history = harm.history();
+    int commit =
+        history.first(0, history.events().size(), History.is(Event.Kind.PASSED, harm.record()));
+    int taken =
+        history.last(
+            0,
+            commit,
+            History.is(Event.Kind.DELIVERED, harm.record())
+                .or(History.is(Event.Kind.HELD, harm.record())));
+    return (harm.blame().cause() == Cause.UNPROCESSED || harm.blame().cause() == Cause.BUFFERED)
+        && history.first(
+                taken,
+                commit,
+                History.is(Event.Kind.DONE).and(event -> harm.step().equals(event.step())))
+            >= 0;
+  }
+
+  /**
+   * The other arm of {@code a || b} takes both operands, and the second is only asked then.
+   *
+   * @param turned the operands that have been turned before
+   */
+  private boolean avoidsAgainst(Choice choice, Harm harm, Scenario scenario, Set<Long> turned) {
+    if (!withinBudget()) {
+      return true;
+    }
     Scenario other = scenario.with(scenario.route().against(choice));
-    return avoids(harm, other)
+    turned.add(choice.symbol());
+    // A handler that passes failures on may end the run at an earlier record than the harmed one.
+    boolean rethrows =
+        lives.run(scenario).asksInHandler(choice.symbol())
+            && !lives.run(scenario).shows(Run.Trait.LISTENER_THREW)
+            && lives.run(other).shows(Run.Trait.LISTENER_THREW);
+    return rethrows
+        || avoids(harm, other)
         || lives.run(other).choices().stream()
             .filter(next -> next.kind() == Choice.Kind.OPAQUE && next.site().equals(choice.site()))
-            .filter(
-                next ->
-                    !lives.run(scenario).asks(next.symbol())
-                        && !other.route().choices().containsKey(next.symbol()))
-            .anyMatch(next -> withinBudget() && avoidsAgainst(next, harm, other));
+            .filter(next -> !turned.contains(next.symbol()))
+            .findFirst()
+            .filter(next -> avoidsAgainst(next, harm, other, turned))
+            .isPresent();
   }
 
   /** A sender that answers otherwise after a failure has told its caller, who tries again. */

@@ -100,7 +100,12 @@ final class Evaluator {
         machine.log(Event.Kind.LEFT, exit.site(), machine.strand.records);
       }
     } else if (op instanceof Op.Throw thrown) {
-      raise(evaluate(thrown.exception(), at), at);
+      Val exception = evaluate(thrown.exception(), at);
+      if (perhaps != null && machine.strand.handlers > 0 && exception instanceof Failure) {
+        // The search does not try the branches of this handler, one of which passes the failure on.
+        machine.doubt(thrown.site(), Run.Doubt.UNKNOWN_CALL);
+      }
+      raise(exception, at);
     } else if (op instanceof Op.Try attempt) {
       return new Handlers(machine, at).run(attempt);
     } else if (op instanceof Op.Each each) {

@@ -125,11 +125,7 @@ final class LibraryCalls {
       for (JavaType parent : symbol.superTypes()) {
         if (parent.symbol().isEmpty()) {
           Optional<AbstractValue> result =
-              ask(
-                  Optional.of(parent),
-                  Optional.of(LibraryParts.orWhole(receiver, at.state())),
-                  call,
-                  at);
+              ask(Optional.of(parent), Optional.of(partOf(receiver, type, parent, at)), call, at);
           if (result.isPresent()) {
             return result;
           }
@@ -137,6 +133,19 @@ final class LibraryCalls {
       }
     }
     return Optional.empty();
+  }
+
+  /** An injected template is constructed first. A client from outside could be in any state. */
+  private AbstractValue partOf(
+      AbstractValue receiver, TypeSymbol type, JavaType parent, ExecutionContext at) {
+    boolean injected =
+        receiver instanceof AbstractValue.Opaque
+            && interpreter.semantics().stream()
+                .anyMatch(
+                    each ->
+                        each.followsSubclassesOf(parent.name()) && each.symbolic(parent).isEmpty());
+    return LibraryParts.orWhole(
+        injected ? interpreter.symbolicInputs().singleton(type, at.state()) : receiver, at.state());
   }
 
   /** Returns what a call yields if some semantics know it. */
