@@ -186,6 +186,8 @@ final class Dispatch {
     return interpreter
         .callTargets()
         .choose(type, call, at.state())
+        // Entering a method without a body would dispatch to this candidate again, without end.
+        .filter(method -> method.declaration().body().isPresent())
         .map(method -> enter(method, object, call, at))
         .orElseGet(AbstractValue::opaque);
   }
