@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
+import dev.eoslint.analyzer.engine.state.LibraryParts;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Method;
@@ -102,6 +103,21 @@ final class LibraryCalls {
     return ask(type, receiver, call, at).orElseGet(() -> unknownResult(type, receiver, call, at));
   }
 
+  /** Runs {@code super(...)} in a class that extends a client. */
+  void constructSuper(
+      TypeSymbol type, List<AbstractValue> arguments, Site site, ExecutionContext at) {
+    EvaluatedCall call = new EvaluatedCall(Method.CONSTRUCTOR, arguments, site);
+    type.superTypes().stream()
+        .limit(1)
+        .filter(
+            parent ->
+                interpreter.semantics().stream()
+                    .anyMatch(each -> each.followsSubclassesOf(parent.name())))
+        .findFirst()
+        .flatMap(parent -> ask(Optional.of(parent), Optional.empty(), call, at))
+        .ifPresent(part -> LibraryParts.attach(part, at.frame().self(), at.state()));
+  }
+
   /** A method that is declared nowhere in the project may belong to a library super type. */
   Optional<AbstractValue> askSuperTypes(
       TypeSymbol type, AbstractValue receiver, EvaluatedCall call, ExecutionContext at) {
@@ -109,7 +125,7 @@ final class LibraryCalls {
       for (JavaType parent : symbol.superTypes()) {
         if (parent.symbol().isEmpty()) {
           Optional<AbstractValue> result =
-              ask(Optional.of(parent), Optional.of(receiver), call, at);
+              ask(Optional.of(parent), Optional.of(partOf(receiver, type, parent, at)), call, at);
           if (result.isPresent()) {
             return result;
           }
@@ -117,6 +133,19 @@ final class LibraryCalls {
       }
     }
     return Optional.empty();
+  }
+
+  /** An injected template is constructed first. A client from outside could be in any state. */
+  private AbstractValue partOf(
+      AbstractValue receiver, TypeSymbol type, JavaType parent, ExecutionContext at) {
+    boolean injected =
+        receiver instanceof AbstractValue.Opaque
+            && interpreter.semantics().stream()
+                .anyMatch(
+                    each ->
+                        each.followsSubclassesOf(parent.name()) && each.symbolic(parent).isEmpty());
+    return LibraryParts.orWhole(
+        injected ? interpreter.symbolicInputs().singleton(type, at.state()) : receiver, at.state());
   }
 
   /** Returns what a call yields if some semantics know it. */
@@ -218,8 +247,17 @@ final class LibraryCalls {
   AbstractValue unknownResult(
       Optional<JavaType> type,
       Optional<AbstractValue> receiver,
-      EvaluatedCall call,
+      EvaluatedCall written,
       ExecutionContext at) {
+    EvaluatedCall call =
+        new EvaluatedCall(
+            written.name(),
+            written.arguments().stream()
+                .map(
+                    each ->
+                        isTask(each, at.state()) ? each : LibraryParts.orWhole(each, at.state()))
+                .toList(),
+            written.site());
     interpreter.notFollowed(UnfollowedCall.Reason.NOT_IN_VIEW, type, receiver, call, at);
     for (AbstractValue argument : call.arguments()) {
       if (isTask(argument, at.state())) {
