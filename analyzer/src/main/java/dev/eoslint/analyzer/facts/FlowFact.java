@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * <p>Code belongs to it if its frame is in this scope, or if {@link FlowFacts#listener} made it.
  */
-public final class FlowFact implements Frame.WatchedScope {
+public final class FlowFact implements Frame.Processing {
 
   private final Site entry;
   private final Flow.Origin origin;

@@ -345,6 +345,11 @@ final class Calls {
     return result;
   }
 
+  /** An unknown call whose result is used may only compute, and then its timing does not matter. */
+  private static boolean isWork(@Nullable Step step) {
+    return step != null && !(step.action() instanceof Step.Unseen unseen && !unseen.command());
+  }
+
   private static boolean isConversion(String method) {
     return method.startsWith("to")
         || method.equals("build")
@@ -364,7 +369,7 @@ final class Calls {
     if (op.detaches()
         && machine.run.events.stream()
             .skip(before)
-            .anyMatch(event -> event.step() != null || event.kind() == Event.Kind.PASSED)) {
+            .anyMatch(event -> isWork(event.step()) || event.kind() == Event.Kind.PASSED)) {
       machine.doubt(op.site(), Run.Doubt.UNKNOWN_TIMING);
     }
     return result;

@@ -106,6 +106,9 @@ final class ConsumerModel {
       case POLL -> {
         return Values.polled(poll(step));
       }
+      case OTHER_POLL -> {
+        return Values.polled(List.of());
+      }
       case STRAY_POLL -> {
         return Values.polled(strayPoll(step, call));
       }

@@ -280,7 +280,7 @@ final class Evaluator {
       if (firstExit != null && secondExit != null) {
         at.exit = firstExit.equals("throw") ? secondExit : firstExit;
       }
-      return either(condition, first, second);
+      return eitherResult(condition, first, second);
     } finally {
       perhaps = outer;
     }
@@ -337,6 +337,8 @@ final class Evaluator {
     }
     List<Event> events = machine.run.events;
     if (round > 0
+        && at.searched
+        && !loop.branch().quiet()
         && data.records() == 0
         && !data.is(Data.LOAD)
         && !events.isEmpty()

@@ -51,6 +51,8 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
     POLL,
     /** A poll outside the poll loop, as one that waits for the assignment. */
     STRAY_POLL,
+    /** A poll of another consumer in the same loop, whose records are another pipeline's. */
+    OTHER_POLL,
     COMMIT,
     COMMIT_ASYNC,
     SEEK,

@@ -196,10 +196,20 @@ final class CallActions {
       event = first(events, each -> each.calls(call.method()) && isOfConsumer(each));
       action =
           event.map(own -> isStrayPoll(call) ? Client.STRAY_POLL : OF_CONSUMER.get(call.method()));
+      if (action.isEmpty() && call.method().equals("poll") && isBesideOwnPoll(call)) {
+        action = Optional.of(Client.OTHER_POLL);
+      }
     }
     return action.isPresent()
         ? Optional.of(new Meaning(call.name(), action.get(), event))
         : Optional.empty();
+  }
+
+  /** A poll in the processing of a record may wait for a reply. */
+  private boolean isBesideOwnPoll(Call call) {
+    return code.loop()
+        .filter(loop -> loop.poll().frame().loops().equals(call.frame().loops()))
+        .isPresent();
   }
 
   private boolean isStrayPoll(Call call) {

@@ -158,13 +158,23 @@ final class Ownership {
 
   /**
    * A loop waits for an assignment or for metadata if it drops every poll, or leaves the records
-   * alone while another loop of its consumer works on them.
+   * alone while another loop of its consumer, which may lie inside it, works on them.
    */
   private static boolean onlyJoins(PollLoop loop, List<PollLoop> all, Journal journal) {
     return loop.polls().stream().allMatch(poll -> journal.isDropped(poll.site()))
-        || (!usesRecords(loop, journal)
-            && all.stream()
-                .anyMatch(other -> other.isOfConsumer(loop.poll()) && usesRecords(other, journal)));
+        || all.stream()
+            .anyMatch(
+                other ->
+                    !other.equals(loop)
+                        && other.isOfConsumer(loop.poll())
+                        && usesRecords(other, journal)
+                        && (!usesRecords(loop, journal) || isAround(loop, other)));
+  }
+
+  private static boolean isAround(PollLoop outer, PollLoop inner) {
+    return inner.site().isPresent()
+        && !inner.site().equals(outer.site())
+        && outer.holds(inner.poll(), inner.poll().frame());
   }
 
   private static boolean usesRecords(PollLoop loop, Journal journal) {

@@ -55,7 +55,8 @@ final class Programs {
   List<Described> of(FlowCode code) {
     Journal journal = code.journal();
     if (code.loop().isPresent()) {
-      return loop(code, code.loop().get()).stream().toList();
+      PollLoop loop = code.loop().get();
+      return loop(code, loop, threadOf(loop.poll(), code)).stream().toList();
     } else if (code.onlyProduces()) {
       return sender(code).stream().toList();
     } else if (journal.trace().delivery().isPresent()
@@ -67,11 +68,36 @@ final class Programs {
     return userCode(code);
   }
 
-  private static Optional<Described> loop(FlowCode code, PollLoop loop) {
-    Event poll = loop.poll();
+  /**
+   * Returns the program of a poll loop from its own method on, for when the way to that method
+   * cannot be searched. There is none if that way does something with the consumer.
+   *
+   * @throws Lowering.TooLarge if the code is too large to be checked
+   */
+  Optional<Described> ofLoopAlone(FlowCode code) {
+    return code.loop()
+        .flatMap(
+            loop ->
+                code.journal()
+                    .trace()
+                    .recording()
+                    .methodAt(loop.path())
+                    .filter(method -> holdsAllCalls(method, loop, code.journal()))
+                    .flatMap(method -> loop(code, loop, Optional.of(method))));
+  }
+
+  private static boolean holdsAllCalls(Root method, PollLoop loop, Journal journal) {
+    Site declaration = method.method().orElseThrow().declaration().site();
+    return loop.site().filter(declaration::contains).isPresent()
+        && journal.events().stream()
+            .filter(loop::isOfConsumer)
+            .allMatch(call -> call.isWithin(declaration));
+  }
+
+  private static Optional<Described> loop(FlowCode code, PollLoop loop, Optional<Root> start) {
     boolean autoCommit = AutoCommit.of(code, loop).isOn();
-    return loop.site()
-        .flatMap(site -> threadOf(poll, code))
+    return start
+        .filter(root -> loop.site().isPresent())
         .map(
             root ->
                 describe(

@@ -87,10 +87,24 @@ final class Search {
 
   static Search of(FlowCode code, Hazards hazards) {
     try {
-      return new Search(code, hazards, new Programs().of(code), true);
+      Programs programs = new Programs();
+      Search whole = new Search(code, hazards, programs.of(code), true);
+      return whole.polls()
+          ? whole
+          : programs
+              .ofLoopAlone(code)
+              .map(alone -> new Search(code, hazards, List.of(alone), true))
+              .filter(Search::polls)
+              .orElse(whole);
     } catch (Lowering.TooLarge refused) {
       return new Search(code, hazards, List.of(), false);
     }
+  }
+
+  private boolean polls() {
+    return parts.stream()
+        .flatMap(part -> part.result().reached().stream())
+        .anyMatch(step -> step.action() == Step.Client.POLL);
   }
 
   /** A sender that stores the outcome of a send need not tell it to its caller. */

@@ -73,6 +73,7 @@ final class TopologyCode {
     } else if (!StreamsTypes.takesCode(type)) {
       return Optional.empty();
     } else if (invocation.method().equals("<init>")) {
+      flows.begin();
       return Optional.of(AbstractValue.ofType(JavaType.library(type)));
     }
     noteOutput(type, invocation);

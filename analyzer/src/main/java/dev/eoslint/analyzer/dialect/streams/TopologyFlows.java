@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * States the topology that each execution builds as a flow.
+ * States each topology that an execution builds as a flow.
  *
  * <p>Source: KIP-129, {@code StreamsConfig.PROCESSING_GUARANTEE_DOC}.
  */
@@ -49,9 +49,13 @@ final class TopologyFlows {
 
   private final FactCollector facts;
   private final Optional<KafkaVersion> version;
-  private final Map<Integer, Topology> byExecution = new LinkedHashMap<>();
-  private final Map<Integer, List<ClientFact>> applications = new LinkedHashMap<>();
-  private final Map<Integer, Site> unloggedStores = new LinkedHashMap<>();
+  private final Map<Build, Topology> topologies = new LinkedHashMap<>();
+  private final Map<Build, List<ClientFact>> applications = new LinkedHashMap<>();
+  private final Map<Build, Site> unloggedStores = new LinkedHashMap<>();
+  private Build current = new Build(-1, 0);
+
+  /** The code from one new builder to the next. Streams do not tell which builder they are of. */
+  private record Build(int execution, int number) {}
 
   private record Topology(FlowFact flow, List<StreamsFacts.Output> outputs) {}
 
@@ -61,21 +65,43 @@ final class TopologyFlows {
     this.facts = facts;
   }
 
+  private Build build() {
+    if (current.execution() != facts.execution()) {
+      current = new Build(facts.execution(), 0);
+    }
+    return current;
+  }
+
+  /** Says that code creates a builder or an empty topology. */
+  void begin() {
+    if (topologies.containsKey(build())) {
+      current = new Build(current.execution(), current.number() + 1);
+    }
+  }
+
+  /** Code can build all its topologies before it configures any. */
+  private List<ClientFact> runnersOf(Build build) {
+    return applications.containsKey(build)
+        ? applications.get(build)
+        : applications.entrySet().stream()
+            .filter(each -> each.getKey().execution() == build.execution())
+            .flatMap(each -> each.getValue().stream())
+            .toList();
+  }
+
   /** Says that the current execution configures {@code application}. */
   void configured(ClientFact application) {
-    applications
-        .computeIfAbsent(facts.execution(), execution -> new ArrayList<>())
-        .add(application);
+    applications.computeIfAbsent(build(), first -> new ArrayList<>()).add(application);
   }
 
   /** Says that the current execution extends a topology that a framework has begun. */
   void start(FlowFact flow, List<StreamsFacts.Output> outputs) {
-    byExecution.put(facts.execution(), new Topology(flow, new ArrayList<>(outputs)));
+    topologies.put(build(), new Topology(flow, new ArrayList<>(outputs)));
   }
 
   /** Notes a call that adds to a topology, and returns the flow of that topology. */
   FlowFact extend(String type, Invocation call) {
-    Topology topology = byExecution.computeIfAbsent(facts.execution(), execution -> create(call));
+    Topology topology = topologies.computeIfAbsent(build(), first -> create(call));
     FlowFact flow = topology.flow();
     call.frame().method().ifPresent(method -> flow.reaches(method.declaration().site()));
     sources(type, call).forEach(flow::reads);
@@ -122,7 +148,7 @@ final class TopologyFlows {
                             || type.name().startsWith("org.apache.kafka."))
                 .isEmpty()
             && !Reporting.isReport(call.method());
-    Topology topology = byExecution.get(facts.execution());
+    Topology topology = topologies.get(build());
     if (topology != null && !call.frame().isIn(FlowFact.class) && (onUnknownStream || getsStream)) {
       topology
           .flow()
@@ -146,7 +172,7 @@ final class TopologyFlows {
 
   /** Says that the current execution turns off the changelog of a state store. */
   void disablesChangelog(Site call) {
-    unloggedStores.putIfAbsent(facts.execution(), call);
+    unloggedStores.putIfAbsent(build(), call);
   }
 
   private static Grounds withoutChangelog(Site call) {
@@ -158,7 +184,7 @@ final class TopologyFlows {
   }
 
   void givenUp(MethodSymbol root) {
-    Optional.ofNullable(byExecution.get(facts.execution()))
+    Optional.ofNullable(topologies.get(build()))
         .ifPresent(topology -> topology.flow().note(FlowFacts.givenUp(root)));
   }
 
@@ -208,14 +234,12 @@ final class TopologyFlows {
 
   /** States the guarantees, now that the applications of configuration files are known too. */
   void finish() {
-    byExecution.forEach(
-        (execution, topology) ->
-            Optional.ofNullable(unloggedStores.get(execution))
+    topologies.forEach(
+        (build, topology) ->
+            Optional.ofNullable(unloggedStores.get(build))
                 .ifPresent(call -> topology.flow().note(withoutChangelog(call))));
     List<ClientFact> bound =
-        byExecution.keySet().stream()
-            .flatMap(execution -> applications.getOrDefault(execution, List.of()).stream())
-            .toList();
+        topologies.keySet().stream().flatMap(build -> runnersOf(build).stream()).toList();
     List<ClientFact> all = bestSeen(facts.streams().applications());
     // Where one place creates all applications, it also runs the topologies that are built apart.
     boolean onePlace = all.stream().map(ClientFact::creation).distinct().count() == 1;
@@ -227,9 +251,9 @@ final class TopologyFlows {
                         || bound.stream()
                             .noneMatch(other -> other.creation().equals(each.creation())))
             .toList();
-    byExecution.forEach(
-        (execution, topology) -> {
-          List<ClientFact> own = applications.getOrDefault(execution, List.of());
+    topologies.forEach(
+        (build, topology) -> {
+          List<ClientFact> own = runnersOf(build);
           if (own.isEmpty()) {
             free.forEach(
                 each ->

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.state.Likeness;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -56,7 +57,9 @@ final class HeavyCalls {
       ExecutionContext at,
       Supplier<AbstractValue> body) {
     if (huge.contains(method)
-        || (budget.taken() > STEPS_OF_THREADS && at.frame().detachments() > 1)) {
+        || (budget.taken() > STEPS_OF_THREADS
+            && at.frame().detachments() > 1
+            && !at.frame().isIn(Frame.Processing.class))) {
       return Optional.empty();
     } else if (heavy.contains(method)) {
       Call call = describe(method, inputs, at.state());

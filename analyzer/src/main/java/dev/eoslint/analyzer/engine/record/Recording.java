@@ -69,6 +69,19 @@ public final class Recording {
     return calls.closest(call, path).flatMap(Visit::thread);
   }
 
+  /** Returns the run of the method that {@code path} ends in, if a call has entered it. */
+  public Optional<Root> methodAt(List<CallStep> path) {
+    if (path.isEmpty()) {
+      return Optional.empty();
+    }
+    return calls
+        .closest(path.get(path.size() - 1).site(), path.subList(0, path.size() - 1))
+        .stream()
+        .flatMap(call -> call.entered().stream())
+        .filter(method -> method.frame().path().equals(path))
+        .findFirst();
+  }
+
   /** Returns the code that ran while no call was in progress, in order. */
   public List<Root> roots() {
     return List.copyOf(roots);
