@@ -314,11 +314,15 @@ final class LoopVariants {
             replace("\"billing-\" + System.getenv(\"HOSTNAME\")", "\"billing\"")));
   }
 
+  private static String chain(int depth) {
+    return IntStream.range(0, depth)
+        .mapToObj(n -> "void step%s(String s) { step%s(s); }".formatted(n, n + 1))
+        .collect(
+            Collectors.joining(
+                "\n", "", "void step%s(String s) { bank.charge(s); }".formatted(depth)));
+  }
+
   private static List<Variant> unseenCode() {
-    String chain =
-        IntStream.range(0, 12)
-            .mapToObj(n -> "void step%s(String s) { step%s(s); }".formatted(n, n + 1))
-            .collect(Collectors.joining("\n", "", "void step12(String s) { bank.charge(s); }"));
     Edit ledger = member("private final com.vendor.Ledger ledger = new com.vendor.Ledger();");
     return List.of(
         new Variant(
@@ -373,14 +377,19 @@ final class LoopVariants {
             UNKNOWN,
             "was not followed",
             before(SEND, "step0(order.key());"),
-            member(chain)),
+            member(chain(60))),
+        new Variant(
+            "effect deep in the calls",
+            AT_LEAST_ONCE,
+            "no idempotency key",
+            before(SEND, "step0(order.key());"),
+            member(chain(30))),
         new Variant(
             "effect past the budget",
             UNKNOWN,
             "not followed to its end",
-            before(
-                OFFSETS,
-                "System.out.println(orders.count());\n".repeat(9_000) + "bank.charge(\"all\");")),
+            before(OFFSETS, "pad();\n".repeat(9_000) + "bank.charge(\"all\");"),
+            member("void pad() { " + "{}".repeat(30) + " }")),
         new Variant(
                 "effect in a file that cannot be parsed",
                 UNKNOWN,

@@ -106,7 +106,8 @@ final class Judge {
       List<Object> key = List.of(blame.cause(), blame.site(), harm.step());
       Violation known = violations.get(key);
       if ((known == null || (mayBeSettled(known, run) && !needsNoFault(harm, scenario)))
-          && !tellsCaller(harm, scenario, run)) {
+          && !tellsCaller(harm, scenario, run)
+          && !isLostAnyway(harm, scenario)) {
         Optional<Site> doubt = doubt(harm, scenario, run);
         if (known == null || doubt.isEmpty()) {
           violations.put(
@@ -184,15 +185,17 @@ final class Judge {
     } else if (lives.isTask() && mayBeInBatch(harm)) {
       return Optional.of(harm.step().site());
     }
-    return unknown.or(
-        () ->
-            run.choices().stream()
-                .filter(
-                    choice ->
-                        isUncertain(choice, harm, scenario)
-                            && avoidsAgainst(choice, harm, scenario, new HashSet<>()))
-                .map(Choice::site)
-                .findFirst());
+    return unknown
+        .or(() -> run.keptFailure().filter(site -> harm.blame().cause() == Cause.SWALLOWED))
+        .or(
+            () ->
+                run.choices().stream()
+                    .filter(
+                        choice ->
+                            isUncertain(choice, harm, scenario)
+                                && avoidsAgainst(choice, harm, scenario, new HashSet<>()))
+                    .map(Choice::site)
+                    .findFirst());
   }
 
   /**
@@ -315,6 +318,24 @@ final class Judge {
                     same.step().equals(harm.step())
                         && same.blame().cause() == harm.blame().cause()
                         && same.blame().site().equals(harm.blame().site()));
+  }
+
+  /** The failure of another record is not to blame for one that is lost without it. */
+  private boolean isLostAnyway(Harm harm, Scenario scenario) {
+    List<Fault> others =
+        scenario.faults().stream()
+            .filter(fault -> fault.records() == 0 || (fault.records() & harm.record()) != 0)
+            .toList();
+    return harm.blame().cause().loses()
+        && others.size() < scenario.faults().size()
+        && lives
+            .harms(others.stream().reduce(scenario.withoutFaults(), Scenario::with, (a, b) -> b))
+            .stream()
+            .anyMatch(
+                same ->
+                    same.record() == harm.record()
+                        && same.step().equals(harm.step())
+                        && same.blame().cause() == Cause.UNPROCESSED);
   }
 
   private static long aborts(List<Event> events) {

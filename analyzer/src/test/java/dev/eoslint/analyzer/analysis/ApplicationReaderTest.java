@@ -16,6 +16,8 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -160,8 +162,12 @@ final class ApplicationReaderTest {
     repo.type(
         "a",
         "Ballast",
-        "class Ballast { void run(KafkaProducer<?, ?> p) { %s } void spend(KafkaProducer<?, ?> p) { %s } }"
-            .formatted("spend(p);".repeat(Budget.STEPS / 100), "{}".repeat(100)));
+        "class Ballast { void run(KafkaProducer<?, ?> p) { %s } void spend(KafkaProducer<?, ?> p, int n) { %s } }"
+            .formatted(
+                IntStream.range(0, Budget.STEPS / 1_000)
+                    .mapToObj("spend(p, %d);"::formatted)
+                    .collect(Collectors.joining()),
+                "{}".repeat(1_000)));
     repo.type("a", "Publisher", PUBLISHER);
     writer("a", "\"orders\"");
 

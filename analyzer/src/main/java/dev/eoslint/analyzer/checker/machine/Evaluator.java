@@ -150,6 +150,9 @@ final class Evaluator {
       at.variables.put(local.name(), before == null ? value : joined(before, value));
     } else if (assign.target() instanceof Op.Field field) {
       Val owner = evaluate(field.owner(), at);
+      if (value instanceof Failure) {
+        machine.run.keptFailure = assign.site();
+      }
       machine.heap.write(
           owner,
           field.slot(),

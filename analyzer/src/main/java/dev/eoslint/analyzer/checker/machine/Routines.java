@@ -22,7 +22,7 @@ final class Routines {
   /** The value of a parameter of a method reference that the caller does not pass. */
   static final Val ABSENT = Data.named("absent argument");
 
-  private static final int DEEPEST = 60;
+  private static final int DEEPEST = 120;
 
   private final Machine machine;
   private final Proxies proxies;

@@ -13,8 +13,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The history of one life of the process. */
 public final class Run {
@@ -31,6 +33,7 @@ public final class Run {
   final Map<Site, Doubt> doubts = new TreeMap<>();
   final Map<String, Insert> inserts = new TreeMap<>();
   final Set<Trait> traits = EnumSet.noneOf(Trait.class);
+  @Nullable Site keptFailure;
   End end = End.RETURNED;
   int passed;
   long sleptMillis;
@@ -83,6 +86,13 @@ public final class Run {
     SEEKS_STORED_OFFSETS,
     ROLLS_BACK,
     LISTENER_THREW
+  }
+
+  /**
+   * Returns where the code has put an exception into a field, from which other code may report it.
+   */
+  public Optional<Site> keptFailure() {
+    return Optional.ofNullable(keptFailure);
   }
 
   public List<Event> events() {

@@ -18,6 +18,7 @@ final class CallbackSemantics implements LibrarySemantics {
   private static final String CIRCUIT_BREAKER =
       "io.github.resilience4j.circuitbreaker.CircuitBreaker";
   private static final String FAILSAFE = "dev.failsafe.FailsafeExecutor";
+  private static final String OLD_FAILSAFE = "net.jodah.failsafe.FailsafeExecutor";
   private static final String TIMER = "io.micrometer.core.instrument.Timer";
   private static final String OBSERVATION = "io.micrometer.observation.Observation";
 
@@ -40,6 +41,7 @@ final class CallbackSemantics implements LibrarySemantics {
           Map.entry("io.github.resilience4j.ratelimiter.RateLimiter", RESILIENCE4J),
           Map.entry("io.github.resilience4j.bulkhead.Bulkhead", RESILIENCE4J),
           Map.entry(FAILSAFE, Set.of("run", "get")),
+          Map.entry(OLD_FAILSAFE, Set.of("run", "get")),
           Map.entry(TIMER, Set.of("record", "recordCallable")),
           Map.entry(OBSERVATION, Set.of("observe", "observeChecked", "scoped")));
 
@@ -47,11 +49,12 @@ final class CallbackSemantics implements LibrarySemantics {
   private static final Map<String, String> FACTORIES =
       Map.ofEntries(
           Map.entry(RETRY + "Registry.retry", RETRY),
-              Map.entry(CIRCUIT_BREAKER + "Registry.circuitBreaker", CIRCUIT_BREAKER),
+          Map.entry(CIRCUIT_BREAKER + "Registry.circuitBreaker", CIRCUIT_BREAKER),
           Map.entry("dev.failsafe.Failsafe.with", FAILSAFE),
-              Map.entry("io.micrometer.core.instrument.MeterRegistry.timer", TIMER),
+          Map.entry("net.jodah.failsafe.Failsafe.with", OLD_FAILSAFE),
+          Map.entry("io.micrometer.core.instrument.MeterRegistry.timer", TIMER),
           Map.entry(OBSERVATION + ".createNotStarted", OBSERVATION),
-              Map.entry(OBSERVATION + ".lowCardinalityKeyValue", OBSERVATION));
+          Map.entry(OBSERVATION + ".lowCardinalityKeyValue", OBSERVATION));
 
   @Override
   public boolean knowsType(String qualifiedName) {

@@ -115,12 +115,7 @@ record FunctionBean(MethodSymbol method, boolean isFactory, JavaType signature) 
 
   /** Returns the function object, which is created at startup. */
   AbstractValue obtain(FunctionRoots roots, State state, Engine engine) {
-    return isFactory
-        ? roots.obtain(method, state)
-        : engine.singleton(
-            method.owner(),
-            state,
-            Frame.root(method.owner(), Optional.empty(), new AbstractValue.Null()));
+    return isFactory ? roots.obtain(method, state) : engine.singleton(method.owner(), state);
   }
 
   /** Returns what a verdict lacks if the bean method gets the function from a library. */

@@ -102,7 +102,7 @@ final class SinkTasks {
   }
 
   private void live(PlugIns.Task task, PipelineFact pipeline, Execution at) {
-    AbstractValue self = at.engine().singleton(task.type(), at.state(), at.frame());
+    AbstractValue self = at.engine().singleton(task.type(), at.state());
     PlugIns.implementation(task.type(), "start", 1, "Map")
         .ifPresent(start -> prepare(start, self, at));
     PlugIns.implementation(task.type(), "open", 1, "Collection")

@@ -120,7 +120,7 @@ final class RetryProxies implements Adviser, LibrarySemantics, FrameworkModel {
             .toList();
     engine.invoke(
         recovery,
-        engine.singleton(recovery.owner(), state, caller),
+        engine.singleton(recovery.owner(), state),
         arguments,
         state,
         caller.inScope(new Frame.ExceptionHandler(due.annotation())),

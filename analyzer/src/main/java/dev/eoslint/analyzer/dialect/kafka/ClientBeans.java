@@ -179,9 +179,7 @@ final class ClientBeans implements FrameworkModel {
     Engine engine = at.engine();
     Method method = maker.declaration();
     AbstractValue self =
-        method.isStatic()
-            ? new AbstractValue.Null()
-            : engine.singleton(maker.owner(), at.state(), at.frame());
+        method.isStatic() ? new AbstractValue.Null() : engine.singleton(maker.owner(), at.state());
     return engine.invoke(
         maker,
         self,

@@ -113,7 +113,7 @@ final class EventSemantics implements LibrarySemantics, FrameworkModel {
   }
 
   private static void deliver(MethodSymbol method, AbstractValue event, Invocation call) {
-    AbstractValue bean = call.engine().singleton(method.owner(), call.state(), call.frame());
+    AbstractValue bean = call.engine().singleton(method.owner(), call.state());
     call.engine().invoke(method, bean, List.of(event), call.state(), call.frame(), call.site());
   }
 

@@ -163,7 +163,7 @@ final class ExceptionHandlers {
     }
     Judgement judgement = new Judgement();
     State state = invocation.state().fork();
-    AbstractValue self = invocation.engine().singleton(type, state, invocation.frame());
+    AbstractValue self = invocation.engine().singleton(type, state);
     AbstractValue answer =
         invocation
             .engine()

@@ -84,7 +84,8 @@ final class StreamsSemantics implements LibrarySemantics, BoundTopologies {
 
   @Override
   public boolean followsSubclassesOf(String qualifiedName) {
-    return qualifiedName.equals(StreamsTypes.KAFKA_STREAMS);
+    return qualifiedName.equals(StreamsTypes.KAFKA_STREAMS)
+        || qualifiedName.equals(StreamsTypes.BUILDER);
   }
 
   @Override

@@ -125,15 +125,19 @@ public final class CallTargets {
     if (!primary.isEmpty()) {
       return primary.stream();
     }
-    // Beans that inherit the method still differ in what they hold.
-    Stream<TypeSymbol> beans =
+    // Classes that inherit the method still differ in what they hold, or in the steps of a
+    // template.
+    Predicate<TypeSymbol> differs =
+        each ->
+            framework.manages(each) || !isConcrete(choose(each, call, state).orElseThrow().owner());
+    Stream<TypeSymbol> inheriting =
         Stream.of(type)
             .filter(declared -> !isConcrete(declared) || isInterface(declared))
             .flatMap(project::subtypesOf)
-            .filter(runs.and(framework::manages));
+            .filter(runs.and(differs));
     Stream<TypeSymbol> overriding =
         project.subtypesMentioning(type, call.name(), LOMBOK).filter(overrides);
-    return with(first.get(), Stream.concat(overriding, beans));
+    return with(first.get(), Stream.concat(overriding, inheriting));
   }
 
   private static Stream<TypeSymbol> with(TypeSymbol first, Stream<TypeSymbol> others) {

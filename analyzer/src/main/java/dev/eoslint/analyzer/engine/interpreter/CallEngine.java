@@ -44,7 +44,7 @@ record CallEngine(Interpreter interpreter, Exits exits) implements Engine {
   }
 
   @Override
-  public AbstractValue singleton(TypeSymbol type, State state, Frame frame) {
+  public AbstractValue singleton(TypeSymbol type, State state) {
     return interpreter.symbolicInputs().singleton(type, state);
   }
 

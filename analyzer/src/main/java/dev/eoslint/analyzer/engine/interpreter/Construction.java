@@ -65,8 +65,16 @@ final class Construction {
     if (first.isEmpty()) {
       type.superClass()
           .filter(parent -> parent.declaration().kind() != TypeDeclaration.Kind.INTERFACE)
-          .ifPresent(
-              parent -> construct(parent, constructor(parent, List.of(), at), self, List.of(), at));
+          .ifPresentOrElse(
+              parent -> construct(parent, constructor(parent, List.of(), at), self, List.of(), at),
+              () ->
+                  interpreter
+                      .libraryCalls()
+                      .constructSuper(
+                          type,
+                          List.of(),
+                          type.declaration().nameSite(),
+                          at.with(at.frame().within(type, self))));
     }
     if (first.isEmpty() || first.get().toSuper()) {
       // A super constructor that is called runs inside; these must come first to be there.

@@ -31,7 +31,7 @@ import java.util.function.Function;
 final class MethodRuns {
 
   /** Guards the stack against pathological input. */
-  private static final int DEEPEST = 100;
+  private static final int DEEPEST = 50;
 
   /** A caught exception, its cause, and what is {@code null} behind that. */
   private static final int DEEPEST_CAUSE = 3;

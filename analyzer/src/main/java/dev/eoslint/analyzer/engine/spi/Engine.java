@@ -50,7 +50,7 @@ public interface Engine {
    * Returns the one object that stands for the instance of a project class that a container or an
    * unseen caller creates, constructed as its constructor says.
    */
-  AbstractValue singleton(TypeSymbol type, State state, Frame frame);
+  AbstractValue singleton(TypeSymbol type, State state);
 
   /**
    * Returns what {@code method} returns when it is called on {@code self}.

@@ -23,16 +23,17 @@ final class CallPruningTest {
         String fire() { hook.run(); %s return "fired"; }
         static String brief() { return "brief"; }
         static String lengthy() { %s return "lengthy"; }
-        static void fill(java.util.Map<String, String> map) { map.put("a", "new"); lengthy(); }
+        static void fill(java.util.Map<String, String> map) { map.put("a", "new"); endless(); }
+        static void endless() { %s }
         static String around(Runnable code) { code.run(); %s return "around"; }
-        static void spend() { %s }
+        static java.util.Map<String, String> settings() { lengthy(); return java.util.Map.of("a", "b"); }
       }
       """
           .formatted(
               steps(CallPruning.STEPS),
               steps(CallPruning.STEPS),
-              steps(CallPruning.STEPS),
-              steps(CallPruning.UNPRUNED_STEPS));
+              steps(CallPruning.STEPS + CallPruning.SETTINGS_STEPS),
+              steps(CallPruning.STEPS));
 
   @TempDir private Path root;
 
@@ -44,20 +45,15 @@ final class CallPruningTest {
     return ProbedCode.in(root).with(HELPERS).withMain(statements).run().values();
   }
 
-  private List<String> seenWhenScarce(String statements) {
-    return seen("Helpers.spend();\n" + statements);
-  }
-
   @Test
-  void everythingIsFollowedWhileStepsArePlenty() {
-    assertThat(seen("see(Helpers.lengthy());")).containsExactly("lengthy");
+  void aCallThatHandlesSettingsMayTakeLonger() {
+    assertThat(seen("see(Helpers.settings());")).containsExactly("{a=b}");
   }
 
   @Test
   void longDetoursAreGivenUpAndShortOnesStillFollowed() {
     assertThat(
-            seenWhenScarce(
-                "String own = \"own\"; see(Helpers.lengthy()); see(Helpers.brief()); see(own);"))
+            seen("String own = \"own\"; see(Helpers.lengthy()); see(Helpers.brief()); see(own);"))
         .containsExactly("?", "brief", "own");
   }
 
@@ -65,13 +61,12 @@ final class CallPruningTest {
   void whatADetourWasGivenIsNotKnownAfterItIsGivenUp() {
     String code = "Map<String, String> map = new HashMap<>(); Helpers.fill(map); see(map);";
 
-    assertThat(seen(code)).containsExactly("{a=new}");
-    assertThat(seenWhenScarce(code)).containsExactly("{...}");
+    assertThat(seen(code)).containsExactly("{...}");
   }
 
   @Test
   void nothingIsADetourWhileSomethingIsUnfinished() {
-    assertThat(seenWhenScarce("Gate gate = new Gate(); gate.open(); see(Helpers.lengthy());"))
+    assertThat(seen("Gate gate = new Gate(); gate.open(); see(Helpers.lengthy());"))
         .containsExactly("lengthy");
   }
 
@@ -84,7 +79,6 @@ final class CallPruningTest {
         class Main {
           static void use() { see("used"); }
           public static void main(String[] args) {
-            Helpers.spend();
             Helpers helpers = new Helpers();
             helpers.hook = Main::use;
             see(helpers.fire());
@@ -97,7 +91,7 @@ final class CallPruningTest {
 
   @Test
   void aCallThatGetsCodeIsNoDetour() {
-    assertThat(seenWhenScarce("see(Helpers.around(() -> {})); Helpers.around(() -> see(1));"))
+    assertThat(seen("see(Helpers.around(() -> {})); Helpers.around(() -> see(1));"))
         .containsExactly("around", "1");
   }
 
@@ -105,7 +99,6 @@ final class CallPruningTest {
   void fieldsAndStaticMapsAreNotKnownAfterADetourIsGivenUp() {
     String code = "var all = new Helpers(); all.load(); see(all.mode.name()); see(Helpers.SHARED);";
 
-    assertThat(seen(code)).containsExactly("NEW", "{a=new}");
-    assertThat(seenWhenScarce(code)).containsExactly("?", "{...}");
+    assertThat(seen(code)).containsExactly("?", "{...}");
   }
 }

@@ -19,6 +19,8 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -112,21 +114,21 @@ final class InterpreterTest {
 
   @Test
   void aRootThatCausesTooMuchWorkIsGivenUp() {
-    // Each method seems to lead to a client, so that none is pruned.
-    StringBuilder methods = new StringBuilder();
-    for (int depth = 0; depth < 9; depth++) {
-      String call = "    next%d();\n".formatted(depth + 1);
-      methods.append(
-          "  static void next%d() {\n if (false) see(0);\n%s  }\n"
-              .formatted(depth, call.repeat(8)));
-    }
+    // Each call has another argument and seems to lead to a client, so that all of them run.
+    String calls =
+        IntStream.range(0, Budget.STEPS / 1_000)
+            .mapToObj("spend(%d);"::formatted)
+            .collect(Collectors.joining());
     Probe probe =
         ProbedCode.in(root)
             .with(
-                "final class Main {\n  public static void main(String[] args) {\n"
-                    + "    next0();\n    see(\"too late\");\n  }\n"
-                    + methods
-                    + "  static void next9() {\n    unseen();\n  }\n}\n")
+                """
+                final class Main {
+                  public static void main(String[] args) { %s see("too late"); }
+                  static void spend(int number) { if (false) see(number); %s }
+                }
+                """
+                    .formatted(calls, "{}".repeat(1_000)))
             .with(
                 """
                 final class Other {

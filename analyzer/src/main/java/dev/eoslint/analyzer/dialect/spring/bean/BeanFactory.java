@@ -59,7 +59,7 @@ public final class BeanFactory {
     AbstractValue self =
         method.declaration().isStatic()
             ? new AbstractValue.Null()
-            : at.engine().singleton(owner, at.state(), at.frame());
+            : at.engine().singleton(owner, at.state());
     List<AbstractValue> arguments =
         method.declaration().parameters().stream()
             .map(parameter -> inject(parameter, owner, at).orElseGet(AbstractValue::opaque))
@@ -78,7 +78,7 @@ public final class BeanFactory {
       known &= !bean.isConditional() && startup.apply(create(bean, startup), target);
     }
     for (TypeSymbol type : beans.components(simpleName)) {
-      known &= startup.apply(at.engine().singleton(type, at.state(), startup.frame()), target);
+      known &= startup.apply(at.engine().singleton(type, at.state()), target);
     }
     return known;
   }

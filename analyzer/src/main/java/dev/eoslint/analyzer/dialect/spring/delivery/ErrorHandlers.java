@@ -96,7 +96,7 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
                     .flatMap(type -> beans.components(type).stream())
                     .filter(type -> SpringBeans.nameOf(type).equals(name))
                     .findFirst()
-                    .map(type -> at.engine().singleton(type, at.state(), at.frame())));
+                    .map(type -> at.engine().singleton(type, at.state())));
   }
 
   /** A subclass of the project, or a type that cannot be resolved, is only known by its name. */
@@ -136,7 +136,7 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
             .distinct()
             .toList();
     return methods.isEmpty() && components.size() == 1
-        ? Optional.of(at.engine().singleton(components.get(0), at.state(), at.frame()))
+        ? Optional.of(at.engine().singleton(components.get(0), at.state()))
         : create(methods, at);
   }
 

@@ -1,0 +1,5 @@
+package example;
+
+interface Log {
+  void note(String bed);
+}

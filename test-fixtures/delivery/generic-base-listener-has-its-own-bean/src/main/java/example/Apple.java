@@ -1,0 +1,3 @@
+package example;
+
+record Apple(String id) {}

@@ -1,0 +1,5 @@
+package example;
+
+interface Store<T> {
+  void keep(T fruit);
+}

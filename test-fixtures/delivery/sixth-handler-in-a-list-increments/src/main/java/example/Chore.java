@@ -1,0 +1,5 @@
+package example;
+
+interface Chore {
+  void carryOut(String bed);
+}

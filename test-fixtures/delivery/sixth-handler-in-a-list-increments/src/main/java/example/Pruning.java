@@ -1,0 +1,11 @@
+package example;
+
+import org.springframework.stereotype.Component;
+
+@Component
+class Pruning implements Chore {
+  @Override
+  public void carryOut(String bed) {
+    System.out.println(bed);
+  }
+}
