@@ -46,6 +46,12 @@ public final class SpeedCommand implements Callable<Integer> {
   @Option(names = "--pmd-rule", description = "PMD's rule set.")
   private Optional<Path> pmdRule = Optional.empty();
 
+  @Option(
+      names = "--public",
+      paramLabel = "FOLDER",
+      description = "A folder with the listed public trees, each as owner+name, to measure too.")
+  private Optional<Path> publicTrees = Optional.empty();
+
   @Option(names = "--rounds", description = "Rounds, at least 5. Default: 5.")
   private int rounds = LEAST_ROUNDS;
 
@@ -87,6 +93,9 @@ public final class SpeedCommand implements Callable<Integer> {
       if (tree.isPresent()) {
         race("Tree " + tree.get(), tree.get().toRealPath());
       }
+      if (publicTrees.isPresent()) {
+        racePublic(publicTrees.get());
+      }
       if (!withoutCopies) {
         grow(tree.isPresent() ? tree.get().toRealPath() : service, work.resolve("copies"));
       }
@@ -94,6 +103,17 @@ public final class SpeedCommand implements Callable<Integer> {
       Copies.delete(work);
     }
     return 0;
+  }
+
+  private void racePublic(Path folder) throws IOException, InterruptedException {
+    for (PublicTree listed : PublicTree.all()) {
+      Optional<Path> checkout = listed.in(folder);
+      if (checkout.isPresent()) {
+        race(listed.title(), checkout.get().toRealPath());
+      } else {
+        out.printf("%n%s%n", listed.howToGet());
+      }
+    }
   }
 
   private void race(String title, Path root) throws IOException, InterruptedException {

@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.entry.ClientCallers;
-import dev.eoslint.analyzer.engine.entry.Worklist;
 import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.engine.query.Thresholds;
@@ -17,13 +16,10 @@ import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
-import dev.eoslint.analyzer.engine.state.LibraryParts;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
-import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -31,8 +27,6 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +42,7 @@ import java.util.function.Supplier;
 public final class Interpreter {
 
   private final JavaProject project;
-  private final Progress progress;
+  private final Roots roots;
   private final List<LibrarySemantics> semantics;
   private final FrameworkModel framework;
   private final Budget budget = new Budget();
@@ -87,10 +81,6 @@ public final class Interpreter {
   private final StaticFields staticFields = new StaticFields(this);
   private final Assignments assignments = new Assignments(this);
   private final Thresholds thresholds = new Thresholds();
-  private final Set<MethodSymbol> entered = new LinkedHashSet<>();
-  private final List<MethodSymbol> newlyEntered = new ArrayList<>();
-  private final List<MethodSymbol> exhausted = new ArrayList<>();
-  private final List<Notice> faults = new ArrayList<>();
 
   /**
    * Creates an interpreter.
@@ -108,7 +98,7 @@ public final class Interpreter {
       FrameworkModel framework,
       Progress progress) {
     this.project = project;
-    this.progress = progress;
+    this.roots = new Roots(this, progress);
     this.relevance = new Relevance(callers);
     this.pruning = new CallPruning(budget, relevance);
     this.summaries = new CallSummaries(this, new HeavyCalls(budget, relevance));
@@ -136,98 +126,17 @@ public final class Interpreter {
 
   /** Executes {@code method} on the object of {@code bean}, a class that may inherit it. */
   public void runRoot(TypeSymbol bean, MethodSymbol method, List<Frame.EnclosingScope> scopes) {
-    runGuarded(method, () -> follow(bean, method, scopes));
+    roots.run(bean, method, scopes);
   }
 
   /** Runs a root that reports call {@code place}, with a fresh budget. */
   public void runGuarded(MethodSymbol place, Runnable execution) {
-    startEntryPoint();
-    int earlierFaults = faults.size();
-    guarded(place.declaration().nameSite(), place.displayName(), execution);
-    noteExhaustion(place);
-    if (budget.isSpent() || faults.size() > earlierFaults) {
-      semantics.forEach(each -> each.givenUp(place));
-    }
-  }
-
-  /** Code that the engine fails on leaves the rest of the application to be analysed. */
-  private void guarded(Site site, String name, Runnable execution) {
-    progress.checkCancelled();
-    try {
-      execution.run();
-    } catch (RuntimeException | StackOverflowError fault) {
-      faults.add(
-          Notice.ofFault(
-              site,
-              "The code that '%s' leads to was not followed to its end".formatted(name),
-              fault));
-    }
-  }
-
-  private void follow(TypeSymbol bean, MethodSymbol method, List<Frame.EnclosingScope> scopes) {
-    boolean known = entered.contains(method);
-    State state = new State();
-    AbstractValue self =
-        method.declaration().isStatic()
-            ? new AbstractValue.Null()
-            : symbolicInputs.singleton(bean, state);
-    state.changeAllStatuses(Typestate::afterOtherMethods);
-    boolean ranInConstruction = !known && entered.contains(method);
-    if (method.declaration().isConstructor() || ranInConstruction) {
-      return;
-    }
-    Frame frame = MethodRuns.locked(method, Frame.root(method.owner(), Optional.of(method), self));
-    for (Frame.EnclosingScope scope : scopes) {
-      frame = frame.inScope(scope);
-    }
-    Optional<Frame.EnclosingScope> around = framework.around(method, frame);
-    if (around.isPresent()) {
-      frame = frame.inScope(around.get());
-    }
-    Exits exits = Exits.uncaught();
-    ExecutionContext body = new ExecutionContext(state, frame, exits);
-    List<AbstractValue> parameters = symbolicInputs.parameters(method, state, frame);
-    AbstractValue result =
-        LibraryParts.orWhole(
-            recorder.method(
-                method, frame, frame, () -> methodRuns.runBody(method, parameters, body)),
-            state);
-    if (scopes.isEmpty()) {
-      onEscape(result, body);
-    } else {
-      semantics.forEach(each -> each.answered(result, state, body.frame(), toLibraries(body)));
-    }
-    result.references().forEach(id -> state.changeStatuses(id, Typestate::afterUnseenUse));
-    ended(state, exits, frame);
+    roots.runGuarded(place, execution);
   }
 
   /** Returns the conditions met so far that ask whether a number has reached another one. */
   Thresholds thresholds() {
     return thresholds;
-  }
-
-  /** Constructs {@code type} as a container or an unseen caller would. */
-  private void runConstruction(MethodSymbol constructor) {
-    startEntryPoint();
-    TypeSymbol type = constructor.owner();
-
-    guarded(
-        type.declaration().nameSite(),
-        type.displayName(),
-        () -> symbolicInputs.singleton(type, new State()));
-    noteExhaustion(constructor);
-  }
-
-  private void startEntryPoint() {
-    budget.refill();
-    summaries.startExecution();
-    relevance.startExecution();
-  }
-
-  private void noteExhaustion(MethodSymbol entryPoint) {
-    if (budget.isSpent()) {
-      exhausted.add(entryPoint);
-    }
   }
 
   /**
@@ -237,20 +146,7 @@ public final class Interpreter {
    * @param beforeEach told that an execution starts
    */
   public void runRemaining(List<MethodSymbol> methods, Runnable beforeEach) {
-    Worklist worklist =
-        new Worklist(methods.stream().filter(method -> !entered.contains(method)).toList());
-    for (Optional<MethodSymbol> next = worklist.next(); next.isPresent(); next = worklist.next()) {
-      MethodSymbol method = next.get();
-      newlyEntered.clear();
-      beforeEach.run();
-      if (method.declaration().isConstructor()) {
-        runConstruction(method);
-      } else {
-        runRoot(method, List.of());
-      }
-      worklist.remove(method);
-      newlyEntered.forEach(worklist::remove);
-    }
+    roots.runRemaining(methods, beforeEach);
   }
 
   /** Logs what happens from now on in the recording that {@code current} returns at the time. */
@@ -260,22 +156,22 @@ public final class Interpreter {
 
   /** Returns the methods that were executed so far. */
   public Set<MethodSymbol> enteredMethods() {
-    return Collections.unmodifiableSet(entered);
+    return roots.entered();
   }
 
   /** Returns the roots that were given up because they cause too much work. */
   public List<MethodSymbol> exhaustedRoots() {
-    return List.copyOf(exhausted);
+    return roots.exhausted();
   }
 
   /** Returns where the engine itself failed. */
   public List<Notice> faults() {
-    return List.copyOf(faults);
+    return roots.faults();
   }
 
   /** Returns the engine, with a fresh budget, for a dialect to run code between entry points. */
   public Engine engine() {
-    startEntryPoint();
+    roots.start();
     return new CallEngine(this, Exits.uncaught());
   }
 
@@ -324,7 +220,7 @@ public final class Interpreter {
     semantics.forEach(each -> each.onEscape(value, at.state(), at.frame(), toLibraries(at)));
   }
 
-  private Engine toLibraries(ExecutionContext at) {
+  Engine toLibraries(ExecutionContext at) {
     return new CallEngine(this, at.exits());
   }
 
@@ -496,8 +392,6 @@ public final class Interpreter {
   }
 
   void markEntered(MethodSymbol method) {
-    if (entered.add(method)) {
-      newlyEntered.add(method);
-    }
+    roots.markEntered(method);
   }
 }

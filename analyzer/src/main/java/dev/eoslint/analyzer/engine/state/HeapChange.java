@@ -124,7 +124,7 @@ public final class HeapChange {
    */
   public AbstractValue applyTo(
       State target, AbstractValue result, Map<Integer, Integer> counterparts) {
-    Replay replay = new Replay(target, new HashMap<>(counterparts));
+    Replay replay = new Replay(target, counterparts);
     changed.keySet().stream().filter(this::outlives).sorted().forEach(replay::change);
     return replay.value(result);
   }
@@ -133,22 +133,26 @@ public final class HeapChange {
 
     private final State target;
     private final Map<Integer, Integer> ids;
-    private final Set<Integer> copied = new HashSet<>();
+    private final Set<Integer> inputs;
+private final Set<Integer> copied = new HashSet<>();
 
     Replay(State target, Map<Integer, Integer> ids) {
       this.target = target;
-      this.ids = ids;
+      this.ids = new HashMap<>(ids);
+this.inputs = ids.keySet();
     }
 
     void change(int id) {
       int own = counterpart(id);
       if (!copied.contains(id)) {
         HeapObject present = target.object(own).orElseThrow();
-        target.update(own, merged(present, before.object(id), after.object(id).orElseThrow()));
+        target.update(own, merged(present, id));
       }
     }
 
-    private HeapObject merged(HeapObject present, Optional<HeapObject> old, HeapObject changedTo) {
+    private HeapObject merged(HeapObject present, int id) {
+      Optional<HeapObject> old = before.object(id);
+      HeapObject changedTo = after.object(id).orElseThrow();
       if (present instanceof Instance instance && changedTo instanceof Instance source) {
         Map<String, AbstractValue> earlier =
             old.orElse(null) instanceof Instance known ? known.fields() : Map.of();
@@ -169,7 +173,13 @@ public final class HeapChange {
         return present;
       }
       HeapObject replayed = changedTo.mapValues(this::value);
-      return present.equals(old.get()) ? replayed : HeapObject.join(present, replayed);
+      if (!inputs.contains(id) && !present.equals(old.get())) {
+        return HeapObject.join(present, replayed);
+      }
+      // A missing setting is reported where this map begins, and not the one of the earlier call.
+      return present instanceof ConfigMap own && replayed instanceof ConfigMap map
+          ? new ConfigMap(map.entries(), map.complete(), map.others(), own.beginning())
+          : replayed;
     }
 
     AbstractValue value(AbstractValue value) {

@@ -54,7 +54,7 @@ final class CallSummariesTest {
     List<String> seen =
         seen(
             "base(); var one = base(); var two = base(); var three = base();"
-                + " two.put(\"id\", \"2\"); see(one); see(two); see(three);",
+                + " two.put(\"id\", \"2\"); see(one);\nsee(two);\nsee(three);",
             "static Map<String, String> base() { %s var map = new HashMap<String, String>(); map.put(\"acks\", \"all\"); return map; }"
                 .formatted(LONG));
 
