@@ -92,7 +92,7 @@ final class LoopRun {
     for (int count = 0; again && isDue(count); count++) {
       int number = count;
       again =
-          count == 0 || count < apart.size()
+          (count == 0 || count < apart.size())
               ? executeRound(count, label)
               : interpreter.rounds().again(() -> executeRound(number, label));
     }

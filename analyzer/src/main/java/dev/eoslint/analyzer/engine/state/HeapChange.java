@@ -58,26 +58,27 @@ public final class HeapChange {
 
   /** Returns whether the code has changed an object that was there before it. */
   public boolean altersInputs() {
-    return changed.keySet().stream()
+    return changed.entrySet().stream()
+        .filter(now -> !statics.test(now.getKey()))
         .anyMatch(
-            id ->
-                !statics.test(id)
-                    && before
-                        .object(id)
-                        .filter(old -> isAltered(old, changed.get(id)))
-                        .isPresent());
+            now ->
+                before
+                    .object(now.getKey())
+                    .filter(old -> isAltered(old, now.getValue()))
+                    .isPresent());
   }
 
   /** A field gets an entry when it is first read. */
   private static boolean isAltered(HeapObject old, HeapObject now) {
-    return !(old instanceof Instance was && now instanceof Instance is
-        ? is.fields().entrySet().stream()
-            .allMatch(
-                field ->
-                    was.fields().containsKey(field.getKey())
-                        ? was.fields().get(field.getKey()).equals(field.getValue())
-                        : field.getValue().sources().isEmpty())
-        : old.equals(now));
+    if (!(old instanceof Instance was && now instanceof Instance is)) {
+      return !old.equals(now);
+    }
+    return is.fields().entrySet().stream()
+        .anyMatch(
+            field ->
+                was.fields().containsKey(field.getKey())
+                    ? !field.getValue().equals(was.fields().get(field.getKey()))
+                    : !field.getValue().sources().isEmpty());
   }
 
   private boolean outlives(int id) {
@@ -134,12 +135,12 @@ public final class HeapChange {
     private final State target;
     private final Map<Integer, Integer> ids;
     private final Set<Integer> inputs;
-private final Set<Integer> copied = new HashSet<>();
+    private final Set<Integer> copied = new HashSet<>();
 
     Replay(State target, Map<Integer, Integer> ids) {
       this.target = target;
       this.ids = new HashMap<>(ids);
-this.inputs = ids.keySet();
+      this.inputs = ids.keySet();
     }
 
     void change(int id) {

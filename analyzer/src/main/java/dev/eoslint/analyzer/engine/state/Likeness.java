@@ -111,7 +111,7 @@ public final class Likeness {
             name -> {
               AbstractValue a = one.fields().get(name);
               AbstractValue b = other.fields().get(name);
-              return a == null || b == null
+              return (a == null || b == null)
                   ? (a == null ? b : a) instanceof AbstractValue.Opaque
                   : values(a, b, depth);
             });
