@@ -101,8 +101,7 @@ final class WorkspaceTest {
       editor.open(loose, flawed);
 
       // The consumer's settings are in a file that is not there, which leaves the verdict open.
-      assertThat(editor.settled().codes(loose))
-          .containsExactly(CONSTANT_ID, "coverage-gap", "coverage-gap");
+      assertThat(editor.settled().codes(loose)).containsExactly(CONSTANT_ID, "coverage-gap");
       assertThat(editor.client().diagnostics(loose).get(1).getSeverity())
           .isEqualTo(DiagnosticSeverity.Hint);
       assertThat(editor.client().publishedFor(neighbor)).isEmpty();
