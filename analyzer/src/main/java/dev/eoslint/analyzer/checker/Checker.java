@@ -30,6 +30,7 @@ public final class Checker {
   private final Judge judge;
   private final boolean givesUp;
   private final List<Route> routes = new ArrayList<>(List.of(Route.USUAL));
+  private final Set<Route> queued = new HashSet<>(routes);
   private final Set<Choice> choices = new HashSet<>();
   private final Set<Arm> arms = new HashSet<>();
   private final Set<Fault> injected = new HashSet<>();
@@ -103,8 +104,9 @@ public final class Checker {
     if (arms.add(Arm.opposite(choice))) {
       covering.add(other);
     }
-    if (!routes.contains(other)
+    if (!queued.contains(other)
         && (choices.add(choice) || routes.size() < COMBINED_ROUTES || covering.contains(other))) {
+      queued.add(other);
       routes.add(other);
     }
   }

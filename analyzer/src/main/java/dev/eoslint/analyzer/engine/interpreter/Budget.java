@@ -43,6 +43,11 @@ public final class Budget {
     return !isSpent();
   }
 
+  /** Counts work that is no statement or expression, but can be asked for as often. */
+  void charge(int steps) {
+    taken += steps;
+  }
+
   void limitCall(int steps) {
     callLimit = taken + steps;
     extended = false;

@@ -108,11 +108,14 @@ final class Dispatch {
   /**
    * Makes a call once for each receiver, on a path of its own, and goes on where the paths meet.
    */
-  private static <T> AbstractValue onPaths(
+  private <T> AbstractValue onPaths(
       List<T> receivers, BiFunction<T, ExecutionContext, AbstractValue> call, ExecutionContext at) {
     List<State> ends = new ArrayList<>();
     List<AbstractValue> results = new ArrayList<>();
     for (T receiver : receivers) {
+      if (!interpreter.takeStep(at)) {
+        return AbstractValue.opaque();
+      }
       State path = at.state().fork();
       results.add(call.apply(receiver, at.with(path)));
       ends.add(path);

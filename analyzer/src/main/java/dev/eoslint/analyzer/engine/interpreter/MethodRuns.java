@@ -36,6 +36,9 @@ final class MethodRuns {
   /** A caught exception, its cause, and what is {@code null} behind that. */
   private static final int DEEPEST_CAUSE = 3;
 
+  /** Forgetting what a call may change takes about as long as so many steps. */
+  private static final int STEPS_OF_LEAVING_OUT = 20;
+
   private final Interpreter interpreter;
   private final CallHavoc havoc;
 
@@ -117,6 +120,7 @@ final class MethodRuns {
 
   private AbstractValue leaveOut(
       MethodSymbol method, List<AbstractValue> arguments, ExecutionContext at) {
+    interpreter.budget().charge(STEPS_OF_LEAVING_OUT);
     CallResults.forget(at.state());
     at.state().changeAllStatuses(Typestate::afterUnseenUse);
     return unseenResult(method, arguments, at);
