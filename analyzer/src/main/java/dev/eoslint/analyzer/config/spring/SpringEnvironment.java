@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.source.Deferred;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,6 +53,7 @@ public final class SpringEnvironment {
 
   private final List<RankedLayer> layers;
   private final Map<Optional<String>, SpringProperties> views = new ConcurrentHashMap<>();
+  private final Deferred<List<String>> profiles = new Deferred<>(this::findProfiles);
   private final List<ConfigDocument> defaults;
   private final ConfigImports imports;
   private final Map<String, List<String>> groups;
@@ -122,6 +124,10 @@ public final class SpringEnvironment {
    * as they are written ({@code prod & eu}).
    */
   public List<String> profiles() {
+    return profiles.get();
+  }
+
+  private List<String> findProfiles() {
     if (!fixedProfiles.isEmpty()) {
       return List.of();
     }
@@ -129,16 +135,16 @@ public final class SpringEnvironment {
     layers.forEach(layer -> names.addAll(layer.layer().profileNames()));
     names.addAll(groups.keySet());
     names.remove("default");
-    List<String> profiles = new ArrayList<>(names);
+    List<String> found = new ArrayList<>(names);
     for (RankedLayer layer : layers) {
       boolean reached =
-          Stream.concat(Stream.of(Optional.<String>empty()), profiles.stream().map(Optional::of))
+          Stream.concat(Stream.of(Optional.<String>empty()), found.stream().map(Optional::of))
               .anyMatch(profile -> layer.layer().holds(active(profile)));
       if (!reached) {
-        layer.layer().label().ifPresent(profiles::add);
+        layer.layer().label().ifPresent(found::add);
       }
     }
-    return profiles;
+    return List.copyOf(found);
   }
 
   /**
