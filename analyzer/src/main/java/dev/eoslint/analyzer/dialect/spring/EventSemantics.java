@@ -77,6 +77,7 @@ final class EventSemantics implements LibrarySemantics, FrameworkModel {
   @Override
   public void afterCall(Invocation call) {
     if ((call.method().startsWith("save") || call.method().startsWith("delete"))
+        && call.type().filter(EventSemantics::isRepository).isPresent()
         && call.arguments().stream().anyMatch(entity -> mayBeAggregate(entity, call.state()))) {
       List<AbstractValue> events = registered(call.state()).elements();
       if (!events.isEmpty()) {
@@ -84,6 +85,14 @@ final class EventSemantics implements LibrarySemantics, FrameworkModel {
         events.forEach(event -> publish(event, call));
       }
     }
+  }
+
+  private static boolean isRepository(JavaType type) {
+    return Stream.concat(
+            Stream.of(type.name()),
+            type.symbol().stream().flatMap(own -> own.superTypeNames().stream()))
+        .anyMatch(
+            name -> name.startsWith("org.springframework.data.") && name.endsWith("Repository"));
   }
 
   private static boolean mayBeAggregate(AbstractValue entity, State state) {

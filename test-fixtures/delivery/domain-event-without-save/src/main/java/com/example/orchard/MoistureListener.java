@@ -1,0 +1,22 @@
+package com.example.orchard;
+
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.stereotype.Component;
+
+@Component
+class MoistureListener {
+  private final Plots plots;
+  private final StringRedisTemplate cache;
+
+  MoistureListener(Plots plots, StringRedisTemplate cache) {
+    this.plots = plots;
+    this.cache = cache;
+  }
+
+  @KafkaListener(topics = "dry-plots")
+  public void onDry(String plotId) {
+    plots.findById(plotId).orElseThrow().markDry();
+    cache.delete("plot:" + plotId);
+  }
+}
