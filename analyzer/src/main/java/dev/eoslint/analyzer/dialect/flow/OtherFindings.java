@@ -60,7 +60,10 @@ record OtherFindings(FlowCode code, Search search, FactCollector facts) {
                 .anyMatch(
                     hazard ->
                         hazard.site().equals(violation.site())
-                            && ((hazard instanceof DeliveryHazard.SplitWrite && code.onlyProduces())
+                            && ((hazard instanceof DeliveryHazard.SplitWrite split
+                                    && split.order()
+                                        != DeliveryHazard.SplitWrite.Order.DATABASE_FIRST
+                                    && code.onlyProduces())
                                 || hazard instanceof DeliveryHazard.StraySend
                                 || hazard instanceof DeliveryHazard.SendWithoutTransaction)));
   }
