@@ -30,6 +30,11 @@ final class CatalogueCalls implements LibrarySemantics {
   }
 
   @Override
+  public boolean actsOn(String qualifiedName) {
+    return catalogue.rulesOf(qualifiedName).isPresent();
+  }
+
+  @Override
   public boolean knowsType(String qualifiedName) {
     return catalogue.knows(qualifiedName) || DuplicateKeys.isException(qualifiedName);
   }

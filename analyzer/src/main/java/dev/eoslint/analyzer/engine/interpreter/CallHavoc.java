@@ -20,9 +20,6 @@ import java.util.TreeSet;
 /** What a method of the project may have done that is not followed: anything, to what it gets. */
 final class CallHavoc {
 
-  /** Stands for the fields that data may have gone into. */
-  private static final String MIXED_IN = "data mixed in";
-
   private final FieldChanges fieldChanges;
 
   CallHavoc(FieldChanges fieldChanges) {
@@ -49,19 +46,6 @@ final class CallHavoc {
       forgetElements(id, state);
       forgetFields(
           id, method.declaration().isConstructor() && self.references().contains(id), state);
-    }
-  }
-
-  /** Lets the objects among {@code inputs} hold {@code data}, beside what they have held. */
-  void mix(List<AbstractValue> inputs, AbstractValue data, State state) {
-    for (int id : AbstractValue.referencesOf(inputs)) {
-      forgetElements(id, state);
-      forgetFields(id, false, state);
-      state.object(id, ConfigMap.class).ifPresent(map -> state.update(id, map.withOther(data)));
-      state.object(id, Sequence.class).ifPresent(list -> state.update(id, list.with(data)));
-      state
-          .object(id, Instance.class)
-          .ifPresent(object -> state.update(id, object.with(MIXED_IN, data)));
     }
   }
 

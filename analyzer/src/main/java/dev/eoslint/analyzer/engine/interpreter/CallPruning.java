@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 /**
  * Keeps execution out of code that does not bear on Kafka.
  *
- * <p>A call that does not seem to lead to a client, outside transactions and record processing, can
- * only contribute a value such as a topic, and those take few steps. If it takes many, it is
+ * <p>A call that does not seem to lead to a client, outside transactions and record processing,
+ * mostly contributes a value such as a topic, and those take few steps. If it takes many, it is
  * undone, and its result and all it could change become unknown, for the rest of the unit. A call
  * that reaches a client after all is followed to its end.
  */
@@ -23,8 +23,10 @@ final class CallPruning {
   /** The steps of such a call. */
   static final int STEPS = 400;
 
-  /** The steps that it gets more once it handles settings. */
-  static final int SETTINGS_STEPS = 4_000;
+  /**
+   * The steps that it gets more once it handles settings, or may write what a send then tells of.
+   */
+  static final int MORE_STEPS = 4_000;
 
   private final Budget budget;
   private final Relevance relevance;
@@ -53,8 +55,8 @@ final class CallPruning {
     if (outermost) {
       budget.limitCall(STEPS);
     }
-    if (Relevance.handlesSettings(method)) {
-      budget.extendCall(SETTINGS_STEPS);
+    if (Relevance.handlesSettings(method) || relevance.mayAct(method)) {
+      budget.extendCall(MORE_STEPS);
     }
     return outermost ? attempt(method, at.state(), body) : body.get();
   }

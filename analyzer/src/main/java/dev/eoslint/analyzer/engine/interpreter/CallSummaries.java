@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.engine.interpreter;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.exception.Exits;
-import dev.eoslint.analyzer.engine.state.HeapChange;
 import dev.eoslint.analyzer.engine.state.Likeness;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -21,15 +20,19 @@ import java.util.function.Function;
  * of code and not with the number of ways through it.
  *
  * <p>Dialects have seen the sends and effects of the earlier run, and the recording leads the
- * checker to that run's code. A method that has only computed in several runs is not run for
- * further arguments: its result then only keeps its type and what flows into it.
+ * checker to that run's code.
  */
 final class CallSummaries {
 
   /** A shorter call is not worth comparing. */
   private static final int LONG_CALL = 40;
 
-  private static final int EXACT_RUNS = 4;
+  /**
+   * Up to so many steps of an execution, a call that acts is always run: a dialect judges each
+   * action by the guards, writes and waits around it, which a summary does not compare.
+   */
+  private static final int EXACT_STEPS = 10_000;
+
   private static final int MOST_PER_METHOD = 16;
 
   private final Interpreter interpreter;
@@ -71,9 +74,14 @@ final class CallSummaries {
     CallSummary.Surroundings surroundings = CallSummary.Surroundings.of(at);
     List<CallSummary> all = summaries.computeIfAbsent(method, first -> new ArrayList<>());
     List<CallSummary> fitting =
-        all.stream().filter(known -> known.fits(surroundings, frame, at.state())).toList();
+        all.stream()
+            .filter(
+                known ->
+                    known.reach() == Relevance.Reach.NOTHING
+                        || interpreter.budget().taken() > EXACT_STEPS)
+            .filter(known -> known.fits(surroundings, frame, at.state()))
+            .toList();
     return reuse(fitting, inputs, frame, at)
-        .or(() -> approximate(all, fitting, inputs, frame, at))
         .map(result -> result.withSources(AbstractValue.union(arguments)))
         .or(
             () ->
@@ -92,28 +100,6 @@ final class CallSummaries {
       }
     }
     return Optional.empty();
-  }
-
-  /** Settings must stay exact, and code or a client among the inputs can make any method act. */
-  private Optional<AbstractValue> approximate(
-      List<CallSummary> all,
-      List<CallSummary> fitting,
-      List<AbstractValue> inputs,
-      Frame frame,
-      ExecutionContext at) {
-    if (all.size() < EXACT_RUNS
-        || fitting.isEmpty()
-        || all.stream().anyMatch(run -> run.reach() != Relevance.Reach.NOTHING)
-        || !interpreter.relevance().isWatched(at)
-        || Relevance.holdCodeOrClient(inputs, at.state())
-        || !interpreter.recorder().repeated(frame, fitting.get(0).frame())) {
-      return Optional.empty();
-    }
-    all.forEach(
-        run -> run.thrown().keySet().forEach(kind -> at.exits().throwsFrom(kind, at.state())));
-    boolean writes =
-        all.stream().anyMatch(run -> run.change().filter(HeapChange::altersInputs).isPresent());
-    return Optional.of(interpreter.methodRuns().unrun(frame, inputs, writes, at));
   }
 
   private AbstractValue observe(

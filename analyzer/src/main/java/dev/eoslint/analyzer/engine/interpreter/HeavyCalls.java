@@ -15,19 +15,19 @@ import java.util.function.Supplier;
 
 /**
  * Keeps execution from going through the same large part of a program again and again, such as a
- * runtime that many entry points start. Such a part cannot be summarized, as it creates and drives
- * clients, but a further run with the same inputs shows little that is new.
+ * runtime that many entry points start. Even where no summary fits, a further run with the same
+ * inputs shows little that is new.
  */
 final class HeavyCalls {
 
   /** The steps from which on a call is heavy. */
-  static final int STEPS = 4_000;
+  private static final int STEPS = 4_000;
 
   /** A pipeline has to see all that it calls, and gets runs of its own. */
   private static final int RUNS_OF_A_PIPELINE = 2;
 
-  /** A call of so many steps runs once, whoever makes it. */
-  static final int HUGE_STEPS = 20_000;
+  /** A call of so many steps runs once in each pipeline, and once for all other code. */
+  private static final int HUGE_STEPS = 20_000;
 
   /** After so many steps, the threads of an execution's threads are left to be entry points. */
   private static final int STEPS_OF_THREADS = 30_000;
@@ -36,6 +36,7 @@ final class HeavyCalls {
   private final Relevance relevance;
   private final Set<MethodSymbol> heavy = new HashSet<>();
   private final Set<MethodSymbol> huge = new HashSet<>();
+  private final Set<MethodSymbol> hugeInExecution = new HashSet<>();
   private final Set<Call> inUnit = new HashSet<>();
   private final Map<Call, Integer> inExecution = new HashMap<>();
 
@@ -48,6 +49,7 @@ final class HeavyCalls {
 
   void startExecution() {
     inExecution.clear();
+    hugeInExecution.clear();
   }
 
   /** Runs the body of {@code method}; returns nothing if it has run often enough. */
@@ -56,7 +58,7 @@ final class HeavyCalls {
       List<AbstractValue> inputs,
       ExecutionContext at,
       Supplier<AbstractValue> body) {
-    if (huge.contains(method)
+    if ((huge.contains(method) && (!relevance.isWatched(at) || hugeInExecution.contains(method)))
         || (budget.taken() > STEPS_OF_THREADS
             && at.frame().detachments() > 1
             && !at.frame().isIn(Frame.Processing.class))) {
@@ -77,6 +79,7 @@ final class HeavyCalls {
       heavy.add(method);
       if (budget.taken() - start >= HUGE_STEPS) {
         huge.add(method);
+        hugeInExecution.add(method);
       }
       inUnit.add(call);
       inExecution.merge(call, 1, Integer::sum);

@@ -99,7 +99,7 @@ public final class Interpreter {
       Progress progress) {
     this.project = project;
     this.roots = new Roots(this, progress);
-    this.relevance = new Relevance(callers);
+    this.relevance = new Relevance(callers, semantics);
     this.pruning = new CallPruning(budget, relevance);
     this.summaries = new CallSummaries(this, new HeavyCalls(budget, relevance));
     this.semantics = List.copyOf(semantics);

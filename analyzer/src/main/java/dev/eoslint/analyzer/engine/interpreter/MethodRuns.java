@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.engine.query.Decisions;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
-import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Expression;
@@ -124,23 +123,6 @@ final class MethodRuns {
     CallResults.forget(at.state());
     at.state().changeAllStatuses(Typestate::afterUnseenUse);
     return unseenResult(method, arguments, at);
-  }
-
-  /**
-   * Returns the result of a method that only computes, without running it in {@code frame}.
-   *
-   * @param inputs the arguments and the receiver
-   * @param writes whether it may store some of them in others
-   */
-  AbstractValue unrun(
-      Frame frame, List<AbstractValue> inputs, boolean writes, ExecutionContext at) {
-    MethodSymbol method = frame.method().orElseThrow();
-    CallResults.forget(at.state());
-    AbstractValue data = AbstractValue.derivedFrom(Sources.ofAll(inputs, at.state()));
-    if (writes) {
-      havoc.mix(inputs, data, at.state());
-    }
-    return unseenResult(method, List.of(data), at);
   }
 
   private AbstractValue runElsewhere(

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.interpreter;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.entry.ClientCallers;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeName;
@@ -10,8 +11,10 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Tells the code that bears on Kafka from the code that can only contribute a value. */
@@ -20,12 +23,15 @@ final class Relevance {
   private static final Set<String> SETTINGS = Set.of("Map", "Properties", "HashMap");
 
   private final ClientCallers callers;
+  private final List<LibrarySemantics> semantics;
+  private final Map<TypeSymbol, Boolean> acting = new HashMap<>();
   private final Set<Site> watchedLoops = new HashSet<>();
   private int libraryCalls;
   private int clientCalls;
 
-  Relevance(ClientCallers callers) {
+  Relevance(ClientCallers callers, List<LibrarySemantics> semantics) {
     this.callers = callers;
+    this.semantics = List.copyOf(semantics);
   }
 
   /** Work that watched code has started on another thread. */
@@ -79,6 +85,24 @@ final class Relevance {
         && (type.arguments().isEmpty()
             || Set.of("String", "Object")
                 .containsAll(type.arguments().stream().map(TypeName::simpleName).toList()));
+  }
+
+  /**
+   * Returns whether the class of {@code method} holds a repository or a client of another system.
+   */
+  boolean mayAct(MethodSymbol method) {
+    return acting.computeIfAbsent(
+        method.owner(),
+        owner ->
+            owner.declaration().fields().stream()
+                .map(field -> owner.resolve(field.type()))
+                .anyMatch(this::isActedOn));
+  }
+
+  private boolean isActedOn(JavaType type) {
+    return semantics.stream()
+        .anyMatch(
+            each -> type.symbol().map(each::provides).orElseGet(() -> each.actsOn(type.name())));
   }
 
   boolean isClient(JavaType type) {

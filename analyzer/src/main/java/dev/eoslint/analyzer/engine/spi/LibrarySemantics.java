@@ -141,6 +141,11 @@ public interface LibrarySemantics {
     return false;
   }
 
+  /** Returns whether calls on the library type with this qualified name can have an effect. */
+  default boolean actsOn(String qualifiedName) {
+    return false;
+  }
+
   /** Returns whether these semantics know the type with this qualified name. */
   default boolean knowsType(String qualifiedName) {
     return false;

@@ -56,31 +56,6 @@ public final class HeapChange {
     return found;
   }
 
-  /** Returns whether the code has changed an object that was there before it. */
-  public boolean altersInputs() {
-    return changed.entrySet().stream()
-        .filter(now -> !statics.test(now.getKey()))
-        .anyMatch(
-            now ->
-                before
-                    .object(now.getKey())
-                    .filter(old -> isAltered(old, now.getValue()))
-                    .isPresent());
-  }
-
-  /** A field gets an entry when it is first read. */
-  private static boolean isAltered(HeapObject old, HeapObject now) {
-    if (!(old instanceof Instance was && now instanceof Instance is)) {
-      return !old.equals(now);
-    }
-    return is.fields().entrySet().stream()
-        .anyMatch(
-            field ->
-                was.fields().containsKey(field.getKey())
-                    ? !field.getValue().equals(was.fields().get(field.getKey()))
-                    : !field.getValue().sources().isEmpty());
-  }
-
   private boolean outlives(int id) {
     return before.object(id).isPresent() || statics.test(id);
   }

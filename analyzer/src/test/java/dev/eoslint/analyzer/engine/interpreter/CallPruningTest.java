@@ -32,7 +32,7 @@ final class CallPruningTest {
           .formatted(
               steps(CallPruning.STEPS),
               steps(CallPruning.STEPS),
-              steps(CallPruning.STEPS + CallPruning.SETTINGS_STEPS),
+              steps(CallPruning.STEPS + CallPruning.MORE_STEPS),
               steps(CallPruning.STEPS));
 
   @TempDir private Path root;

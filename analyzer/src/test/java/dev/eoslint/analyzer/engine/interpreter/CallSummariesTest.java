@@ -85,6 +85,19 @@ final class CallSummariesTest {
   }
 
   @Test
+  void aBranchThatEarlierArgumentsHaveSwitchedOffIsRun() {
+    String calls =
+        IntStream.range(0, 8).mapToObj("step(\"%d\");"::formatted).collect(Collectors.joining());
+
+    assertThat(
+            seen(
+                calls,
+                "static void step(String name) { %s if (name.equals(\"7\")) { see(name); } }"
+                    .formatted(LONG)))
+        .containsExactly("7");
+  }
+
+  @Test
   void theExceptionsOfACallAreThrownEachTime() {
     String attempt =
         "try { fail(); see(\"went on\"); } catch (IllegalStateException e) { see(%d); }\n";
