@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param before the protocol states that the producer can be in before the call; several where
  *     several paths lead here
  * @param producer the producer, if its creation is seen
- * @param conditional whether a condition inside the loop around it decides on the call
+ * @param conditional whether a condition inside the loop around it decides on the call, or a
+ *     wrapper only offers it
  * @param handling whether an exception was caught before, which the code around it handles
  * @param path the calls that lead here from an entry point, outermost first
  */

@@ -43,7 +43,7 @@ public final class ProtocolRecord {
                 kind,
                 before,
                 facts.client(producer),
-                invocation.frame().isConditionalInLoop(),
+                invocation.frame().isConditionalInLoop() || isOnlyOffered(kind, invocation),
                 invocation.frame().handlesException(),
                 invocation.frame().path()));
     if (ends(kind) && !endsOwn(before, invocation.frame())) {
@@ -51,6 +51,13 @@ public final class ProtocolRecord {
           .protocol()
           .addCompleting(invocation.frame().type().qualifiedName(), methodName(invocation.frame()));
     }
+  }
+
+  /** A wrapper repeats the methods of its producer, whether or not anything calls them. */
+  private static boolean isOnlyOffered(ProducerCall.Kind kind, Invocation invocation) {
+    return kind == ProducerCall.Kind.INITIALISE
+        && invocation.frame().path().isEmpty()
+        && methodName(invocation.frame()).equals(invocation.method());
   }
 
   private static boolean ends(ProducerCall.Kind kind) {
