@@ -101,11 +101,26 @@ final class UnseenCalls {
     } else if (OF_EVERY_OBJECT.matcher(call.method()).matches() || isBuilding(call)) {
       return Optional.empty();
     }
-    boolean getsData = !Sources.ofAll(call.arguments(), call.state()).isEmpty();
+    boolean getsData =
+        !Sources.ofAll(call.arguments(), call.state()).isEmpty()
+            || call.arguments().stream().anyMatch(each -> usesData(each, call.state()));
     boolean onData = !Sources.ofAll(call.receiver().stream().toList(), call.state()).isEmpty();
     return call.type().isEmpty()
         ? onUnknownType(call.method(), getsData, onData).filter(risk -> !isInBuilderChain(call))
         : onKnownType(call, getsData, onData);
+  }
+
+  /**
+   * A function such as {@code replyTo -> new Request(replyTo, order)} can hand over what it uses.
+   */
+  private static boolean usesData(AbstractValue argument, State state) {
+    return state.objects(argument, HeapObject.Closure.class).stream()
+        .anyMatch(
+            closure ->
+                Syntax.partsOf(closure.code()).stream()
+                    .flatMap(part -> Syntax.variableName(part).stream())
+                    .flatMap(name -> Stream.ofNullable(closure.captured().get(name)))
+                    .anyMatch(value -> !Sources.of(value, state).isEmpty()));
   }
 
   /** The receiver is the result of another call, which was weighed on its own. */
