@@ -18,17 +18,17 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
   static final Set<Cause> AT_COMMIT =
       Set.of(Cause.EARLY_COMMIT, Cause.COMMIT_AFTER_FAILURE, Cause.UNPROCESSED);
 
+  /** The loop goes on without the work of a record, so no setting makes its commits safe. */
+  private static final Set<Cause> UNDER_ANY_COMMIT =
+      Set.of(Cause.SWALLOWED, Cause.IGNORED_STATUS, Cause.UNCONFIRMED_SEND);
+
   void report() {
     Set<List<Object>> reported = new HashSet<>();
-    boolean assumesCommits =
-        code.loop()
-            .map(loop -> AutoCommit.of(code, loop))
-            .filter(it -> it.assumed() && it.isOn())
-            .isPresent();
+    boolean assumesCommits = assumesCommits();
     for (Search.Part part : search.parts()) {
       part.violations()
           .filter(this::isWorthReporting)
-          .filter(each -> !(assumesCommits && part.isPipeline() && each.cause().loses()))
+          .filter(each -> !(assumesCommits && part.isPipeline() && restsOnAutoCommit(each)))
           .filter(each -> !new OtherFindings(code, search, facts).explain(each))
           .sorted(Comparator.comparing(this::isSecondary).thenComparing(Violation::cause))
           .filter(
@@ -41,6 +41,17 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
                               : each.site())))
           .forEach(each -> report(each, part));
     }
+  }
+
+  private boolean assumesCommits() {
+    return code.loop()
+        .map(loop -> AutoCommit.of(code, loop))
+        .filter(it -> it.assumed() && it.isOn())
+        .isPresent();
+  }
+
+  private static boolean restsOnAutoCommit(Violation violation) {
+    return violation.cause().loses() && !UNDER_ANY_COMMIT.contains(violation.cause());
   }
 
   /**
@@ -145,7 +156,8 @@ record Findings(FlowCode code, Search search, FactCollector facts) {
   /** Returns whether the released model has a fact for this mistake of a loop or a listener. */
   private boolean reportInOwnTerms(Violation violation) {
     return code.loop().isPresent()
-        ? new LoopFindings(code, search, facts).report(violation, code.loop().get())
+        ? !assumesCommits()
+            && new LoopFindings(code, search, facts).report(violation, code.loop().get())
         : code.journal()
             .trace()
             .delivery()

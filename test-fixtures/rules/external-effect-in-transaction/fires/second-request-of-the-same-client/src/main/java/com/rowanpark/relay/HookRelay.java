@@ -25,13 +25,13 @@ public class HookRelay {
             for (ConsumerRecord<String, String> hook : records) {
                 done.beginTransaction();
                 try {
-                    http.send(
+                    http.send( // expect: failure-skipped-then-committed
                             HttpRequest.newBuilder(URI.create("https://hooks.example/orders"))
                                     .header("Idempotency-Key", hook.key())
                                     .POST(HttpRequest.BodyPublishers.ofString(hook.value()))
                                     .build(),
                             HttpResponse.BodyHandlers.discarding());
-                    http.send( // expect: external-effect-in-transaction
+                    http.send( // expect: external-effect-in-transaction, failure-skipped-then-committed
                             HttpRequest.newBuilder(URI.create("https://audit.example/lines"))
                                     .POST(HttpRequest.BodyPublishers.ofString(hook.value()))
                                     .build(),

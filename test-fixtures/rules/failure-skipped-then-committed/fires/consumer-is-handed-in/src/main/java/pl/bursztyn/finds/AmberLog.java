@@ -36,7 +36,7 @@ final class AmberLog implements Runnable {
       for (ConsumerRecord<String, String> record : records) {
         try {
           store(record);
-        } catch (SQLException e) {
+        } catch (SQLException e) { // expect: failure-skipped-then-committed
           LOG.error("Find {}", record.key(), e);
         }
       }
