@@ -6,6 +6,7 @@ import com.github.javaparser.ast.expr.SingleMemberAnnotationExpr;
 import com.github.javaparser.ast.type.ArrayType;
 import com.github.javaparser.ast.type.ClassOrInterfaceType;
 import com.github.javaparser.ast.type.IntersectionType;
+import com.github.javaparser.ast.type.PrimitiveType;
 import com.github.javaparser.ast.type.Type;
 import com.github.javaparser.ast.type.UnionType;
 import com.github.javaparser.ast.type.WildcardType;
@@ -16,6 +17,7 @@ import dev.eoslint.analyzer.model.Site;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** Reads types and annotations. */
@@ -45,7 +47,12 @@ final class TypeReader {
     } else if (type instanceof IntersectionType intersection) {
       return read(intersection.getElements().get(0));
     }
-    return new TypeName(site, type.asString(), List.of(), 0);
+    // JavaParser lowers the name of a primitive type in the default locale.
+    String name =
+        type instanceof PrimitiveType primitive
+            ? primitive.getType().name().toLowerCase(Locale.ROOT)
+            : type.asString();
+    return new TypeName(site, name, List.of(), 0);
   }
 
   List<TypeName> readAll(Collection<? extends Type> all) {
