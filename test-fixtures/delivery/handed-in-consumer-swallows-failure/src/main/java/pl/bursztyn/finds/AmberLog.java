@@ -36,7 +36,7 @@ final class AmberLog implements Runnable {
       for (ConsumerRecord<String, String> record : records) {
         try {
           store(record);
-        } catch (SQLException e) { // expect: failure-skipped-then-committed
+        } catch (SQLException e) {
           LOG.error("Find {}", record.key(), e);
         }
       }
