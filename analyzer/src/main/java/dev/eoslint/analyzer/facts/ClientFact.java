@@ -124,6 +124,11 @@ public final class ClientFact {
     }
   }
 
+  /** Says that the other client that seemed to live beside it has turned out to be unused. */
+  public void markAlone() {
+    copies = new Copies.One();
+  }
+
   /** Says which bean of a framework it is or belongs to. */
   public void belongsToBean(String name) {
     bean = Optional.of(name);

@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What kafka-clients do, for everything that is not a producer or consumer itself. */
 public final class KafkaClientSemantics implements LibrarySemantics {
@@ -55,6 +56,18 @@ public final class KafkaClientSemantics implements LibrarySemantics {
   private static final String CONTENT = "content";
 
   private static final String CLIENTS = "org.apache.kafka.clients.";
+  private static final Set<String> BLOCKING =
+      Set.of(
+          "poll",
+          "commitSync",
+          "position",
+          "committed",
+          "partitionsFor",
+          "listTopics",
+          "offsetsForTimes",
+          "beginningOffsets",
+          "endOffsets",
+          "clientInstanceId");
 
   private final ConfigConstants constants;
   private final FactCollector facts;
@@ -158,13 +171,14 @@ public final class KafkaClientSemantics implements LibrarySemantics {
   /**
    * Consumers are woken up in what they wait for.
    *
-   * <p>Source: {@code KafkaConsumer.close}, which {@code wakeup} does not interrupt.
+   * <p>Source: the methods of {@code KafkaConsumer} that document a {@code WakeupException}; {@code
+   * close} does not let one out.
    */
   private static List<Failure> consumerFailures(Invocation invocation) {
     Failure unchecked = Failure.of(Failure.UNCHECKED);
-    return invocation.method().equals("close")
-        ? List.of(unchecked)
-        : List.of(Failure.of(KafkaExceptions.WAKEUP), unchecked);
+    return BLOCKING.contains(invocation.method())
+        ? List.of(Failure.of(KafkaExceptions.WAKEUP), unchecked)
+        : List.of(unchecked);
   }
 
   /** A producer from outside has no protocol state before its first call. */

@@ -142,6 +142,7 @@ final class ProducerSemantics {
 
   private void initialise(int producer, Invocation invocation) {
     record.call(producer, ProducerCall.Kind.INITIALISE, invocation);
+    creation.initializes(producer, invocation.state());
     invocation
         .state()
         .setStatus(

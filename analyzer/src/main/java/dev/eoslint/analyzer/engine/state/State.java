@@ -392,4 +392,9 @@ public final class State {
   public void markUnreachable() {
     reachable = false;
   }
+
+  /** Returns whether a variable, be it of a caller, or another object refers to the object. */
+  public boolean isReferenced(int id) {
+    return Holders.in(this).hold(id);
+  }
 }

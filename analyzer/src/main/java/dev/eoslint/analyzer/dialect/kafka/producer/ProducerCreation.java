@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ConfigView;
 import dev.eoslint.analyzer.facts.FactCollector;
@@ -38,6 +39,12 @@ public final class ProducerCreation {
 
   /** Attribute of a producer: the outermost loop in which it was created. */
   public static final String LOOP = "loop";
+
+  /**
+   * Attribute of a producer: the one earlier producer with its id, as text, which does not keep
+   * that one in use.
+   */
+  private static final String TWIN = "twin";
 
   private static final String TRANSACTIONAL_ID = "transactional.id";
   private static final String BOOTSTRAP_SERVERS = "bootstrap.servers";
@@ -82,6 +89,13 @@ public final class ProducerCreation {
         setting ->
             fact.addIdentity(new TransactionalIdentity(setting.value(), setting.site(), false)));
     fact.setCopies(copies(id, servers, invocation));
+    id.map(setting -> twins(setting.value(), servers, state))
+        .filter(twins -> twins.size() == 1 && !invocation.frame().repeatedElsewhere())
+        .ifPresent(
+            twins ->
+                attributes.put(
+                    TWIN,
+                    AbstractValue.known(twins.iterator().next().toString(), invocation.site())));
     int object =
         state.allocate(
             new LibraryObject(
@@ -92,6 +106,30 @@ public final class ProducerCreation {
     facts.addProducer(object, fact);
     facts.createdIn(object, invocation.frame());
     return new AbstractValue.Reference(object);
+  }
+
+  /** A twin that was dropped before its {@code initTransactions} holds no epoch, and never will. */
+  public void initializes(int producer, State state) {
+    boolean replaced =
+        state
+            .object(producer, LibraryObject.class)
+            .flatMap(object -> object.attribute(TWIN))
+            .flatMap(AbstractValue::text)
+            .map(Integer::valueOf)
+            .filter(twin -> isUnused(twin, state) && !state.isReferenced(twin))
+            .isPresent();
+    if (replaced) {
+      facts.client(producer).ifPresent(ClientFact::markAlone);
+    }
+  }
+
+  private static boolean isUnused(int producer, State state) {
+    Set<Typestate> statuses = state.statuses(producer);
+    return !statuses.isEmpty()
+        && statuses.stream()
+            .allMatch(
+                status ->
+                    status instanceof ProducerTypestate.Created created && !created.perhapsUsed());
   }
 
   /** Returns whether the producer is seen to be created before the thread that makes this call. */

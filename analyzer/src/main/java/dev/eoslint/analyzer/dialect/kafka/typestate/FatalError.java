@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.kafka.typestate;
 
+import dev.eoslint.analyzer.dialect.kafka.api.KafkaExceptions;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Site;
@@ -44,6 +45,10 @@ public record FatalError(
   public Typestate whenCaught(Handler handler) {
     if (abort.isPresent()) {
       return new FatalError(call, caught, abort, true, fallback);
+    } else if (caught.isEmpty() && handler.earlier().contains(KafkaExceptions.FENCED)) {
+      // A failed abort or initialization ends up here too, and a second abort is what Kafka's own
+      // example does.
+      return new ProducerTypestate.Unseen();
     }
     return caught.isPresent()
         ? this
