@@ -21,6 +21,7 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.model.RuntimeFacts;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.BuildFiles;
 import dev.eoslint.analyzer.project.ModuleFiles;
 import dev.eoslint.analyzer.project.ModuleVersions;
@@ -106,8 +107,10 @@ public final class ApplicationReader {
     Modules graph =
         ImportedModules.addTo(Modules.of(buildFiles, files), sources, new JavaFrontend(sources));
     ModuleFiles moduleFiles = new ModuleFiles(sources, graph);
+    Set<Notice> notices = new TreeSet<>();
     Modules modules =
-        graph.withServices(module -> launches(moduleFiles.treeOf(List.of(module)), dialects));
+        graph.withServices(
+            module -> launches(moduleFiles.treeOf(List.of(module)), dialects, notices));
     Deployments deployments =
         options
             .cache()
@@ -147,7 +150,7 @@ public final class ApplicationReader {
             BrokerSettings.in(aboutKafka),
             runtime.transactionalTopics());
 
-    Set<Notice> notices = new TreeSet<>(sources.notices());
+    notices.addAll(sources.notices());
     notices.addAll(stated.notes());
     aboutKafka
         .values()
@@ -175,7 +178,18 @@ public final class ApplicationReader {
             || !application.flows().isEmpty());
   }
 
-  private static boolean launches(SourceTree module, List<Dialect> dialects) {
-    return dialects.stream().anyMatch(dialect -> dialect.launches(module));
+  /** A module on which a dialect fails stays a library, whose code its users still analyze. */
+  private static boolean launches(SourceTree module, List<Dialect> dialects, Set<Notice> faults) {
+    try {
+      return dialects.stream().anyMatch(dialect -> dialect.launches(module));
+    } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError fault) {
+      String place = module.files().stream().findFirst().map(SourceFile::path).orElse(".");
+      faults.add(
+          Notice.ofFault(
+              Site.startOf(place),
+              "Whether the module of this file starts an application was not checked",
+              fault));
+      return false;
+    }
   }
 }

@@ -107,22 +107,22 @@ final class UnitAnalysis {
       return analysis.run();
     } catch (CancellationException cancelled) {
       throw cancelled;
-    } catch (RuntimeException | StackOverflowError fault) {
+    } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError fault) {
       return analysis.failed(fault);
     }
   }
 
   private UnitFacts failed(Throwable fault) {
-    SourceFile place =
+    String place =
         workspace
             .files()
             .of(context.unit().classPath())
             .filter(SourceFile::matters)
             .findFirst()
-            .orElseThrow();
+            .map(SourceFile::path)
+            .orElse(".");
     Notice notice =
-        Notice.ofFault(
-            Site.startOf(place.path()), "The module of this file was not checked", fault);
+        Notice.ofFault(Site.startOf(place), "The module of this file was not checked", fault);
     return new UnitFacts(
         model(new FactCollector()), Claims.NONE, List.of(), List.of(notice), Set.of());
   }

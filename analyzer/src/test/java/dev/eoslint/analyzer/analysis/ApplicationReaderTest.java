@@ -2,16 +2,21 @@ package dev.eoslint.analyzer.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.dialect.spi.DialectSession;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.interpreter.Budget;
+import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Producer;
+import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +26,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ApplicationReaderTest {
   private static final String PUBLISHER =
@@ -227,6 +234,83 @@ final class ApplicationReaderTest {
     assertThat(read.notices())
         .singleElement()
         .matches(notice -> notice.isFault() && notice.site().file().startsWith("a/"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "launches",
+        "open",
+        "semantics",
+        "frameworks",
+        "runEntryPoints",
+        "finish",
+        "conclude"
+      })
+  void aFailureInAnyHookIsAFaultOfItsModule(String hook) {
+    repo.module("lib");
+    repo.type("lib", "Publisher", PUBLISHER);
+    repo.module("a", "lib");
+    writer("a", "\"a\"");
+    repo.module("b");
+    repo.type("b", "Publisher", PUBLISHER);
+    writer("b", "\"b\"");
+
+    ReadApplication read = repo.read("", new FailingDialect(hook));
+
+    assertThat(topics(read)).contains("b");
+    assertThat(read.notices())
+        .singleElement()
+        .matches(notice -> notice.isFault() && !notice.site().file().startsWith("b/"));
+  }
+
+  /** Fails in one hook: for the application in "a", or for the library that might be a service. */
+  private record FailingDialect(String hook) implements Dialect {
+    @Override
+    public boolean launches(SourceTree module) {
+      failIf("launches", true);
+      return false;
+    }
+
+    @Override
+    public DialectSession open(ModuleContext module) {
+      boolean fails = module.unit().main().root().equals("a");
+      failIf("open", fails);
+      return new DialectSession() {
+        @Override
+        public List<LibrarySemantics> semantics() {
+          failIf("semantics", fails);
+          return List.of();
+        }
+
+        @Override
+        public List<FrameworkModel> frameworks() {
+          failIf("frameworks", fails);
+          return List.of();
+        }
+
+        @Override
+        public void runEntryPoints(Interpreter interpreter) {
+          failIf("runEntryPoints", fails);
+        }
+
+        @Override
+        public void finish() {
+          failIf("finish", fails);
+        }
+
+        @Override
+        public void conclude() {
+          failIf("conclude", fails);
+        }
+      };
+    }
+
+    private void failIf(String current, boolean fails) {
+      if (fails && current.equals(hook)) {
+        throw new NoSuchMethodError(hook);
+      }
+    }
   }
 
   /** A framework that injects the name of a field into it. */
