@@ -123,7 +123,7 @@ public final class TransactionCallOutOfOrder implements Rule {
   private static boolean isOnlySometimes(ProducerCall call, KafkaApplication application) {
     boolean unaborted =
         call.before(ProducerState.Ready.class).stream()
-            .noneMatch(ready -> ready.by() == ProducerCall.Kind.ABORT);
+            .anyMatch(ready -> ready.by() != ProducerCall.Kind.ABORT);
     return call.handling() && unaborted && !application.protocol().inTransaction(call).isEmpty();
   }
 

@@ -4,17 +4,25 @@ import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.catalogue.CallRule;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
+import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
 import dev.eoslint.analyzer.dialect.effect.catalogue.TypeRules;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /** Follows the library calls that the catalogue describes. */
 final class CatalogueCalls implements LibrarySemantics {
@@ -22,8 +30,15 @@ final class CatalogueCalls implements LibrarySemantics {
   private final Catalogue catalogue;
   private final EffectReporter reporter;
   private final RequestInterceptors interceptors;
+  private final Function<String, Optional<KafkaVersion>> versions;
+  private Optional<Unsent> unsent = Optional.empty();
 
-  CatalogueCalls(Catalogue catalogue, EffectReporter reporter, RequestInterceptors interceptors) {
+  CatalogueCalls(
+      Catalogue catalogue,
+      Function<String, Optional<KafkaVersion>> versions,
+      EffectReporter reporter,
+      RequestInterceptors interceptors) {
+    this.versions = versions;
     this.catalogue = catalogue;
     this.reporter = reporter;
     this.interceptors = interceptors;
@@ -63,10 +78,44 @@ final class CatalogueCalls implements LibrarySemantics {
       return Optional.empty();
     }
     Optional<CallRule> rule = rules.get().rule(invocation.method(), invocation.arguments().size());
-    return rule.map(
-        found ->
-            new CatalogueCall(invocation, rules.get().receiver(), reporter, interceptors)
-                .execute(found));
+    if (rule.isEmpty() || rule.get().isInert()) {
+      return Optional.empty();
+    }
+    Receiver receiver = rules.get().receiver();
+    AbstractValue result =
+        new CatalogueCall(invocation, receiver, reporter, interceptors).execute(rule.get());
+    unsent =
+        rule.get().steps().stream()
+            .filter(step -> step.kind() == Step.Kind.SENDS_IF_DROPPED)
+            .findFirst()
+            .map(step -> new Unsent(invocation, receiver, step));
+    return Optional.of(result);
+  }
+
+  /** The latest call, if some releases of its library send the request without a further one. */
+  private record Unsent(Invocation invocation, Receiver receiver, Step step) {}
+
+  @Override
+  public void resultDropped(AbstractValue result, Site call, State state, Frame frame) {
+    Optional<Unsent> dropped = unsent.filter(latest -> latest.invocation().site().equals(call));
+    unsent = Optional.empty();
+    dropped.ifPresent(
+        request ->
+            new CatalogueCall(request.invocation(), request.receiver(), reporter, interceptors)
+                .execute(new CallRule(Set.of(), stepsInVersion(request.step()))));
+  }
+
+  private List<Step> stepsInVersion(Step sendsIfDropped) {
+    String[] words = sendsIfDropped.text().split(" ", 2);
+    Optional<KafkaVersion> used = versions.apply(words[0]);
+    if (used.isEmpty()) {
+      return List.of(
+          new Step(Step.Kind.KIND, List.of(), EffectKind.HTTP.name()),
+          new Step(Step.Kind.MAY_ADD, List.of(), ""));
+    }
+    return used.get().isMinorOrLater(KafkaVersion.parse(words[1]).orElseThrow())
+        ? List.of()
+        : List.of(new Step(Step.Kind.SENDS, List.of(), ""));
   }
 
   private static boolean isFollowed(TypeRules rules, Invocation invocation) {

@@ -1,9 +1,13 @@
 package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
+import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.call.FieldUses;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
+import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.model.Value;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,7 +27,19 @@ final class ContentSteps {
     switch (step.kind()) {
       case IDENTIFIES -> first.ifPresent(draft::identity);
       case GUARDS -> draft.condition(step.text());
-      case COLUMN -> WriteJudgement.column(first, draft);
+      case GUARDS_ONLY_AT -> guardsOnlyAt(step.text());
+      case FIELD -> new FieldUses(draft).select(first.flatMap(AbstractValue::text));
+      case MATCHES -> uses(FieldUses.Use.MATCHED, first);
+      case COMPARES -> uses(FieldUses.Use.COMPARED, first);
+      case SETS -> uses(FieldUses.Use.SET, first);
+      case COUNTS -> uses(FieldUses.Use.COUNTED, first);
+      case ITEM -> first.ifPresent(item -> StoredItems.note(item, objects, draft));
+      case MAY_IDENTIFY -> mayIdentify();
+      case MAY_HOLD_ID -> {
+        if (draft.identity().isEmpty()) {
+          draft.markUnseen();
+        }
+      }
       case ENTRY -> entry(first, objects.argument(step, 1));
       case OPERATORS -> WriteJudgement.operators(first, draft);
       case ACCUMULATES -> draft.accumulates(step.text());
@@ -33,9 +49,50 @@ final class ContentSteps {
     }
   }
 
+  private void uses(FieldUses.Use use, Optional<AbstractValue> value) {
+    new FieldUses(draft).note(use, value.orElseGet(AbstractValue::opaque));
+  }
+
   private void entry(Optional<AbstractValue> name, Optional<AbstractValue> value) {
-    WriteJudgement.entry(
-        name, value, value.flatMap(objects::draftOf).flatMap(Draft::condition), draft);
+    name.flatMap(AbstractValue::text)
+        .ifPresentOrElse(
+            text ->
+                DocumentUpdates.entry(
+                    text,
+                    value.orElseGet(AbstractValue::opaque),
+                    value.flatMap(objects::draftOf),
+                    draft),
+            draft::markUnseen);
+  }
+
+  /** A value that is new at each execution may or may not be part of the key. */
+  private void mayIdentify() {
+    if (objects.invocation().arguments().stream()
+        .anyMatch(each -> Randomness.of(each).isPresent())) {
+      draft.markUnseen();
+    }
+  }
+
+  /** A key of the request holds wherever it goes: an address that does not take it rejects it. */
+  private void guardsOnlyAt(String suffix) {
+    if (draft.condition().isEmpty() || draft.hasKey()) {
+      return;
+    }
+    Optional<String> end =
+        draft
+            .url()
+            .map(AbstractValue::asValue)
+            .map(
+                url ->
+                    url instanceof Value.Composite composite
+                        ? composite.parts().get(composite.parts().size() - 1)
+                        : url)
+            .flatMap(Value::text);
+    if (end.isEmpty()) {
+      draft.markUnseen();
+    } else if (!end.get().endsWith(suffix)) {
+      draft.dropCondition();
+    }
   }
 
   /** Takes over what an argument says, which may be a list of parts. */

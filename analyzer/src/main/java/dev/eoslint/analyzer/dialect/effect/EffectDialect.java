@@ -24,7 +24,12 @@ public final class EffectDialect implements Dialect {
   public DialectSession open(ModuleContext module) {
     EffectPlacement placement = new EffectPlacement(module.facts());
     EffectReporter reporter = new EffectReporter(placement);
-    LibrarySemantics effects = EffectSemantics.of(reporter, module.project(), catalogue.get());
+    LibrarySemantics effects =
+        EffectSemantics.of(
+            reporter,
+            module.project(),
+            catalogue.get(),
+            module.modules().dependenciesOf(module.unit().main())::version);
     // A reactive client sends its request on subscription, which only Reactor's semantics see.
     List<LibrarySemantics> semantics =
         List.of(

@@ -18,8 +18,11 @@ import dev.eoslint.analyzer.dialect.effect.persistence.SessionStatements;
 import dev.eoslint.analyzer.dialect.effect.persistence.StatementExecutions;
 import dev.eoslint.analyzer.engine.spi.CompositeSemantics;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** What libraries do outside Kafka: requests, database writes, mail, key-value stores. */
 final class EffectSemantics {
@@ -27,10 +30,14 @@ final class EffectSemantics {
   private EffectSemantics() {}
 
   static LibrarySemantics of(EffectSink sink, JavaProject project, Catalogue catalogue) {
-    return of(new EffectReporter(sink), project, catalogue);
+    return of(new EffectReporter(sink), project, catalogue, artifact -> Optional.empty());
   }
 
-  static LibrarySemantics of(EffectReporter reporter, JavaProject project, Catalogue catalogue) {
+  static LibrarySemantics of(
+      EffectReporter reporter,
+      JavaProject project,
+      Catalogue catalogue,
+      Function<String, Optional<KafkaVersion>> versions) {
     RequestInterceptors interceptors = new RequestInterceptors(project, catalogue);
     StatementExecutions executions = new StatementExecutions(reporter);
     MapperFiles files = new MapperFiles(project);
@@ -42,7 +49,7 @@ final class EffectSemantics {
             loaded,
             new DatabaseTransactions(catalogue, reporter),
             new SessionStatements(executions, files),
-            new CatalogueCalls(catalogue, reporter, interceptors),
+            new CatalogueCalls(catalogue, versions, reporter, interceptors),
             new GrpcStubs(project, catalogue, reporter, interceptors),
             new MessageBuilders(project),
             new EntityWrites(catalogue, reporter, mappings, loaded),

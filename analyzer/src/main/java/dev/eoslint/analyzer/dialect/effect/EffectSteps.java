@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.CallOutcome;
+import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.StoreAccess;
@@ -9,8 +10,10 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.EffectKind;
+import java.util.List;
 import java.util.Optional;
 
 /** The steps of a call that say what a second execution does and what its answer tells. */
@@ -38,10 +41,17 @@ final class EffectSteps {
       case ASKS -> store.checks(Check.Kind.LOOKUP);
       case READS -> store.happens(Judgement.reads());
       case REPEATS -> store.happens(Judgement.repeats());
+      case PUTS -> store.happens(WriteJudgement.puts(operands(step), draft, invocation));
+      case TRIMS ->
+          store.happens(
+              WriteJudgement.trims(
+                  objects.argument(step, 0).flatMap(AbstractValue::text),
+                  objects.argument(step, 1).flatMap(AbstractValue::text)));
       case ADDS -> store.happens(WriteJudgement.adds(step.text(), draft, invocation));
       case ADDS_IF -> store.happens(addsIf(step.text()));
       case UPDATES -> store.happens(updates(step));
-      case STORES -> store.happens(WriteJudgement.stores(stored(step), step.text(), invocation));
+      case STORES ->
+          store.happens(WriteJudgement.stores(stored(step), draft, step.text(), invocation));
       case MAY_ADD -> store.happens(Judgement.undecided());
       default -> throw new IllegalStateException("No step of an effect: " + step.kind());
     }
@@ -65,13 +75,22 @@ final class EffectSteps {
         : Judgement.repeats();
   }
 
+  private List<AbstractValue> operands(Step step) {
+    return step.operands().stream()
+        .flatMap(operand -> invocation.argument(operand.index()).stream())
+        .toList();
+  }
+
+  /** A fluent request holds both the update and the filter. */
   private Judgement updates(Step step) {
+    if (step.operands().isEmpty()) {
+      return DocumentUpdates.judge(draft, draft, invocation);
+    }
+    Optional<Draft> update = objects.argument(step, 0).flatMap(objects::draftOf);
     Optional<Draft> filter = objects.argument(step, 1).flatMap(objects::draftOf);
-    boolean unseenFilter = objects.argument(step, 1).isPresent() && filter.isEmpty();
-    return unseenFilter
-        ? Judgement.undecided()
-        : WriteJudgement.updates(
-            objects.argument(step, 0).flatMap(objects::draftOf), filter, invocation);
+    return update.isPresent() && filter.isPresent()
+        ? DocumentUpdates.judge(update.get(), filter.get(), invocation)
+        : Judgement.undecided();
   }
 
   /** What is stored: an argument, or what was filled in before. */

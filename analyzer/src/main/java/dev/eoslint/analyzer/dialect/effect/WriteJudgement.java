@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.CarriedEvidence;
+import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
@@ -12,28 +13,15 @@ import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Judges writes to stores without SQL by what their arguments say: operators, filters, identifiers.
  *
- * <p>Sources: the update operators of MongoDB, the update expressions of DynamoDB, the clauses of
- * Cypher.
+ * <p>Sources: the update expressions of DynamoDB, the clauses of Cypher.
  */
 final class WriteJudgement {
-
-  private static final Set<String> ACCUMULATING =
-      Set.of("$inc", "$mul", "$push", "$pop", "$pushAll", "$bit");
-
-  private static final Set<String> COMPARING =
-      Set.of("$ne", "$nin", "$lt", "$lte", "$gt", "$gte", "$exists", "$not", "$nor", "$or");
-
-  private static final Set<String> IDENTIFIERS = Set.of("_id", "id");
-
-  private static final Pattern OPERATOR_IN_TEXT =
-      Pattern.compile("\"?(\\$(?:inc|mul|push|pop|bit))\\b\"?");
 
   /** {@code SET total = total + :n}, also with the parts of a path and placeholders of names. */
   private static final Pattern SELF_ASSIGNMENT = Pattern.compile("([\\w.#]+)\\s*=\\s*\\1\\s*[-+]");
@@ -44,8 +32,6 @@ final class WriteJudgement {
 
   /** A clause of Cypher that makes a node; after {@code MERGE} it may depend on what is there. */
   private static final Pattern CREATE_NODE = Pattern.compile("(?i)^\\s*CREATE\\s*\\(");
-
-  private static final String FILTER = "the condition of the filter";
 
   private WriteJudgement() {}
 
@@ -60,30 +46,15 @@ final class WriteJudgement {
     return Judgement.adds(reason).with(evidence);
   }
 
-  /** Judges a change of something that a filter chooses. */
-  static Judgement updates(Optional<Draft> update, Optional<Draft> filter, Invocation invocation) {
-    boolean unseen =
-        update.isEmpty()
-            || update.get().isPartlyUnseen()
-            || filter.filter(Draft::isPartlyUnseen).isPresent();
-    if (unseen) {
-      return Judgement.undecided();
-    }
-    Optional<String> reason = update.get().accumulation();
-    if (reason.isEmpty()) {
-      return Judgement.repeats();
-    }
-    filter.flatMap(Draft::condition).ifPresent(update.get()::condition);
-    return adds(reason.get(), update.get(), invocation);
-  }
-
   /**
    * Judges something that is stored under an identifier.
    *
+   * @param target what was said of the collection or index
    * @param reason what a second execution does when nothing identifies it; empty when the store
    *     always asks for an identifier
    */
-  static Judgement stores(Optional<Draft> stored, String reason, Invocation invocation) {
+  static Judgement stores(
+      Optional<Draft> stored, Draft target, String reason, Invocation invocation) {
     if (stored.isEmpty() || stored.get().isPartlyUnseen()) {
       return Judgement.undecided();
     }
@@ -92,45 +63,56 @@ final class WriteJudgement {
     if (draft.accumulation().isPresent()) {
       return adds(draft.accumulation().get(), draft, invocation);
     } else if (random.isPresent()) {
-      return adds(
-          "a retry stores a second one because '%s' generates its name".formatted(random.get()),
-          draft,
-          invocation);
+      return underNewName(random.get(), draft, invocation);
     } else if (draft.identity().isPresent()) {
       return Judgement.repeats();
     }
-    return reason.isEmpty() ? Judgement.undecided() : adds(reason, draft, invocation);
+    if (reason.isEmpty()) {
+      return Judgement.undecided();
+    }
+    // Indexes are not visible, so only its name suggests that a collection is keyed by the record.
+    return target.name().filter(IdempotencyNames::isInbox).isPresent()
+        ? Judgement.addsOrFails()
+        : adds(reason, draft, invocation);
   }
 
-  /** Notes the name of a column that a filter compares. */
-  static void column(Optional<AbstractValue> name, Draft draft) {
-    Optional<String> text = name.flatMap(AbstractValue::text);
-    if (text.isEmpty()) {
-      draft.condition(FILTER);
-    } else if (!IDENTIFIERS.contains(text.get()) && IdempotencyNames.isState(text.get())) {
-      draft.condition("the condition on '%s'".formatted(text.get()));
+  /** Judges a write that replaces what is there under the same keys. */
+  static Judgement puts(List<AbstractValue> keys, Draft draft, Invocation invocation) {
+    Optional<String> random =
+        Stream.concat(draft.identity().stream(), keys.stream())
+            .flatMap(key -> Randomness.of(key).stream())
+            .findFirst();
+    if (random.isPresent()) {
+      return underNewName(random.get(), draft, invocation);
     }
+    return draft.isPartlyUnseen() ? Judgement.undecided() : Judgement.repeats();
   }
 
-  /** Notes an entry of a document, which may be an update, a filter or the stored object. */
-  static void entry(
-      Optional<AbstractValue> name,
-      Optional<AbstractValue> value,
-      Optional<String> conditionOfValue,
-      Draft draft) {
-    Optional<String> text = name.flatMap(AbstractValue::text);
-    if (text.isEmpty()) {
-      draft.markUnseen();
-    } else if (ACCUMULATING.contains(text.get())) {
-      draft.accumulates(executedAgain(text.get()));
-    } else if (COMPARING.contains(text.get())) {
-      draft.condition(FILTER);
-    } else if (IDENTIFIERS.contains(text.get())) {
-      value.ifPresent(draft::identity);
-    } else {
-      column(name, draft);
-      conditionOfValue.ifPresent(draft::condition);
+  /** A condition that nothing is there yet holds again under the new name. */
+  private static Judgement underNewName(String random, Draft draft, Invocation invocation) {
+    draft.dropCondition();
+    return adds(
+        "a retry stores a second one because '%s' generates its name".formatted(random),
+        draft,
+        invocation);
+  }
+
+  /**
+   * Judges the trimming of a list, which keeps the same elements only if it counts from one end.
+   */
+  static Judgement trims(Optional<String> start, Optional<String> end) {
+    boolean keepsFirst =
+        start.filter("0"::equals).isPresent()
+            && end.filter(last -> last.startsWith("-") && !last.equals("-1")).isEmpty();
+    boolean keepsLast =
+        end.filter("-1"::equals).isPresent()
+            && start.filter(first -> first.startsWith("-")).isPresent();
+    if (keepsFirst || keepsLast) {
+      return Judgement.repeats();
     }
+    return start.isPresent() && end.isPresent() && !start.get().startsWith("-")
+        ? Judgement.adds("a retry removes further elements")
+        : Judgement.undecided();
   }
 
   /** Notes what the text of an update does to values that are there. */
@@ -140,14 +122,12 @@ final class WriteJudgement {
       draft.markUnseen();
       return;
     }
+    DocumentUpdates.text(text.get(), draft);
     accumulation(text.get()).ifPresent(draft::accumulates);
   }
 
   private static Optional<String> accumulation(String text) {
-    Matcher operator = OPERATOR_IN_TEXT.matcher(text);
-    if (operator.find()) {
-      return Optional.of(executedAgain(operator.group(1)));
-    } else if (CREATE_NODE.matcher(text).find()) {
+    if (CREATE_NODE.matcher(text).find()) {
       return Optional.of("a retry creates a second node");
     }
     boolean accumulates =
@@ -155,9 +135,5 @@ final class WriteJudgement {
             || ADD_CLAUSE.matcher(text).find()
             || LIST_APPEND.matcher(text).find();
     return accumulates ? Optional.of("a retry changes the value again") : Optional.empty();
-  }
-
-  private static String executedAgain(String operator) {
-    return "a retry applies '%s' again".formatted(operator);
   }
 }

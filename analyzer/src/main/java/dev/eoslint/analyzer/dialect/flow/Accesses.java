@@ -152,6 +152,16 @@ final class Accesses {
         : Repetition.UNDECIDED;
   }
 
+  /** Returns whether only the failure of the call itself, which nothing catches, guards it. */
+  static boolean failsInRetry(Effect effect) {
+    return effect.repetition() == Effect.Repetition.ADDS_OR_FAILS
+        && !effect.evidence().isEmpty()
+        && effect.evidence().stream()
+            .allMatch(
+                each ->
+                    each.site().equals(effect.site()) && !each.description().endsWith("is caught"));
+  }
+
   private static boolean expectsViolation(Effect effect) {
     return effect.repetition() != Effect.Repetition.SAME_END_STATE
         && effect.evidence().stream()

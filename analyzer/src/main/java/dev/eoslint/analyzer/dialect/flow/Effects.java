@@ -4,6 +4,8 @@ import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.FlowFacts;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import java.util.Optional;
 
@@ -31,7 +33,25 @@ record Effects(FlowCode code, Search search, FlowFacts flows) {
                           "what is stored with a finished record keeps it from running again",
                           true)));
     }
-    flow.affects(flows.withGuard(effect), search.of(event));
+    Effect guarded = flows.withGuard(effect);
+    flow.affects(guarded, search.of(event).and(blocksRetry(guarded, event, flow)));
+  }
+
+  /** The row of an aborted attempt stays, and its key stops each retry before the sends commit. */
+  private Grounds blocksRetry(Effect effect, Event event, FlowFact flow) {
+    boolean blocks =
+        Accesses.failsInRetry(effect)
+            && !flow.outputs().isEmpty()
+            && !code.onlyProduces()
+            && isInKafkaTransaction(event);
+    return blocks
+        ? Grounds.open(
+            Doubt.LOSS,
+            effect.site(),
+            "If the Kafka transaction aborts after '%s' is committed, each retry fails on its key and the output is never sent."
+                .formatted(effect.call()),
+            "Use an upsert, or skip the insert when the row exists and send all the same.")
+        : Grounds.NONE;
   }
 
   /** In a later round of a loop, an effect would seem to follow all others. */

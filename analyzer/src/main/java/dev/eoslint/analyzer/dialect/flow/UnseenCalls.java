@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.flow;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
+import dev.eoslint.analyzer.dialect.effect.catalogue.Unlisted;
 import dev.eoslint.analyzer.dialect.flow.Event.Risk;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -95,7 +96,27 @@ final class UnseenCalls {
     } else if (call.type().map(JavaType::name).filter(this::isUnderstood).isPresent()
         || isReport(call)) {
       return Optional.empty();
-    } else if ((call.type().isPresent() || call.frame().handlesException())
+    }
+    Optional<Unlisted> unlisted =
+        call.type()
+            .map(JavaType::name)
+            .filter(type -> catalogue.knows(type) && !catalogue.isDeclared(type))
+            .map(type -> Unlisted.of(catalogue, type, call.method(), call.arguments().size()));
+    if (unlisted.isEmpty()) {
+      return ofUnknownCode(call);
+    }
+    return switch (unlisted.get()) {
+      case HARMLESS -> Optional.empty();
+      case DOUBTFUL -> ofUnknownCode(call).filter(risk -> risk != Risk.COMPUTES);
+      case ACTS ->
+          OF_EVERY_OBJECT.matcher(call.method()).matches()
+              ? Optional.empty()
+              : Optional.of(Risk.EFFECT);
+    };
+  }
+
+  private static Optional<Risk> ofUnknownCode(UnfollowedCall call) {
+    if ((call.type().isPresent() || call.frame().handlesException())
         && call.arguments().stream().anyMatch(each -> isClient(each, call.state()))) {
       return Optional.of(Risk.HOLDS_CLIENT);
     } else if (OF_EVERY_OBJECT.matcher(call.method()).matches() || isBuilding(call)) {
@@ -155,7 +176,6 @@ final class UnseenCalls {
         type,
         name ->
             harmless.contains(name)
-                || (catalogue.knows(name) && !catalogue.isDeclared(name))
                 || name.endsWith("Exception")
                 || INSTRUMENTATION.matcher(name).matches());
   }

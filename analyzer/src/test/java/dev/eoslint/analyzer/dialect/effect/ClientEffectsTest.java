@@ -138,14 +138,15 @@ class ClientEffectsTest {
         "orders.updateOne(Filters.eq(\"_id\", record.key()), Updates.set(\"n\", 1));",
         "orders.updateOne(unknown, Updates.inc(\"n\", 1));",
         "orders.updateOne(Filters.and(Filters.eq(\"_id\", 1), Filters.ne(\"seen\", record.key())),"
-            + " Updates.inc(\"n\", 1));",
+            + " Updates.combine(Updates.inc(\"n\", 1), Updates.push(\"seen\", record.key())));",
         "orders.updateOne(Filters.and(Filters.eq(\"_id\", 1), Filters.eq(\"version\", 2)),"
-            + " Updates.inc(\"n\", 1));",
+            + " Updates.combine(Updates.inc(\"n\", 1), Updates.inc(\"version\", 1)));",
         "orders.updateOne(new Document(\"_id\", 1).append(\"ids\", new Document(\"$ne\", 2)),"
-            + " new Document(\"$inc\", new Document(\"n\", 1)));",
+            + " new Document(\"$inc\", new Document(\"n\", 1))"
+            + ".append(\"$addToSet\", new Document(\"ids\", 2)));",
         "orders.updateOne(Filters.eq(\"_id\", 1), unknown);",
         "template.updateFirst(Query.query(Criteria.where(\"_id\").is(1).and(\"ids\").ne(2)),"
-            + " new Update().inc(\"n\", 1), \"a\");",
+            + " new Update().inc(\"n\", 1).addToSet(\"ids\", 2), \"a\");",
         "template.upsert(Query.query(Criteria.where(\"_id\").is(1)), new Update().set(\"n\", 1),"
             + " \"a\");",
         "mongo.getCollection(\"processed_events\").insertOne(new Document(\"event\","

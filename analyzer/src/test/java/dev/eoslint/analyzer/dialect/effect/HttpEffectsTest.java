@@ -102,7 +102,6 @@ class HttpEffectsTest {
   @ValueSource(
       strings = {
         "client.post().uri(\"/b\");",
-        "client.post().uri(\"/b\").retrieve();",
         "web.post().uri(\"/b\").retrieve().bodyToMono(String.class);"
       })
   void seesNothingWhereNothingIsSent(String body) throws IOException {

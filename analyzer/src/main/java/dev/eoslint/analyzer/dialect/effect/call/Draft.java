@@ -3,10 +3,12 @@ package dev.eoslint.analyzer.dialect.effect.call;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.EffectKind;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import java.util.LinkedHashMap;
@@ -15,9 +17,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What calls have said so far of a request or statement. */
 public final class Draft {
+
+  /** The field of a form by which OAuth requests for tokens are known. */
+  public static final String GRANT = "grant_type";
 
   private static final String VERB = "verb";
   private static final String URL = "url";
@@ -39,6 +45,8 @@ public final class Draft {
   private static final String CONDITION = "condition";
   private static final String DEFERRED = "deferred effect";
   private static final String DEFERRED_REASON = "deferred reason";
+  private static final String DEFERRED_REPETITION = "deferred repetition";
+
   private static final String MESSAGE = "message";
 
   private static final Set<String> VERBS =
@@ -102,13 +110,24 @@ public final class Draft {
 
   public void body(AbstractValue body) {
     attributes.put(BODY, body);
+    if (textsOf(body.asValue()).anyMatch(text -> text.contains(GRANT + "="))) {
+      attributes.put(GRANT, CallObjects.constant(GRANT));
+    }
   }
 
-  /** Adds a header. */
+  private static Stream<String> textsOf(Value value) {
+    return value instanceof Value.Composite composite
+        ? composite.parts().stream().flatMap(Draft::textsOf)
+        : value.text().stream();
+  }
+
+  /** Adds a header, or a field of a form. */
   public void header(AbstractValue name, AbstractValue value, Site site) {
     Optional<String> text = name.text();
     if (text.isEmpty()) {
       markUnseen();
+    } else if (text.get().equals(GRANT)) {
+      attributes.put(GRANT, name);
     } else if (IdempotencyNames.isKeyHeader(text.get())) {
       key(
           "the header '%s'".formatted(text.get()),
@@ -138,6 +157,10 @@ public final class Draft {
 
   Optional<AbstractValue> key() {
     return Optional.ofNullable(attributes.get(KEY));
+  }
+
+  public boolean hasKey() {
+    return attributes.containsKey(KEY);
   }
 
   /** Returns what holds the key, for people, with the site that sets it. */
@@ -227,13 +250,16 @@ public final class Draft {
   }
 
   /** Returns the name of the collection, table or map that it is about. */
-  Optional<String> name() {
+  public Optional<String> name() {
     return text(NAME);
   }
 
   /** Says what it is about; of a name only the start may be known. */
   public void name(AbstractValue name) {
     attributes.put(NAME, AbstractValue.of(Value.known(prefixOf(name).orElse(""))));
+    if (Randomness.of(name).isPresent()) {
+      identity(name);
+    }
   }
 
   static Optional<String> prefixOf(AbstractValue name) {
@@ -278,6 +304,15 @@ public final class Draft {
     attributes.put(CONDITION, AbstractValue.of(Value.known(description)));
   }
 
+  public void dropCondition() {
+    attributes.remove(CONDITION);
+  }
+
+  /** Returns whether it asks for an access token (RFC 6749, section 4). */
+  public boolean asksForToken() {
+    return attributes.containsKey(GRANT);
+  }
+
   /** Returns what happens once somebody asks for the result. */
   public Optional<Deferred> deferred() {
     return text(DEFERRED)
@@ -285,14 +320,27 @@ public final class Draft {
             kind ->
                 new Deferred(
                     EffectKind.valueOf(kind),
-                    text(DEFERRED_REASON).map(Judgement::adds).orElseGet(Judgement::repeats)));
+                    text(DEFERRED_REPETITION)
+                        .flatMap(
+                            repetition ->
+                                text(DEFERRED_REASON)
+                                    .map(
+                                        reason ->
+                                            new Judgement(
+                                                Repetition.valueOf(repetition), reason, List.of())))
+                        .orElseGet(Judgement::undecided)));
   }
 
   /** Says that this happens only when somebody asks for the result. */
   public void defer(EffectKind kind, Judgement judgement) {
-    if (judgement.repetition() == Repetition.ADDS_ANOTHER_EFFECT) {
-      attributes.put(DEFERRED, AbstractValue.of(Value.known(kind.name())));
-      attributes.put(DEFERRED_REASON, AbstractValue.of(Value.known(judgement.reason())));
+    attributes.put(DEFERRED, CallObjects.constant(kind.name()));
+    attributes.put(DEFERRED_REPETITION, CallObjects.constant(judgement.repetition().name()));
+    attributes.put(DEFERRED_REASON, CallObjects.constant(judgement.reason()));
+    if (!hasKey()) {
+      judgement.evidence().stream()
+          .filter(IdempotencyEvidence::accepted)
+          .findFirst()
+          .ifPresent(guard -> condition(guard.description()));
     }
   }
 

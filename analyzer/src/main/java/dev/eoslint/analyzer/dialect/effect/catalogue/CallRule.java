@@ -26,4 +26,28 @@ public record CallRule(Set<String> methods, List<Step> steps) {
         .flatMap(step -> step.operands().stream())
         .allMatch(operand -> operand.optional() || operand.index() < count);
   }
+
+  /** Returns whether the row only says that the methods change nothing outside the process. */
+  public boolean isInert() {
+    return steps.stream().anyMatch(step -> step.kind() == Step.Kind.INERT);
+  }
+
+  /** Returns whether a call reaches another system. */
+  public boolean acts() {
+    return steps.stream()
+        .map(Step::kind)
+        .anyMatch(kind -> !kind.isDescription() && kind != Step.Kind.JSON);
+  }
+
+  /**
+   * Returns whether a name with a final {@code *}, other than that alone, covers {@code method}.
+   */
+  boolean coversByPrefix(String method) {
+    return methods.stream()
+        .anyMatch(
+            name ->
+                name.length() > 1
+                    && name.endsWith(ANY_OTHER)
+                    && method.startsWith(name.substring(0, name.length() - 1)));
+  }
 }

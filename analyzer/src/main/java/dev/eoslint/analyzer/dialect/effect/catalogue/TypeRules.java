@@ -47,8 +47,16 @@ public final class TypeRules {
         rules().stream()
             .filter(rule -> rule.methods().contains(method) && rule.accepts(count))
             .findFirst();
-    return named.isPresent() || method.equals(CONSTRUCTOR)
-        ? named
-        : rules().stream().filter(rule -> rule.methods().contains(CallRule.ANY_OTHER)).findFirst();
+    if (named.isPresent() || method.equals(CONSTRUCTOR)) {
+      return named;
+    }
+    return rules().stream()
+        .filter(rule -> rule.coversByPrefix(method) && rule.accepts(count))
+        .findFirst()
+        .or(
+            () ->
+                rules().stream()
+                    .filter(rule -> rule.methods().contains(CallRule.ANY_OTHER))
+                    .findFirst());
   }
 }

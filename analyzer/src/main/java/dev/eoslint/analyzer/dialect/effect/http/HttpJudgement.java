@@ -56,6 +56,8 @@ final class HttpJudgement {
       return Judgement.reads();
     } else if (IDEMPOTENT.contains(verb.get())) {
       return underOtherAddress(verb.get(), draft).orElseGet(Judgement::repeats);
+    } else if (draft.asksForToken()) {
+      return Judgement.reads();
     } else if (draft.isPartlyUnseen()) {
       return Judgement.undecided();
     } else if (draft.url().filter(HttpJudgement::asks).isPresent()) {

@@ -73,6 +73,9 @@ public final class RequestSteps {
       case CALLED -> draft.call(step.text().replace("*", invocation.method()));
       case KEY -> objects.argument(step, 0).ifPresent(this::key);
       case SENDS -> send();
+      case SENDS_IF_DROPPED -> {
+        // Only the statement around the call shows that.
+      }
       case CALLS -> call(step);
       case WRITES_BODY -> sendBody();
       case READS_ANSWER -> {
@@ -171,6 +174,12 @@ public final class RequestSteps {
       draft.markUnseen();
     } else if (!(body instanceof AbstractValue.Null)) {
       draft.body(body);
+      objects
+          .mapOf(body)
+          .map(form -> form.entries().get(Draft.GRANT))
+          .ifPresent(
+              grant ->
+                  draft.header(CallObjects.constant(Draft.GRANT), grant.value(), grant.site()));
     }
   }
 

@@ -41,6 +41,12 @@ public record Judgement(Repetition repetition, String reason, List<IdempotencyEv
         List.of());
   }
 
+  /** An insert under a key that is the same in a retry. */
+  public static Judgement fails() {
+    return new Judgement(
+        Repetition.ADDS_OR_FAILS, "a retry fails on the row of the first attempt", List.of());
+  }
+
   public static Judgement undecided() {
     return new Judgement(
         Repetition.UNDECIDED, "the sources do not say what a retry does", List.of());

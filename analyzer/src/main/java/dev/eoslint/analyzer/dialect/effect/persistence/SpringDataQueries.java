@@ -1,10 +1,14 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.call.FieldUses;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
+import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.sql.StatementShape;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -15,9 +19,12 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Queries that Spring Data repositories declare by name or by annotation. */
 final class SpringDataQueries {
+
+  private static final Pattern NEGATES = Pattern.compile("By.*(Not|Null|True|False)");
 
   private final EffectReporter reporter;
 
@@ -28,6 +35,21 @@ final class SpringDataQueries {
   /** Returns the result of a method with {@code @Query}, if it is one. */
   Optional<AbstractValue> call(RepositoryType repository, Invocation invocation) {
     Optional<MethodSymbol> method = declared(repository, invocation);
+    Optional<Judgement> change = method.flatMap(symbol -> changeBy(symbol, invocation));
+    if (change.isPresent()) {
+      String call = repository.name() + "." + invocation.method();
+      reporter.happens(
+          repository.kind() == EffectKind.DOCUMENT ? EffectKind.NOSQL : EffectKind.SQL,
+          call,
+          change.get(),
+          invocation);
+      reporter.writes(
+          Write.of(
+              EntityMappings.storeOf(repository.entity(), repository.domain()), Write.Kind.ROW),
+          call,
+          invocation);
+      return Optional.of(typed(invocation.derivedResult(), method, invocation));
+    }
     Optional<Annotation> query = method.flatMap(symbol -> annotation(symbol, "Query"));
     if (query.isEmpty()) {
       return Optional.empty();
@@ -56,6 +78,55 @@ final class SpringDataQueries {
             typed(invocation.derivedResult(), method, invocation),
             reporter,
             invocation));
+  }
+
+  /**
+   * Judges a method that writes because of an annotation, though its name may begin with "find".
+   */
+  private static Optional<Judgement> changeBy(MethodSymbol method, Invocation invocation) {
+    Optional<Annotation> update =
+        annotation(method, "Update")
+            .filter(
+                each ->
+                    each.member("value").isPresent()
+                        || each.member("update").isPresent()
+                        || each.member("pipeline").isPresent());
+    if (update.isPresent()) {
+      return Optional.of(ofDocuments(update.get(), method, invocation));
+    }
+    boolean deletes =
+        annotation(method, "DeleteQuery").isPresent()
+            || annotation(method, "Query")
+                .flatMap(query -> text(query, "delete", method, invocation))
+                .filter("true"::equals)
+                .isPresent();
+    return deletes
+        ? Optional.of(Judgement.repeats())
+        : annotation(method, "Procedure").map(procedure -> Judgement.undecided());
+  }
+
+  private static Judgement ofDocuments(
+      Annotation update, MethodSymbol method, Invocation invocation) {
+    Draft change = Draft.empty();
+    text(update, "value", method, invocation)
+        .or(() -> text(update, "update", method, invocation))
+        .ifPresentOrElse(json -> DocumentUpdates.text(json, change), change::markUnseen);
+    Draft filter = Draft.empty();
+    Optional<String> query =
+        annotation(method, "Query").flatMap(each -> text(each, "value", method, invocation));
+    if (query.isPresent()) {
+      DocumentUpdates.text(query.get(), filter);
+    } else if (IdempotencyNames.isState(invocation.method().replaceFirst("^.*?By", ""))
+        || NEGATES.matcher(invocation.method()).find()) {
+      // The name holds a condition that the update may end.
+      new FieldUses(filter).note(FieldUses.Use.COMPARED, AbstractValue.opaque());
+    }
+    return DocumentUpdates.judge(change, filter, invocation);
+  }
+
+  private static Optional<String> text(
+      Annotation annotation, String member, MethodSymbol method, Invocation invocation) {
+    return annotation.member(member).flatMap(text -> evaluated(text, method, invocation).text());
   }
 
   /**

@@ -77,7 +77,8 @@ final class WrittenEntity {
   boolean rejectsDuplicate() {
     return switch (judgement().repetition()) {
       case ADDS_ANOTHER_EFFECT -> hasStableUniqueKey() || DuplicateKeys.areCaught(invocation);
-      case SAME_END_STATE -> isCreatedHere() && (persists || mapping.alwaysNew());
+      case ADDS_OR_FAILS -> true;
+      case SAME_END_STATE -> false;
       default -> DuplicateKeys.areCaught(invocation);
     };
   }
@@ -153,7 +154,19 @@ final class WrittenEntity {
                 adds(
                     "inserts a second row because the id of '%s' is '%s'"
                         .formatted(name(), random)))
-        .orElseGet(Judgement::repeats);
+        .orElseGet(
+            () ->
+                alwaysInserts()
+                    ? Judgement.fails().with(DuplicateKeys.evidence(invocation).stream().toList())
+                    : Judgement.repeats());
+  }
+
+  /**
+   * Spring Data persists an entity whose version is null, and so fails on the row of the first
+   * attempt.
+   */
+  private boolean alwaysInserts() {
+    return isCreatedHere() && (persists || mapping.alwaysNew());
   }
 
   private Optional<String> randomIdentifier() {

@@ -1,0 +1,168 @@
+package dev.eoslint.analyzer.dialect.effect.call;
+
+import dev.eoslint.analyzer.dialect.effect.call.FieldUses.Use;
+import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads the filters and updates of MongoDB. A filter guards an update only if the update changes
+ * what the filter tests, so that the second execution finds no document.
+ *
+ * <p>Source: the query and update operators of MongoDB.
+ */
+public final class DocumentUpdates {
+  private static final Set<String> COUNTING = Set.of("$inc", "$mul", "$pop", "$bit");
+  private static final Set<String> APPENDING = Set.of("$push", "$pushAll");
+  private static final Set<String> SETTING =
+      Set.of(
+          "$set",
+          "$unset",
+          "$addToSet",
+          "$max",
+          "$min",
+          "$pull",
+          "$pullAll",
+          "$currentDate",
+          "$rename");
+  private static final Set<String> COMPARING =
+      Set.of("$ne", "$nin", "$lt", "$lte", "$gt", "$gte", "$exists", "$not");
+  private static final Set<String> COMBINING = Set.of("$and", "$or", "$nor", "$expr");
+  private static final Set<String> IDENTIFIERS = Set.of("_id", "id");
+  private static final String OF_ENCLOSING_ENTRY = "";
+  private static final Pattern KEY = Pattern.compile("([$\\w.]++)['\"]?+\\s*+:");
+
+  private DocumentUpdates() {}
+
+  /** Notes an entry of a document, which may be an update, a filter or the stored object. */
+  public static void entry(String name, AbstractValue value, Optional<Draft> nested, Draft draft) {
+    FieldUses uses = new FieldUses(draft);
+    Optional<Use> change = changeBy(name);
+    if (change.isPresent()) {
+      accumulates(name, draft);
+      nested
+          .map(fields -> new FieldUses(fields).of(Use.MATCHED))
+          .orElse(Map.of(FieldUses.UNKNOWN, value))
+          .forEach((field, given) -> note(field, change.get(), given, uses));
+    } else if (COMPARING.contains(name)) {
+      note(OF_ENCLOSING_ENTRY, Use.COMPARED, value, uses);
+    } else if (COMBINING.contains(name)) {
+      note(FieldUses.UNKNOWN, Use.COMPARED, value, uses);
+    } else if (IDENTIFIERS.contains(name)) {
+      draft.identity(value);
+    } else {
+      note(name, Use.MATCHED, value, uses);
+      if (nested.filter(test -> !new FieldUses(test).of(Use.COMPARED).isEmpty()).isPresent()) {
+        uses.note(Use.COMPARED, value);
+      }
+    }
+  }
+
+  /** Notes the entries of a filter or update that is written as JSON. */
+  public static void text(String json, Draft draft) {
+    FieldUses uses = new FieldUses(draft);
+    Use use = Use.MATCHED;
+    for (Matcher key = KEY.matcher(json); key.find(); ) {
+      String name = key.group(1);
+      accumulates(name, draft);
+      if (COMPARING.contains(name)) {
+        uses.note(Use.COMPARED, AbstractValue.opaque());
+      } else if (name.startsWith("$")) {
+        use = changeBy(name).orElse(use);
+      } else {
+        note(name, use, AbstractValue.opaque(), uses);
+      }
+    }
+  }
+
+  private static void note(String field, Use use, AbstractValue value, FieldUses uses) {
+    uses.select(Optional.of(field));
+    uses.note(use, value);
+  }
+
+  private static Optional<Use> changeBy(String operator) {
+    if (COUNTING.contains(operator)) {
+      return Optional.of(Use.COUNTED);
+    }
+    return SETTING.contains(operator) || APPENDING.contains(operator)
+        ? Optional.of(Use.SET)
+        : Optional.empty();
+  }
+
+  private static void accumulates(String operator, Draft draft) {
+    if (COUNTING.contains(operator) || APPENDING.contains(operator)) {
+      draft.accumulates("a retry applies '%s' again".formatted(operator));
+    }
+  }
+
+  /** Judges the change of what a filter chooses. */
+  public static Judgement judge(Draft update, Draft filter, Invocation invocation) {
+    if (update.isPartlyUnseen() || filter.isPartlyUnseen()) {
+      return Judgement.undecided();
+    }
+    Optional<String> reason = update.accumulation();
+    if (reason.isEmpty()) {
+      return Judgement.repeats();
+    }
+    FieldUses tested = new FieldUses(filter);
+    FieldUses changed = new FieldUses(update);
+    Optional<String> guard = guard(tested, changed);
+    if (guard.isEmpty() && mayGuard(tested, changed)) {
+      return Judgement.undecided();
+    }
+    List<IdempotencyEvidence> evidence = new ArrayList<>();
+    guard.ifPresent(
+        field ->
+            evidence.add(
+                new IdempotencyEvidence(
+                    invocation.site(), "the condition on '%s'".formatted(field), true)));
+    DuplicateKeys.evidence(invocation).ifPresent(evidence::add);
+    return Judgement.adds(reason.get()).with(evidence);
+  }
+
+  /** A bound on a counter is none: {@code stock >= 1} may hold after the decrement as before. */
+  private static Optional<String> guard(FieldUses tested, FieldUses changed) {
+    Map<String, AbstractValue> set = changed.of(Use.SET);
+    Set<String> compared = tested.of(Use.COMPARED).keySet();
+    Stream<String> ofValues =
+        tested.of(Use.MATCHED).entrySet().stream()
+            .filter(match -> !compared.contains(match.getKey()))
+            .filter(
+                match ->
+                    changed.of(Use.COUNTED).containsKey(match.getKey())
+                        || Optional.ofNullable(set.get(match.getKey()))
+                            .filter(after -> differs(match.getKey(), match.getValue(), after))
+                            .isPresent())
+            .map(Map.Entry::getKey);
+    return Stream.concat(compared.stream().filter(set::containsKey), ofValues)
+        .filter(field -> !field.equals(FieldUses.UNKNOWN))
+        .findFirst();
+  }
+
+  /** An upsert often sets the key that it looks for, so unknown values differ only in a state. */
+  private static boolean differs(String field, AbstractValue before, AbstractValue after) {
+    return before.text().isPresent() && after.text().isPresent()
+        ? !before.text().equals(after.text())
+        : IdempotencyNames.isState(field);
+  }
+
+  private static boolean mayGuard(FieldUses tested, FieldUses changed) {
+    Set<String> tests = new HashSet<>(tested.of(Use.MATCHED).keySet());
+    tests.addAll(tested.of(Use.COMPARED).keySet());
+    tests.removeAll(IDENTIFIERS);
+    return tests.contains(FieldUses.UNKNOWN)
+        || (!tests.isEmpty() && changed.of(Use.SET).containsKey(FieldUses.UNKNOWN));
+  }
+}

@@ -1,0 +1,68 @@
+package dev.eoslint.analyzer.dialect.effect.call;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The fields that the filter of a document store tests, and those that its update changes. */
+public final class FieldUses {
+  /** Stands for a field whose name is not known. */
+  public static final String UNKNOWN = "?";
+
+  private static final String CURRENT = "current field";
+
+  private final Draft draft;
+
+  /** What is done with a field. */
+  public enum Use {
+    /** The filter asks for one value. */
+    MATCHED,
+    /** The filter tests it in another way. */
+    COMPARED,
+    /** The update gives it a value, or puts one into it. */
+    SET,
+    /** The update calculates it from what it was. */
+    COUNTED;
+
+    private String prefix() {
+      return "field " + name() + " ";
+    }
+  }
+
+  public FieldUses(Draft draft) {
+    this.draft = draft;
+  }
+
+  /** Says which field the uses that follow are about. Of a path, the outermost field counts. */
+  public void select(Optional<String> name) {
+    draft
+        .attributes()
+        .put(
+            CURRENT,
+            CallObjects.constant(name.map(path -> path.split("\\.", 2)[0]).orElse(UNKNOWN)));
+  }
+
+  /** Notes a use of the selected field. */
+  public void note(Use use, AbstractValue value) {
+    String field =
+        Optional.ofNullable(draft.attributes().get(CURRENT))
+            .flatMap(AbstractValue::text)
+            .orElse(UNKNOWN);
+    draft.attributes().put(use.prefix() + field, value);
+  }
+
+  /** Returns the fields that are used in this way, in order, with the values that they meet. */
+  public Map<String, AbstractValue> of(Use use) {
+    Map<String, AbstractValue> fields = new TreeMap<>();
+    draft
+        .attributes()
+        .forEach(
+            (name, value) -> {
+              if (name.startsWith(use.prefix())) {
+                fields.put(name.substring(use.prefix().length()), value);
+              }
+            });
+    return fields;
+  }
+}

@@ -1,0 +1,53 @@
+package dev.eoslint.analyzer.dialect.effect.catalogue;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** What is assumed of a call on a type of the catalogue that no row has described. */
+public enum Unlisted {
+  /** It builds, reads or configures something. */
+  HARMLESS,
+  /** It is weighed as a call of an unknown library is. */
+  DOUBTFUL,
+  /** It reaches another system, and may change something there. */
+  ACTS;
+
+  private static final Pattern ASKS =
+      Pattern.compile(
+          "(get|is|has|find|read|load|count|exists|contains|list|describe|with|to|as)([A-Z].*)?");
+
+  /** As in {@code getAndDelete} and {@code findOrCreate}. */
+  private static final Pattern ALSO_CHANGES = Pattern.compile(".*(And|Or)[A-Z].*|get(Del|Set|Ex)");
+
+  private static final Pattern LIFE_CYCLE =
+      Pattern.compile(
+          "close|shutdown|destroy|connect|disconnect|afterPropertiesSet|ping|builder|newBuilder");
+  private static final Pattern CONFIGURES = Pattern.compile("set(?!If|Async)[A-Z].*");
+  private static final List<String> STORES =
+      List.of("entities", "documents", "repository", "active-record");
+
+  /** Classifies a call with {@code count} arguments. */
+  public static Unlisted of(Catalogue catalogue, String type, String method, int count) {
+    Optional<TypeRules> rules = catalogue.rulesOf(type);
+    Optional<CallRule> row = rules.flatMap(known -> known.rule(method, count));
+    if (row.isPresent()) {
+      // A row is not applied to a lazy request that comes from elsewhere.
+      return row.get().acts() ? ACTS : HARMLESS;
+    } else if (LIFE_CYCLE.matcher(method).matches()
+        || (ASKS.matcher(method).matches() && !ALSO_CHANGES.matcher(method).matches())) {
+      return HARMLESS;
+    } else if (rules.flatMap(known -> known.receiver().kind()).isPresent()
+        || STORES.stream().anyMatch(mark -> catalogue.isMarked(mark, type))) {
+      return CONFIGURES.matcher(method).matches() && count <= 1 ? DOUBTFUL : ACTS;
+    }
+    boolean onlyData =
+        rules
+            .filter(
+                known ->
+                    known.receiver() == Receiver.REQUEST
+                        && known.rules().stream().noneMatch(CallRule::acts))
+            .isPresent();
+    return onlyData ? HARMLESS : DOUBTFUL;
+  }
+}

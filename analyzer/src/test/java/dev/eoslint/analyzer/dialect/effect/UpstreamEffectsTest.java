@@ -1,0 +1,150 @@
+package dev.eoslint.analyzer.dialect.effect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Effect.Repetition;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Calls whose name suggests another repetition than their library gives them. */
+final class UpstreamEffectsTest {
+  private static final String MEMBERS =
+      """
+      StringRedisTemplate redis; ReactiveStringRedisTemplate reactive; RestClient rest;
+      org.redisson.api.RedissonClient redisson;
+      com.hazelcast.core.HazelcastInstance hazelcast;
+      org.jooq.DSLContext jooq;
+      org.springframework.data.mongodb.core.MongoTemplate mongo;
+      org.springframework.data.mongodb.core.ReactiveMongoTemplate reactiveMongo;
+      org.springframework.data.jdbc.core.JdbcAggregateTemplate aggregates;
+      org.springframework.data.elasticsearch.core.ElasticsearchOperations search;
+      software.amazon.awssdk.services.dynamodb.DynamoDbClient dynamo;
+      software.amazon.awssdk.services.sqs.SqsClient sqs;
+      io.awspring.cloud.sns.core.SnsTemplate sns;
+      io.awspring.cloud.s3.S3Template s3;
+      io.awspring.cloud.dynamodb.DynamoDbTemplate items;
+      Shelves shelves; Object table; String address;
+      String fresh() { return UUID.randomUUID().toString(); }
+      Query box() { return Query.query(Criteria.where("_id").is(1).and("stock").gte(1)); }
+      """;
+
+  private static final String IMPORTS =
+      "import org.springframework.data.mongodb.core.query.Query;"
+          + " import org.springframework.data.mongodb.core.query.Criteria;"
+          + " import org.springframework.data.mongodb.core.query.Update;"
+          + " import org.springframework.data.elasticsearch.core.query.IndexQueryBuilder;"
+          + " import org.springframework.util.LinkedMultiValueMap;"
+          + " import software.amazon.awssdk.services.dynamodb.model.AttributeValue;";
+
+  private static final String SHELF =
+      """
+      import org.springframework.data.annotation.Id;
+      class Shelf {
+        @Id Long id; String code;
+        Shelf(String code) { this.code = code; }
+        @DynamoDbPartitionKey String getCode() { return code; }
+      }
+      """;
+
+  private static final String SHELVES =
+      """
+      import org.springframework.data.mongodb.repository.*;
+      import org.springframework.data.mongodb.repository.MongoRepository;
+      interface Shelves extends MongoRepository<Shelf, String> {
+        @Update("{ '$inc': { 'n': 1 } }") void findAndCountById(String id);
+        @Query("{ 'id': ?0, 'seen': { '$ne': ?1 } }")
+        @Update("{ '$inc': { 'n': 1 }, '$push': { 'seen': ?1 } }")
+        void countOnce(String id, String event);
+        @Procedure("restock") void findRestocked(String id);
+      }
+      """;
+
+  @TempDir private Path folder;
+
+  private List<Effect> effects(String body) throws IOException {
+    return new ListenerProject(folder)
+        .importing(IMPORTS)
+        .with("Shelf", SHELF)
+        .with("Shelves", SHELVES)
+        .effects(MEMBERS, body);
+  }
+
+  private static String describe(Effect effect) {
+    return effect.repetition() == Repetition.ADDS_ANOTHER_EFFECT && !effect.isUnguarded()
+        ? "GUARDED"
+        : effect.repetition().name();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          ADDS_ANOTHER_EFFECT ~ mongo.updateFirst(box(), new Update().inc("stock", -1), "a");
+          GUARDED ~ mongo.updateFirst(Query.query(Criteria.where("paid").is(false)), new Update().set("paid", true).inc("n", 1), "a");
+          ADDS_ANOTHER_EFFECT ~ mongo.upsert(Query.query(Criteria.where("sku").is(record.key())), new Update().set("sku", record.key()).inc("n", 1), "a");
+          UNDECIDED ~ mongo.updateFirst(Query.query(Criteria.where(address).ne(1)), new Update().inc("n", 1), "a");
+          GUARDED ~ reactiveMongo.updateFirst(Query.query(Criteria.where("ids").ne(2)), new Update().inc("n", 1).push("ids", 2), "a").block();
+          ADDS_ANOTHER_EFFECT ~ mongo.update(Shelf.class).matching(box()).apply(new Update().inc("stock", -1)).first();
+          ADDS_ANOTHER_EFFECT ~ shelves.findAndCountById(record.key());
+          GUARDED ~ shelves.countOnce(record.key(), record.value());
+          UNDECIDED ~ shelves.findRestocked(record.key());
+          ADDS_ANOTHER_EFFECT ~ redis.opsForValue().set("order:" + fresh(), record.value());
+          ADDS_ANOTHER_EFFECT ~ redis.boundValueOps(fresh()).set(record.value());
+          SAME_END_STATE ~ redis.boundValueOps(record.key()).set(fresh());
+          SAME_END_STATE ~ redis.opsForValue().set(record.key(), fresh());
+          ADDS_ANOTHER_EFFECT ~ redis.opsForList().trim(record.key(), 1, -1);
+          SAME_END_STATE ~ redis.opsForList().trim(record.key(), 0, 99);
+          SAME_END_STATE ~ redis.opsForList().trim(record.key(), -100, -1);
+          SAME_END_STATE ~ reactive.opsForValue().set(record.key(), record.value()).block();
+          ADDS_ANOTHER_EFFECT ~ redisson.getScoredSortedSet("top").addScore(record.key(), 1);
+          ADDS_ANOTHER_EFFECT ~ hazelcast.getList("all").add(record.value());
+          UNDECIDED ~ jooq.mergeInto(table).using(table).on(table).whenMatchedThenUpdate().set(table, 1).execute();
+          SAME_END_STATE ~ jooq.insertInto(table).values(record.key()).onConflictDoNothing().execute();
+          UNDECIDED ~ jooq.insertInto(table).values(fresh()).onConflictDoNothing().execute();
+          UNDECIDED ~ jooq.insertInto(table).values(record.key()).returning().fetchOneInto(Shelf.class);
+          READS_ONLY ~ jooq.selectFrom(table).where(table).fetchInto(Shelf.class);
+          ADDS_ANOTHER_EFFECT ~ search.index(new IndexQueryBuilder().withSource(record.value()).build(), table);
+          SAME_END_STATE ~ search.index(new IndexQueryBuilder().withId(record.key()).withObject(table).build(), table);
+          UNDECIDED ~ search.index(new IndexQueryBuilder().withObject(table).build(), table);
+          SAME_END_STATE ~ dynamo.putItem(r -> r.item(Map.of("id", AttributeValue.fromS(record.key()))));
+          ADDS_ANOTHER_EFFECT ~ dynamo.putItem(r -> r.item(Map.of("id", AttributeValue.builder().s(fresh()).build())));
+          UNDECIDED ~ dynamo.putItem(r -> r.item(Map.of("ticket", AttributeValue.fromS(fresh()))));
+          ADDS_ANOTHER_EFFECT ~ items.save(new Shelf(fresh()));
+          SAME_END_STATE ~ items.save(new Shelf(record.key()));
+          GUARDED ~ sqs.sendMessage(r -> r.queueUrl(address + "/a.fifo").messageGroupId("g"));
+          UNDECIDED ~ sqs.sendMessage(r -> r.queueUrl(address).messageGroupId("g"));
+          ADDS_ANOTHER_EFFECT ~ sns.sendNotification("orders", record.value(), "new");
+          ADDS_ANOTHER_EFFECT ~ s3.store("bucket", fresh(), record.value());
+          SAME_END_STATE ~ s3.store("bucket", record.key(), record.value());
+          ADDS_ANOTHER_EFFECT ~ aggregates.insert(new Shelf(record.key()));
+          READS_ONLY ~ rest.post().body(Map.of("grant_type", "client_credentials")).retrieve().body(Map.class);
+          READS_ONLY ~ rest.post().body("grant_type=password&username=" + address).retrieve().body(Map.class);
+          """)
+  void judgesARepetition(String expected, String body) throws IOException {
+    assertThat(effects(body)).map(UpstreamEffectsTest::describe).containsExactly(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.3.13, ADDS_ANOTHER_EFFECT", "3.4.0, ''", "${unknown}, UNDECIDED"})
+  void aDroppedRetrieveSendsOnlyBeforeSpring62(String boot, String expected) throws IOException {
+    Files.writeString(
+        folder.resolve("pom.xml"),
+        """
+        <project><artifactId>a</artifactId><parent><groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-starter-parent</artifactId><version>%s</version></parent></project>
+        """
+            .formatted(boot));
+
+    List<Effect> effects = effects("rest.post().uri(\"/b\").retrieve();");
+
+    assertThat(String.join(",", effects.stream().map(UpstreamEffectsTest::describe).toList()))
+        .isEqualTo(expected);
+  }
+}
