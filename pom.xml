@@ -293,6 +293,11 @@
         <version>1.0.1</version>
       </dependency>
       <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>9.11.1</version>
+      </dependency>
+      <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>2.0.17</version>
@@ -685,10 +690,11 @@
         <excludedGroups/>
       </properties>
     </profile>
-    <!-- Proofs that start whole applications of a framework. CI includes them. -->
+    <!-- Proofs that need the real frameworks and libraries. CI includes them. -->
     <profile>
       <id>framework-proofs</id>
       <modules>
+        <module>effect-tables</module>
         <module>framework-proofs</module>
         <module>spring-proofs</module>
       </modules>
