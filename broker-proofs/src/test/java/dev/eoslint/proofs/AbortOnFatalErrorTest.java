@@ -43,9 +43,8 @@ final class AbortOnFatalErrorTest {
     assertThat(againWithRepair).containsExactly("a1");
     new Proof("abort-on-fatal-error", Wrong.class, Repaired.class)
         .observed(
-            "a producer was fenced while it moved a1; its abort threw a `%s`, and the handler never came to put a1 back"
+            "a producer was fenced during a transaction; the abort threw a `%s`, so the handler never put the record back for another attempt"
                 .formatted(Text.of(failure)),
-            "the producer was closed, and %s was put back"
-                .formatted(String.join(", ", againWithRepair)));
+            "the producer was closed, and the record was put back");
   }
 }

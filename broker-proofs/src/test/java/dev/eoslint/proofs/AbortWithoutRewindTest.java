@@ -31,8 +31,8 @@ final class AbortWithoutRewindTest {
     assertThat(complete).containsExactly(ORDERS);
     new Proof("abort-without-rewind", Wrong.class, Repaired.class)
         .observed(
-            "of the records %s, read in batches of two with one failure, %s came out, and the group stood at offset %d"
-                .formatted(Text.of(ORDERS), Text.of(lossy), wrong.group().offset(wrong.input())),
-            "%s came out".formatted(Text.of(complete)));
+            "six records were read in batches of two, and one transaction was aborted; its two records never reached the output, although the group's offset moved on to %d"
+                .formatted(wrong.group().offset(wrong.input())),
+            "all six reached the output");
   }
 }

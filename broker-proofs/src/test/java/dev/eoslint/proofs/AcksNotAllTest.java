@@ -28,11 +28,11 @@ final class AcksNotAllTest {
 
     assertThat(wrong).isEqualTo(new Outcome(true, List.of("r1")));
     assertThat(repaired).isEqualTo(new Outcome(false, List.of("r1")));
+    assertThat(wrong.values()).containsExactly("r1");
     new Proof("acks-not-all", Wrong.class, Repaired.class)
         .observed(
-            "two of three brokers were stopped, and the producer was told that r2 is written; when the third was stopped and the two were back, the topic held %s"
-                .formatted(Text.of(wrong.values())),
-            "the producer was told that r2 is not written");
+            "with two of three brokers down, a record was acknowledged; when the third broker stopped and the other two came back, the record was gone",
+            "the send failed, so the producer knew that the record was not written");
   }
 
   /**

@@ -47,9 +47,8 @@ final class ApplicationLevelResendTest {
     assertThat(once.committed()).containsExactly("r1", "r2");
     new Proof("application-level-resend", Wrong.class, Repaired.class)
         .observed(
-            "the broker wrote r2, and its answer was held back; the program got a `%s`, sent r2 again, and the topic held %s"
-                .formatted(Text.ofCause(failures.get(0)), Text.of(doubled.committed())),
-            "the client waited and repeated by itself, and the topic held %s"
-                .formatted(Text.of(once.committed())));
+            "the broker wrote a record, but its response was delayed; the application got a `%s` and sent the record again, so it was written twice"
+                .formatted(Text.ofCause(failures.get(0))),
+            "the client waited and retried by itself, and the record was written once");
   }
 }

@@ -28,9 +28,8 @@ final class AsyncCommitWithoutFinalSyncTest {
     assertThat(once).containsExactly("o1", "o2");
     new Proof("async-commit-without-final-sync", Wrong.class, Repaired.class)
         .observed(
-            "the connection broke while the commit of o1 was on its way, and the loop ended; after a restart with a second record the work on %s was done"
-                .formatted(Text.of(doubled)),
-            "that on %s was done".formatted(Text.of(once)));
+            "the connection broke during the last asynchronous commit, and the loop ended; after a restart, the last record was processed again",
+            "each record was processed once");
   }
 
   private static List<String> run(Run program, Line line, Stage stage) {

@@ -26,8 +26,7 @@ final class AutoAndManualCommitTest {
     assertThat(complete).containsExactly("o1", "o1", "o2", "o3", "o4");
     new Proof("auto-and-manual-commit", Wrong.class, Repaired.class)
         .observed(
-            "three records were read, the loop failed at the second one and did not come to its commit, but `close` committed all three; after a restart with a fourth record the work on %s was done"
-                .formatted(Text.of(lossy)),
-            "that on %s was done, so that none was lost".formatted(Text.of(complete)));
+            "a loop read three records and failed at the second, before its own commit, but `close` committed all three; after a restart, the second and third were skipped",
+            "none was lost, and the first was processed twice");
   }
 }

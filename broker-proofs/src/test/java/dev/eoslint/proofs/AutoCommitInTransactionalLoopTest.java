@@ -29,9 +29,8 @@ final class AutoCommitInTransactionalLoopTest {
     assertThat(complete).containsExactly("o1", "o2", "o3", "o4");
     new Proof("auto-commit-in-transactional-loop", Wrong.class, Repaired.class)
         .observed(
-            "three records were read, the loop failed before its commit, and after a restart with a fourth record only %s came out"
-                .formatted(Text.of(lossy)),
-            "%s came out".formatted(Text.of(complete)));
+            "a loop read three records and failed before it committed its transaction; after a restart, all three were skipped",
+            "the three records were read again, and each was written once");
   }
 
   @Test

@@ -39,9 +39,8 @@ final class AutoCommitWithAsyncProcessingTest {
     assertThat(complete).containsExactly("o1", "o2", "o3", "o4");
     new Proof("auto-commit-with-async-processing", Wrong.class, Repaired.class)
         .observed(
-            "three records were given to another thread, which came to the end of none; their offsets were committed, and after a restart with a fourth record the work on %s was done"
-                .formatted(Text.of(lossy)),
-            "that on %s was done".formatted(Text.of(complete)));
+            "three records were handed to another thread, and their offsets were committed before it had finished any; after a restart, all three were skipped",
+            "all three were processed");
   }
 
   private static String outOfService(String value) {

@@ -46,9 +46,8 @@ final class BlockingCallInSendCallbackTest {
     assertThat(done.committed()).containsExactly("o1");
     new Proof("blocking-call-in-send-callback", Wrong.class, Repaired.class)
         .observed(
-            "`commitTransaction` in a callback waited until `max.block.ms` was over and threw a `%s`, and a reader with `read_committed` had got %d records until then"
+            "`commitTransaction` in a callback blocked for `max.block.ms` and threw a `%s`; until then, a `read_committed` consumer received %d records"
                 .formatted(Text.of(failure.join()), seen.join().size()),
-            "the thread that sent o1 committed, and the reader got %s"
-                .formatted(Text.of(done.committed())));
+            "the sending thread committed, and the consumer received the record");
   }
 }

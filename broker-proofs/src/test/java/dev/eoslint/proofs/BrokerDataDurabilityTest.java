@@ -18,13 +18,11 @@ final class BrokerDataDurabilityTest {
 
     assertThat(wrong).isEqualTo(new Outcome(true, Optional.empty()));
     assertThat(repaired).isEqualTo(new Outcome(false, Optional.of(List.of("r1"))));
+    assertThat(repaired.values().orElseThrow()).containsExactly("r1");
     new Proof("broker-data-durability", Program.class, Program.class)
         .observed(
-            "two of three brokers were stopped, and the producer was told that r2 is written; when"
-                + " the third was stopped and the two were back, the topic had no leader and could"
-                + " not be read",
-            "the producer was told that r2 is not written, and %s could be read from the two"
-                .formatted(Text.of(repaired.values().orElseThrow())));
+            "with two of three brokers down, a record was acknowledged; when the third broker stopped and the other two came back, the topic had no leader and could not be read",
+            "the send failed, and the earlier record could still be read from the other two");
   }
 
   /**

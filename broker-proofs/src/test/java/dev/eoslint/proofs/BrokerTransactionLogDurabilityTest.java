@@ -47,8 +47,8 @@ final class BrokerTransactionLogDurabilityTest {
     assertThat(written).containsExactly("s1", "s2");
     new Proof("broker-transaction-log-durability", Program.class, Program.class)
         .observed(
-            "one of three brokers was stopped, the one with the only replica of the transaction log; the log had no leader, and the next transaction failed with a `%s`"
+            "the one of three brokers that held the only replica of the transaction log was stopped, and the next transaction failed with a `%s`"
                 .formatted(Text.of(failure)),
-            "another broker led the log, and the next transaction was committed");
+            "another broker took over the log, and the next transaction committed");
   }
 }

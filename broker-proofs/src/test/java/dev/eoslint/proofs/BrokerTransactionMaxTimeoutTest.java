@@ -32,8 +32,8 @@ final class BrokerTransactionMaxTimeoutTest {
     assertThat(written).containsExactly("s1", "s2");
     new Proof("broker-transaction-max-timeout", Wrong.class, Repaired.class)
         .observed(
-            "the broker allowed 30000 milliseconds, the producer had its default of 60000; `initTransactions` threw a `%s`"
+            "the broker allowed 30000 ms and the producer asked for its default of 60000 ms, so `initTransactions` threw a `%s`"
                 .formatted(Text.of(refusal)),
-            "the producer asked for 20000, and the transaction was committed");
+            "the producer asked for 20000 ms, and its transaction committed");
   }
 }

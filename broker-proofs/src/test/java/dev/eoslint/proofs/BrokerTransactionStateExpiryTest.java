@@ -39,8 +39,8 @@ final class BrokerTransactionStateExpiryTest {
     assertThat(written).containsExactly("s1", "s2");
     new Proof("broker-transaction-state-expiry", Program.class, Program.class)
         .observed(
-            "with `transactional.id.expiration.ms=1000` a producer was idle until the coordinator forgot it; its next transaction failed with an `%s`"
+            "with `transactional.id.expiration.ms=1000`, a producer was idle until the coordinator forgot it; its next transaction failed with an `%s`"
                 .formatted(Text.of(failure)),
-            "with `transactional.id.expiration.ms=604800000` the next transaction was committed");
+            "with `transactional.id.expiration.ms=604800000`, the next transaction committed");
   }
 }

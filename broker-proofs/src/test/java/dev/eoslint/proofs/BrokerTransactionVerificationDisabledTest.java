@@ -42,9 +42,9 @@ final class BrokerTransactionVerificationDisabledTest {
     new Proof("broker-transaction-verification-disabled", Program.class, Program.class)
         .observedWith(
             CLIENTS,
-            "a write was held up until its transaction was aborted, and n1 was written after it; a reader with `read_committed` got %d records, although the coordinator knew of %d open transactions"
+            "a write arrived after its transaction had been aborted, and another record followed; a `read_committed` consumer was blocked and received %d records, although the coordinator knew of %d open transactions"
                 .formatted(seen.size(), open.size()),
-            "the late write was refused, and the reader got %s".formatted(Text.of(seenWithRepair)));
+            "the late write was refused, and the consumer received the record that followed");
   }
 
   /** Has r1 and r2 written in a transaction that is aborted before r2 comes to the broker. */

@@ -19,9 +19,8 @@ final class BrokerUncleanElectionTest {
     assertThat(complete).containsExactly("r1", "r2");
     new Proof("broker-unclean-election", Program.class, Program.class)
         .observed(
-            "one of three brokers was stopped, two wrote r2 and were stopped too, and the first came back alone; when all were back, the topic held %s"
-                .formatted(Text.of(lossy)),
-            "it held %s".formatted(Text.of(complete)));
+            "while one of three brokers was down, the other two wrote a record; they stopped too, and the first came back alone; when all were up again, the record was gone",
+            "the record was kept");
   }
 
   private static List<String> run(String folder) {

@@ -26,8 +26,7 @@ final class CommitBeforeProcessingTest {
     assertThat(complete).containsExactly("o1", "o1", "o2", "o3", "o4");
     new Proof("commit-before-processing", Wrong.class, Repaired.class)
         .observed(
-            "three records were read, the program ended at the second one, and after a restart with a fourth record the work on %s was done"
-                .formatted(Text.of(lossy)),
-            "that on %s was done, so that none was lost".formatted(Text.of(complete)));
+            "an application read three records and stopped at the second; after a restart, the second and third were skipped",
+            "none was lost, and the first was processed twice");
   }
 }

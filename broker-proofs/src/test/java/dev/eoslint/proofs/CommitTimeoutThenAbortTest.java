@@ -40,8 +40,8 @@ final class CommitTimeoutThenAbortTest {
     assertThat(once.committed()).containsExactly("r1");
     new Proof("commit-timeout-then-abort", Wrong.class, Repaired.class)
         .observed(
-            "the answer to a commit was held back; after the `TimeoutException` the abort threw an `%s` although r1 was committed, the caller tried again, and %s came out"
-                .formatted(Text.of(refusal), Text.of(doubled.committed())),
-            "%s came out".formatted(Text.of(once.committed())));
+            "a commit took effect, but its response was delayed; after the `TimeoutException`, the abort threw an `%s` and the caller tried again, so the record was written twice"
+                .formatted(Text.of(refusal)),
+            "the record was written once");
   }
 }

@@ -29,8 +29,8 @@ final class DeliveryTimeoutTooSmallTest {
     assertThat(topic.committed()).containsExactly("v2");
     new Proof("delivery-timeout-too-small", Wrong.class, Repaired.class)
         .observed(
-            "the constructor threw a `%s`, caused by a `%s`"
+            "the producer's constructor threw a `%s`, caused by a `%s`"
                 .formatted(Text.of(refusal), Text.ofCause(refusal)),
-            "the producer was made, and its records were written");
+            "the producer started and wrote its records");
   }
 }

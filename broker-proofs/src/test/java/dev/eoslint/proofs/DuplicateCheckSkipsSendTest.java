@@ -31,14 +31,13 @@ final class DuplicateCheckSkipsSendTest {
       assertThat(wrong.query("select fares from till")).containsExactly("6");
       assertThat(complete).isEqualTo(crashes.records());
       assertThat(repaired.query("select fares from till")).containsExactly("6");
+      assertThat(complete).containsExactly("r1", "r2", "r3", "r4", "r5", "r6");
       // The check also skips the calls of the program to its steps.
       new Proof("duplicate-check-skips-send", Wrong.class, Repaired.class)
           .alsoReportedBy("failure-skipped-then-committed")
           .observed(
-              "six records each met a crash at a different step; all were booked once, but the"
-                  + " output held only "
-                  + Text.of(incomplete),
-              "all were booked once, and the output held " + Text.of(complete));
+              "six records each met a crash at a different step; all six reached the database once, but only three reached the output topic",
+              "all six reached both, once each");
     }
   }
 

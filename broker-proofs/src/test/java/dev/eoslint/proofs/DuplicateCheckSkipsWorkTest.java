@@ -36,11 +36,11 @@ final class DuplicateCheckSkipsWorkTest {
 
       assertThat(incomplete).containsExactly("r1", "r3", "r4");
       assertThat(complete).isEqualTo(crashes.records());
+      assertThat(complete).containsExactly("r1", "r2", "r3", "r4");
       new Proof("duplicate-check-skips-work", Wrong.class, Repaired.class)
           .observed(
-              "four records each met a crash at a different step; the database held the work of only "
-                  + Text.of(incomplete),
-              "it held the work of " + Text.of(complete) + ", once each");
+              "four records each met a crash at a different step, and the work of one never reached the database",
+              "the work of all four reached it, once each");
     }
   }
 

@@ -37,12 +37,12 @@ final class ErrorSwallowedInTransactionTest {
     List<String> letters = unreadable.committed();
     assertThat(lossy).containsExactly("o1", "o3");
     assertThat(letters).containsExactly("offset 1");
+    assertThat(repaired.output().committed()).containsExactly("o1", "o3");
     new Proof("error-swallowed-in-transaction", Wrong.class, Repaired.class)
         .observed(
-            "o2 of three records met a `SerializationException`; the commit succeeded, %s came out, and the group stood at offset %d"
-                .formatted(Text.of(lossy), wrong.group().offset(wrong.input())),
-            "%s came out, with \"%s\" in the topic for dead letters"
-                .formatted(Text.of(repaired.output().committed()), Text.of(letters)));
+            "the second of three records caused a `SerializationException`; the transaction committed without it, and the group's offset moved on to %d"
+                .formatted(wrong.group().offset(wrong.input())),
+            "the failed record was noted in a dead-letter topic, and the other two reached the output");
   }
 
   private static byte[] serialize(String topic, String value) {

@@ -33,10 +33,8 @@ final class ExternalEffectInTransactionTest {
       assertThat(once).containsExactly("r1", "r2", "r3", "r4", "r5");
       new Proof("external-effect-in-transaction", Wrong.class, Repaired.class)
           .observed(
-              "o1 and o2 were read, and the transaction was aborted once and tried again; it wrote %s, but the HTTP server was called for %s"
-                  .formatted(Text.of(results), Text.of(doubled)),
-              "after a crash at each of five steps, the server had executed %s once each, and the output was complete"
-                  .formatted(Text.of(once)));
+              "a transaction was aborted once and retried; each record was written once, but the HTTP call for the first was made twice",
+              "after a crash at each of five steps, the server had executed each request once, and the output was complete");
     }
   }
 

@@ -41,9 +41,8 @@ final class ExternalEffectWithoutIdempotencyKeyTest {
     assertThat(once).containsExactly("p1", "p2");
     new Proof("external-effect-without-idempotency-key", Wrong.class, Repaired.class)
         .observed(
-            "the HTTP server did what the first request asked for and answered with an error; the program was started again, and the server worked for %s"
-                .formatted(Text.of(doubled)),
-            "it worked for %s".formatted(Text.of(once)));
+            "an HTTP server executed a request but answered with an error; after a restart, the record was redelivered and the server executed the request again",
+            "the server executed each request once");
   }
 
   @Test

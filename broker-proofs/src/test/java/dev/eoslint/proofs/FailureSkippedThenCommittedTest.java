@@ -30,9 +30,7 @@ final class FailureSkippedThenCommittedTest {
     assertThat(complete).containsExactly("o1", "o1", "o2", "o3", "o4");
     new Proof("failure-skipped-then-committed", Wrong.class, Repaired.class)
         .observed(
-            "three records were read, the work on the second failed once, and after a restart with a fourth record the work on %s was done"
-                .formatted(Text.of(lossy)),
-            "the failure ended the program, and after the restart that on %s was done, so that none was lost"
-                .formatted(Text.of(complete)));
+            "processing failed once for the second of three records, and that record was not read again, even after a restart",
+            "the failure stopped the application; after a restart, none was lost, and the first was processed twice");
   }
 }

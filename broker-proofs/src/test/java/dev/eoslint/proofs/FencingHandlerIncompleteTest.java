@@ -45,11 +45,9 @@ final class FencingHandlerIncompleteTest {
     assertThat(complete.committed()).containsExactly("o1", "o2", "o3", "o4");
     new Proof("fencing-handler-incomplete", Wrong.class, Repaired.class)
         .observed(
-            "the transaction with o2 timed out, its commit threw an `%s`, and what the abort threw was swallowed; all %d transactions from there on failed, and of %s only %s came out"
-                .formatted(
-                    Text.of(log.get(0)), log.size(), Text.of(ORDERS), Text.of(lossy.committed())),
-            "the program ended with the first failure, and after a restart %s were there"
-                .formatted(Text.of(complete.committed())));
+            "a transaction timed out, its commit threw an `%s`, and the exception of the abort was swallowed; all %d transactions from there on failed, so only the first of four records was written"
+                .formatted(Text.of(log.get(0)), log.size()),
+            "the application stopped at the first failure, and after a restart all four were written");
   }
 
   /** A check that, for o2, lasts until the coordinator has aborted the transaction. */

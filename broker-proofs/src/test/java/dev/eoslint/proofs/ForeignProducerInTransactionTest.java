@@ -46,8 +46,7 @@ final class ForeignProducerInTransactionTest {
     assertThat(repairedNotices.committed()).containsExactly("ordered i1", "ordered i2");
     new Proof("foreign-producer-in-transaction", Wrong.class, Repaired.class)
         .observed(
-            "the transaction was aborted once and tried again; it wrote %s, and the other producer %s"
-                .formatted(Text.of(items.committed()), Text.of(notices.committed())),
-            "the notices were %s".formatted(Text.of(repairedNotices.committed())));
+            "a transaction was aborted once and retried; its own two records were written once, and those of the other producer twice",
+            "every record was written once");
   }
 }

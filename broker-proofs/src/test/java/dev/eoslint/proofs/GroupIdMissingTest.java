@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.eoslint.proofs.programs.groupidmissing.Repaired;
 import dev.eoslint.proofs.programs.groupidmissing.Wrong;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Queue;
 import org.apache.kafka.common.errors.InvalidGroupIdException;
 import org.junit.jupiter.api.Tag;
@@ -36,8 +35,8 @@ final class GroupIdMissingTest {
     assertThat(read).containsExactly("o1");
     new Proof("group-id-missing", Wrong.class, Repaired.class)
         .observed(
-            "the topic held o1; the consumer threw an `%s` and read %d records"
+            "the consumer threw an `%s` and read %d records"
                 .formatted(Text.of(refusal), nothing.size()),
-            "it read %s".formatted(Text.of(List.copyOf(read))));
+            "it read the record in the topic");
   }
 }

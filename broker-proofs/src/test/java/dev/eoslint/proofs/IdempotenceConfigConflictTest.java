@@ -26,7 +26,7 @@ final class IdempotenceConfigConflictTest {
     assertThat(topic.committed()).containsExactly("v2");
     new Proof("idempotence-config-conflict", Wrong.class, Repaired.class)
         .observed(
-            "the constructor threw a `%s`".formatted(Text.of(refusal)),
-            "the producer was made, and its records were written");
+            "the producer's constructor threw a `%s`".formatted(Text.of(refusal)),
+            "the producer started and wrote its records");
   }
 }

@@ -29,8 +29,7 @@ final class IdempotenceLostTest {
     assertThat(once).containsExactly("r1", "r2");
     new Proof("idempotence-lost", Wrong.class, Repaired.class)
         .observed(
-            "the broker wrote r1 and r2, its answer to r2 was lost with the connection, and the client sent r2 again; the topic held %s"
-                .formatted(Text.of(doubled)),
-            "it held %s".formatted(Text.of(once)));
+            "the broker's response to a send was lost, the client retried, and the record was written twice",
+            "the record was written once");
   }
 }

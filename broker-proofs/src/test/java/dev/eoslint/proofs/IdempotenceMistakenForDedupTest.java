@@ -50,9 +50,8 @@ final class IdempotenceMistakenForDedupTest {
     assertThat(once.committed()).containsExactly("r1", "r2");
     new Proof("idempotence-mistaken-for-dedup", Wrong.class, Repaired.class)
         .observed(
-            "with `enable.idempotence=true` the broker wrote r2, and its answer was held back; the program got a `%s` and sent r2 with a new producer, and the topic held %s"
-                .formatted(Text.ofCause(failures.get(0)), Text.of(doubled.committed())),
-            "the first producer repeated r2 by itself, and the topic held %s"
-                .formatted(Text.of(once.committed())));
+            "with `enable.idempotence=true`, the broker wrote a record, but its response was delayed; the application got a `%s` and sent the record with a new producer, so it was written twice"
+                .formatted(Text.ofCause(failures.get(0))),
+            "the first producer retried by itself, and the record was written once");
   }
 }

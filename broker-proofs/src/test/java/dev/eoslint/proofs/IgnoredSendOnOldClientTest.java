@@ -32,9 +32,8 @@ final class IgnoredSendOnOldClientTest {
     new Proof("ignored-send-on-old-client", Wrong.class, Repaired.class)
         .observedWith(
             clients,
-            "of three records in a transaction the second was longer than `max.request.size`; the commit succeeded, and %s came out"
-                .formatted(Text.of(lossy.committed())),
-            "the program got a `%s` and aborted, and %d records came out"
+            "the second of three records in a transaction exceeded `max.request.size`, and the transaction committed without it",
+            "the application got a `%s` and aborted, so %d records were committed"
                 .formatted(Text.ofCause(failure), empty.committed().size()));
   }
 

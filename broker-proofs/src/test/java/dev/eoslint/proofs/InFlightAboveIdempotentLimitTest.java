@@ -29,8 +29,8 @@ final class InFlightAboveIdempotentLimitTest {
     assertThat(refusal).isInstanceOf(ConfigException.class);
     assertThat(topic.committed()).containsExactly("v1");
     PROOF.observed(
-        "the constructor threw a `%s`".formatted(Text.of(refusal)),
-        "the producer was made, and its records were written");
+        "the producer's constructor threw a `%s`".formatted(Text.of(refusal)),
+        "the producer started and wrote its records");
   }
 
   @Test
@@ -45,8 +45,7 @@ final class InFlightAboveIdempotentLimitTest {
     assertThat(once).containsExactly("r1", "r2");
     PROOF.observedWith(
         clients,
-        "the producer was made, and idempotence was off; the answer to r2 was lost, the client sent r2 again, and the topic held %s"
-            .formatted(Text.of(doubled)),
-        "it held %s".formatted(Text.of(once)));
+        "the producer started with idempotence off; the broker's response to a send was lost, the client retried, and the record was written twice",
+        "the record was written once");
   }
 }

@@ -31,6 +31,6 @@ final class InitTransactionsMissingTest {
     new Proof("init-transactions-missing", Wrong.class, Repaired.class)
         .observed(
             "`beginTransaction` threw an `%s`".formatted(Text.of(refusal)),
-            "the transaction was committed");
+            "the transaction committed");
   }
 }

@@ -33,8 +33,8 @@ final class InitTransactionsRepeatedTest {
     assertThat(complete.committed()).containsExactly("o1", "o2");
     new Proof("init-transactions-repeated", Wrong.class, Repaired.class)
         .observed(
-            "the second of two batches ended with an `%s`, and %s came out"
-                .formatted(Text.of(refusal), Text.of(broken.committed())),
-            "%s came out".formatted(Text.of(complete.committed())));
+            "the second of two batches failed with an `%s` and was not written"
+                .formatted(Text.of(refusal)),
+            "both batches were written");
   }
 }

@@ -36,9 +36,8 @@ final class InvalidGuaranteeValueTest {
     assertThat(repaired).containsExactly("c1");
     new Proof("invalid-guarantee-value", Wrong.class, Repaired.class)
         .observed(
-            "with `isolation.level=READ_COMMITTED` the constructor threw a `%s`"
+            "with `isolation.level=READ_COMMITTED`, the consumer's constructor threw a `%s`"
                 .formatted(Text.of(refusal)),
-            "the consumer was made, and read %s but no record of an aborted transaction"
-                .formatted(Text.of(repaired)));
+            "the consumer started, and read the committed record but not the aborted one");
   }
 }

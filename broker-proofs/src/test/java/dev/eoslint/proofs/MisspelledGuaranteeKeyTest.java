@@ -29,8 +29,7 @@ final class MisspelledGuaranteeKeyTest {
     assertThat(repaired).containsExactly("c1");
     new Proof("misspelled-guarantee-key", Wrong.class, Repaired.class)
         .observed(
-            "the topic held a1 of an aborted transaction and c1; with `isolation_level=read_committed` the consumer read %s"
-                .formatted(Text.of(wrong)),
-            "it read %s".formatted(Text.of(repaired)));
+            "the topic held one aborted and one committed record, and a consumer with `isolation_level=read_committed` read both",
+            "it read only the committed record");
   }
 }

@@ -26,10 +26,10 @@ final class NextOffsetsDroppedTest {
     assertThat(repaired.group().offset(repaired.input())).isEqualTo(3);
     new Proof("next-offsets-dropped", Wrong.class, Repaired.class)
         .observed(
-            "a program that commits `nextOffsets()` relayed o1 and o2, and after a restart o3 as well; %s came out, and the group stood at offset %d"
-                .formatted(Text.of(doubled), wrong.group().offset(wrong.input())),
-            "%s came out, and the group stood at offset %d"
-                .formatted(Text.of(once), repaired.group().offset(repaired.input())));
+            "an application that commits `nextOffsets()` forwarded two records and, after a restart, forwarded both again; the group's offset stayed at %d"
+                .formatted(wrong.group().offset(wrong.input())),
+            "each record was written once, and the offset moved on to %d"
+                .formatted(repaired.group().offset(repaired.input())));
   }
 
   private static Run runsWith(Class<?> interceptor) {

@@ -26,8 +26,7 @@ final class OffsetNotIncrementedTest {
     assertThat(once).containsExactly("o1", "o2", "o3");
     new Proof("offset-not-incremented", Wrong.class, Repaired.class)
         .observed(
-            "o1 and o2 were relayed, and after a restart o3 as well; %s came out"
-                .formatted(Text.of(doubled)),
-            "%s came out".formatted(Text.of(once)));
+            "an application forwarded two records and, after a restart, forwarded the last one again",
+            "each record was written once");
   }
 }

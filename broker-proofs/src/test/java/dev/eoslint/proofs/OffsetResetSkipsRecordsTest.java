@@ -25,9 +25,8 @@ final class OffsetResetSkipsRecordsTest {
     assertThat(complete).containsExactly("o1", "o2", "o1", "o2", "o3", "o4");
     new Proof("offset-reset-skips-records", Wrong.class, Repaired.class)
         .observed(
-            "o1 was written before the first start, and o3 after a stop in which the group lost its offsets, as it does when they expire; the work on %s was done"
-                .formatted(Text.of(lossy)),
-            "that on %s was done, so that none was lost".formatted(Text.of(complete)));
+            "a consumer skipped a record that was written before its first start, and another that was written while it was down and its group lost its offsets, as on expiry",
+            "none was skipped, and the records before the loss of the offsets were processed twice");
   }
 
   private static List<String> run(Run program, Stage stage) {

@@ -31,8 +31,8 @@ final class OffsetsAheadOfProcessingTest {
     assertThat(complete).containsExactly("o1", "o2", "o3");
     new Proof("offsets-ahead-of-processing", Wrong.class, Repaired.class)
         .observed(
-            "three records were polled, and the loop ended after two; %s came out, and the group stood at offset %d"
-                .formatted(Text.of(lossy), offset),
-            "%s came out".formatted(Text.of(complete)));
+            "a loop polled three records and ended after two, but committed offset %d, so the third was lost"
+                .formatted(offset),
+            "all three were written");
   }
 }

@@ -29,10 +29,10 @@ final class OffsetsForForeignGroupTest {
     assertThat(once).containsExactly("o1", "o2", "o3");
     new Proof("offsets-for-foreign-group", Wrong.class, Repaired.class)
         .observed(
-            "o1 and o2 were relayed, and after a restart o3 as well; %s came out, the other group stood at offset %d and that of the reader at %d"
-                .formatted(Text.of(doubled), foreign, own),
-            "%s came out, and the group of the reader stood at offset %d"
-                .formatted(Text.of(once), repaired.group().offset(repaired.input())));
+            "an application forwarded two records and, after a restart, forwarded both again; the other group's offset moved on to %d, and that of the consumer's own group stayed at %d"
+                .formatted(foreign, own),
+            "each record was written once, and the offset of the consumer's own group moved on to %d"
+                .formatted(repaired.group().offset(repaired.input())));
   }
 
   private static Stage stage(Broker broker, String name) {

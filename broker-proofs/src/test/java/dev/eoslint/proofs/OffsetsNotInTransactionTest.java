@@ -27,8 +27,7 @@ final class OffsetsNotInTransactionTest {
     assertThat(once).containsExactly("o1", "o2", "o3");
     new Proof("offsets-not-in-transaction", Wrong.class, Repaired.class)
         .observed(
-            "o1 and o2 were relayed, and after a restart o3 as well; %s came out"
-                .formatted(Text.of(doubled)),
-            "%s came out".formatted(Text.of(once)));
+            "an application forwarded two records and, after a restart, forwarded both again",
+            "each record was written once");
   }
 }

@@ -34,10 +34,9 @@ final class OpenTransactionAbandonedTest {
     assertThat(moving.committed()).containsExactly("n1");
     new Proof("open-transaction-abandoned", Wrong.class, Repaired.class)
         .observed(
-            "a program failed in a transaction and closed its producer, and another one wrote n1 after it; a reader with `read_committed` got %d of the %d records"
+            "an application failed during a transaction and closed its producer, and another producer then wrote a record; a `read_committed` consumer was blocked and received %d of the %d records"
                 .formatted(seen.size(), stuck.values(IsolationLevel.READ_UNCOMMITTED).size()),
-            "`close` aborted the transaction, and the reader got %s"
-                .formatted(Text.of(moving.committed())));
+            "`close` aborted the transaction, and the consumer received the other producer's record");
   }
 
   /** Items of which the first is written when the second one makes the program fail. */

@@ -42,10 +42,10 @@ record OverlappingInstances(Broker broker, Proof proof) {
     List<String> complete = whole.committed();
     assertThat(lossy).containsExactly("b1");
     assertThat(complete).containsExactlyInAnyOrder("a1", "a2", "b1");
+    assertThat(complete.stream().sorted().toList()).containsExactly("a1", "a2", "b1");
     proof.observed(
-        "one instance was in a transaction with a1 and a2 when another one started and wrote b1; the first was fenced, and %s came out"
-            .formatted(Text.of(lossy)),
-        "%s came out".formatted(Text.of(complete.stream().sorted().toList())));
+        "a second instance started while the first had two records in an open transaction; the first was fenced, and its records were never committed",
+        "the records of both instances were committed");
   }
 
   private static void overlap(Instance first, Instance second, String topic) {

@@ -53,8 +53,8 @@ final class OversizedTransactionTest {
     assertThat(moving.committed()).hasSize(2_500);
     new Proof("oversized-transaction", Wrong.class, Repaired.class)
         .observed(
-            "a table with %s rows was published; when the program was at the last one, a reader with `read_committed` had got %d records"
+            "an application published a table of %s rows; when it reached the last row, a `read_committed` consumer had received %d records"
                 .formatted(LAST, seen.size()),
-            "it had got %d".formatted(seenWithRepair.size()));
+            "the consumer had received %d by then".formatted(seenWithRepair.size()));
   }
 }

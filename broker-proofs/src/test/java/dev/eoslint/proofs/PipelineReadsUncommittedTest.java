@@ -27,9 +27,8 @@ final class PipelineReadsUncommittedTest {
     assertThat(repaired).containsExactly("c1");
     new Proof("pipeline-reads-uncommitted", Wrong.class, Repaired.class)
         .observed(
-            "the input held a1 and a2 of an aborted transaction and c1; the results of %s were committed"
-                .formatted(Text.of(wrong)),
-            "that of %s was committed".formatted(Text.of(repaired)));
+            "the input held two aborted records and a committed one, and the pipeline committed results for all three",
+            "it committed a result only for the committed record");
   }
 
   @Test

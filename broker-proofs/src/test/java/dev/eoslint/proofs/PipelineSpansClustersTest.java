@@ -40,13 +40,12 @@ final class PipelineSpansClustersTest {
       assertThat(repaired.output().committed()).containsExactly("o1", "o2");
       new Proof("pipeline-spans-clusters", Wrong.class, Repaired.class)
           .observed(
-              "the input existed on both clusters; `sendOffsetsToTransaction` threw a `%s`, %d records came out, and the group stood at offset %d"
+              "with the input topic on both clusters, `sendOffsetsToTransaction` threw a `%s`, %d records were committed, and the group's offset stayed at %d"
                   .formatted(
                       Text.of(refusal),
                       output.committed().size(),
                       wrong.group().offset(wrong.input())),
-              "%s came out on the cluster of the input"
-                  .formatted(Text.of(repaired.output().committed())));
+              "both records were written to the cluster of the input");
     } finally {
       System.clearProperty(ORDERS);
       System.clearProperty(BILLING);

@@ -31,9 +31,9 @@ final class ProducerNotClosedTest {
     new Proof("producer-not-closed", Wrong.class, Repaired.class)
         .alsoReportedBy("unchecked-send")
         .observed(
-            "a program sent t1, t2 and t3 and ended without an error, and the topic held %d records"
+            "an application sent three records and exited without an error, and the topic held %d records"
                 .formatted(empty.end()),
-            "it held %s".formatted(Text.of(full.committed())));
+            "the topic held all three");
   }
 
   /** Runs a program in a process of its own, and returns the code that it ends with. */

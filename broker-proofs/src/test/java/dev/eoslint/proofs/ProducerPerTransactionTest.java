@@ -24,9 +24,9 @@ final class ProducerPerTransactionTest {
     assertThat(raisedWithRepair).isEqualTo(3);
     new Proof("producer-per-transaction", Wrong.class, Repaired.class)
         .observed(
-            "three records were relayed, each in a transaction of its own; the coordinator raised the epoch of the id %d times, with each commit and for each further producer"
+            "three records were forwarded, each in its own transaction; the coordinator raised the producer epoch %d times, for each commit and for each further producer"
                 .formatted(raised),
-            "it did so %d times, with each commit".formatted(raisedWithRepair));
+            "it raised the epoch %d times, once for each commit".formatted(raisedWithRepair));
   }
 
   private static int epochAfter(Broker broker, Run program, String name) {

@@ -49,10 +49,9 @@ final class ProducerReusedAfterFatalErrorTest {
     assertThat(repairedTopic.committed()).containsExactly("m1", "m2", "m3", "m4");
     new Proof("producer-reused-after-fatal-error", Wrong.class, Repaired.class)
         .observed(
-            "after the producer was fenced, all %d further transactions failed and %s came out"
-                .formatted(log.size(), Text.of(topic.committed())),
-            "the program ended with the first failure, and after a restart %s were there"
-                .formatted(Text.of(repairedTopic.committed())));
+            "after the producer was fenced, all %d further transactions failed, so only the first of four records was written"
+                .formatted(log.size()),
+            "the application stopped at the first failure, and after a restart all four were written");
   }
 
   private static Iterable<String> lazily(Runnable takeover) {

@@ -40,9 +40,9 @@ final class RandomTransactionalIdTest {
     assertThat(kept).hasSize(1);
     new Proof("random-transactional-id", Wrong.class, Repaired.class)
         .observed(
-            "a second start took over while the first was in a transaction; the first could still commit, each parcel came out %d times, and 2 starts left %d ids behind"
+            "a restarted instance took over while the old one was in a transaction; the old one could still commit, so each record was written %d times, and the two starts left %d transactional ids on the broker"
                 .formatted(doubled.size() / once.size(), leaked.size()),
-            "the first was fenced, each parcel came out once, and there was %d id"
+            "the old instance was fenced, each record was written once, and the broker kept %d id"
                 .formatted(kept.size()));
   }
 

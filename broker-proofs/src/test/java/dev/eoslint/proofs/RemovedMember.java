@@ -34,9 +34,9 @@ record RemovedMember(Broker broker, Proof proof) {
     assertThat(refusal).isInstanceOf(CommitFailedException.class);
     assertThat(once).containsExactly("o1", "o2");
     proof.observed(
-        "a member was removed from its group while it held o1 and o2, another one relayed both, and the first could still commit; %s came out"
-            .formatted(Text.of(doubled)),
-        "the first got a `%s`, and %s came out".formatted(Text.of(refusal), Text.of(once)));
+        "a consumer was removed from its group while it held two records, and another one took them over; the first could still commit its transaction, so both records were written twice",
+        "the removed consumer's transaction failed with a `%s`, and each record was written once"
+            .formatted(Text.of(refusal)));
   }
 
   private Stage stage(String program) {

@@ -30,9 +30,9 @@ final class SendOffsetsOverloadRemovedTest {
     assertThat(failure).isInstanceOf(NoSuchMethodError.class);
     assertThat(repaired.output().committed()).containsExactly("o1", "o2");
     PROOF.observed(
-        "a program that was compiled with clients %s ended with a `%s` in its first transaction"
+        "an application compiled against clients %s failed with a `%s` in its first transaction"
             .formatted(CLIENTS.version(), Text.of(failure)),
-        "%s came out".formatted(Text.of(repaired.output().committed())));
+        "its records were written");
   }
 
   @Test
@@ -51,9 +51,9 @@ final class SendOffsetsOverloadRemovedTest {
     assertThat(once).containsExactly("o1", "o2");
     PROOF.observedWith(
         CLIENTS,
-        "a member was removed from its group while it held o1 and o2, another one relayed both, and the first could still commit; %s came out"
-            .formatted(Text.of(doubled)),
-        "the first got a `%s`, and %s came out".formatted(Text.of(refusal), Text.of(once)));
+        "a consumer was removed from its group while it held two records, and another one took them over; the first could still commit its transaction, so both records were written twice",
+        "the removed consumer's transaction failed with a `%s`, and each record was written once"
+            .formatted(Text.of(refusal)));
   }
 
   private static Run old(Path source, String instance) {

@@ -37,10 +37,11 @@ final class SendOutsideTransactionTest {
     assertThat(before).containsExactly("o1");
     assertThat(after).containsExactlyInAnyOrder("o1", "express o1", "o2");
     assertThat(expected.committed()).containsExactly("o1", "express o1", "o2");
+    assertThat(after).containsExactly("o1", "express o1", "o2");
     new Proof("send-outside-transaction", Wrong.class, Repaired.class)
         .observed(
-            "`send` of \"express o1\" threw an `%s` and the topic held %s; after the next transaction, with o2, it held %s"
-                .formatted(Text.of(rejection), Text.of(before), Text.of(after)),
-            "the first transaction wrote o1 and \"express o1\", the second o2");
+            "a `send` between two transactions threw an `%s`, but its record was still written as part of the next transaction"
+                .formatted(Text.of(rejection)),
+            "the record was written in the transaction that it belongs to");
   }
 }

@@ -28,9 +28,8 @@ final class ShareConsumerInTransactionTest {
     assertThat(once).containsExactly("o1", "o2");
     new Proof("share-consumer-in-transaction", Wrong.class, Repaired.class)
         .observed(
-            "the program ended after the commit of o1, and after a restart with a second record %s came out"
-                .formatted(Text.of(doubled)),
-            "%s came out".formatted(Text.of(once)));
+            "an application stopped right after it had committed a transaction; after a restart, the record was redelivered and written again",
+            "each record was written once");
   }
 
   /** Runs a program that ends after its first commit, and then again with one more record. */

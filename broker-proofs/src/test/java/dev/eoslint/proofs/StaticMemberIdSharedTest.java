@@ -43,7 +43,7 @@ final class StaticMemberIdSharedTest {
     assertThat(members).isEqualTo(2);
     new Proof("static-member-id-shared", Wrong.class, Repaired.class)
         .observed(
-            "two instances ran, and one of them met a `FencedInstanceIdException`",
+            "of two running instances, one failed with a `FencedInstanceIdException`",
             "both ran, and the group had %d members".formatted(members));
   }
 }

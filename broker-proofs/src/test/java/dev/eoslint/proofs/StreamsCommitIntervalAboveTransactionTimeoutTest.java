@@ -27,7 +27,7 @@ final class StreamsCommitIntervalAboveTransactionTimeoutTest {
     assertThat(stage.output().committed()).containsExactly("r1");
     new Proof("streams-commit-interval-above-transaction-timeout", Wrong.class, Repaired.class)
         .observed(
-            "the constructor threw an `%s`".formatted(Text.of(refusal)),
-            "the application was started, and its results were committed");
+            "creating the application threw an `%s`".formatted(Text.of(refusal)),
+            "the application started and committed its results");
   }
 }

@@ -26,8 +26,7 @@ final class StreamsEosIsolationBypassedTest {
     assertThat(some).containsExactly("c1");
     new Proof("streams-eos-isolation-bypassed", Wrong.class, Repaired.class)
         .observed(
-            "the input held a1 of an aborted transaction and c1; the results of %s were committed"
-                .formatted(Text.of(all)),
-            "that of %s was committed".formatted(Text.of(some)));
+            "the input held one aborted and one committed record, and the application committed results for both",
+            "it committed a result only for the committed record");
   }
 }

@@ -26,7 +26,7 @@ final class StreamsEosProducerWeakenedTest {
     assertThat(stage.output().committed()).containsExactly("r1");
     new Proof("streams-eos-producer-weakened", Wrong.class, Repaired.class)
         .observed(
-            "the constructor threw a `%s`".formatted(Text.of(refusal)),
-            "the application was started, and its results were committed");
+            "creating the application threw a `%s`".formatted(Text.of(refusal)),
+            "the application started and committed its results");
   }
 }

@@ -53,9 +53,7 @@ final class StreamsExternalEffectTest {
     assertThat(repaired.output().committed()).containsExactly("p1", "p2");
     new Proof("streams-external-effect", Wrong.class, Repaired.class)
         .observed(
-            "the task failed once at p1; %s came out, but the HTTP server was called for %s"
-                .formatted(Text.of(wrong.output().committed()), Text.of(effects)),
-            "after one failure before the call and one after it, the server had executed %s once each"
-                .formatted(Text.of(once)));
+            "a task failed once and processed its record again; each result was written once, but the HTTP call for that record was made twice",
+            "after one failure before the call and one after it, the server had executed each request once");
   }
 }

@@ -26,8 +26,8 @@ final class StreamsGuaranteeValueRemovedTest {
     assertThat(stage.output().committed()).containsExactly("r1");
     new Proof("streams-guarantee-value-removed", Wrong.class, Repaired.class)
         .observed(
-            "with `processing.guarantee=exactly_once` the constructor threw a `%s`"
+            "with `processing.guarantee=exactly_once`, creating the application threw a `%s`"
                 .formatted(Text.of(refusal)),
-            "the application was started, and its results were committed");
+            "the application started and committed its results");
   }
 }

@@ -26,9 +26,9 @@ final class StreamsInternalTopicsUnderReplicatedTest {
       assertThat(repaired).isEqualTo(new Outcome(3, true));
       new Proof("streams-internal-topics-under-replicated", Wrong.class, Repaired.class)
           .observed(
-              "the changelog had %d replica; when one of three brokers was stopped, it had no leader and could not be read"
+              "a changelog topic had %d replica; when one of three brokers stopped, it had no leader and could not be read"
                   .formatted(wrong.copies()),
-              "it had %d replicas, and another broker led it".formatted(repaired.copies()));
+              "it had %d replicas, and another broker took over".formatted(repaired.copies()));
     }
   }
 

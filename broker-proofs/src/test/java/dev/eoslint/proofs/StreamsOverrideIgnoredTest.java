@@ -26,8 +26,7 @@ final class StreamsOverrideIgnoredTest {
     assertThat(without).containsExactly("c1");
     new Proof("streams-override-ignored", Wrong.class, Repaired.class)
         .observed(
-            "the input held a1 of an aborted transaction and c1; with `isolation.level=read_uncommitted` only the result of %s was committed"
-                .formatted(Text.of(with)),
-            "only that of %s was committed as well".formatted(Text.of(without)));
+            "the input held one aborted and one committed record; despite `isolation.level=read_uncommitted`, only the committed record got a result",
+            "the output was the same");
   }
 }

@@ -38,9 +38,8 @@ final class StreamsRecordsDroppedOnErrorTest {
     assertThat(complete).containsExactly("o1", "o2", "o3");
     new Proof("streams-records-dropped-on-error", Wrong.class, Repaired.class)
         .observed(
-            "o2 of three records could not be read; %s came out, and the group stood at offset %d"
-                .formatted(Text.of(lossy), offset),
-            "the application failed, and after a restart that could read o2 %s came out"
-                .formatted(Text.of(complete)));
+            "the second of three records could not be deserialized and was dropped, and the group's offset moved on to %d"
+                .formatted(offset),
+            "the application stopped, and once it could read the record, all three reached the output");
   }
 }

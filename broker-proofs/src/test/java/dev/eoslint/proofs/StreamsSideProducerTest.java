@@ -54,9 +54,8 @@ final class StreamsSideProducerTest {
     assertThat(once).containsExactly("r1", "r2");
     new Proof("streams-side-producer", Wrong.class, Repaired.class)
         .observed(
-            "the task failed once at r1; its results were %s, and the other producer wrote %s"
-                .formatted(Text.of(results), Text.of(doubled)),
-            "the notices were %s".formatted(Text.of(once)));
+            "a task failed once and processed its record again; each result was written once, but the separate producer wrote that record twice",
+            "every record was written once");
   }
 
   private static Producer<String, String> producer(Broker broker) {

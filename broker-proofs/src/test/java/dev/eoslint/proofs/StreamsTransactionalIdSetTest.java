@@ -29,6 +29,6 @@ final class StreamsTransactionalIdSetTest {
         .observed(
             "the application failed at its first record with an `%s`"
                 .formatted(Text.ofCause(failure)),
-            "the application ran, and its results were committed");
+            "the application ran and committed its results");
   }
 }

@@ -38,10 +38,9 @@ final class TransactionAcrossRebalanceTest {
     assertThat(once).containsExactly("o1", "o2");
     new Proof("transaction-across-rebalance", Wrong.class, Repaired.class)
         .observed(
-            "a member was removed from its group while it held o1 in a transaction, another one relayed o1, and the first joined again while it polled; its transaction with o1 and o2 was committed, and %s came out"
-                .formatted(Text.of(doubled)),
-            "the first got a `%s` and was started again, and %s came out"
-                .formatted(Text.of(refusal), Text.of(once)));
+            "a consumer was removed from its group during a transaction, and another one took over its record; the first rejoined at its next poll and committed, so that record was written twice",
+            "the first consumer's transaction failed with a `%s`, and after a restart each record was written once"
+                .formatted(Text.of(refusal)));
   }
 
   private static Conversion replacedAtO1(Stage stage) {

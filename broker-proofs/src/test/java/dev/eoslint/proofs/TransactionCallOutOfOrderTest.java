@@ -35,8 +35,8 @@ final class TransactionCallOutOfOrderTest {
     assertThat(once.committed()).containsExactly("o1");
     new Proof("transaction-call-out-of-order", Wrong.class, Repaired.class)
         .observed(
-            "the abort after the commit threw an `%s` although o1 was committed; the caller tried again, and %s came out"
-                .formatted(Text.of(first), Text.of(doubled.committed())),
-            "%s came out".formatted(Text.of(once.committed())));
+            "an abort after a successful commit threw an `%s`; the caller tried again, so the record was written twice"
+                .formatted(Text.of(first)),
+            "the record was written once");
   }
 }

@@ -42,8 +42,8 @@ final class TransactionNotCompletedTest {
     assertThat(seenWithRepair).containsExactly("n1", "o2", "i1");
     new Proof("transaction-not-completed", Wrong.class, Repaired.class)
         .observed(
-            "another producer wrote n1 after a transaction that was left open; a reader with `read_committed` got %d of the 2 records, and the next `beginTransaction` threw an `%s`"
+            "a transaction was left open, and another producer then wrote a record; a `read_committed` consumer was blocked and received %d of the 2 records, and the next `beginTransaction` threw an `%s`"
                 .formatted(seen.size(), Text.of(next)),
-            "the reader got n1, and the next transaction was committed");
+            "the consumer received the other producer's record, and the next transaction committed");
   }
 }

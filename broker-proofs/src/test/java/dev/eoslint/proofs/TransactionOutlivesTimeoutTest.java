@@ -39,10 +39,9 @@ final class TransactionOutlivesTimeoutTest {
     assertThat(written.committed()).containsExactly("a1");
     new Proof("transaction-outlives-timeout", Wrong.class, Repaired.class)
         .observed(
-            "the transaction was open for longer than `transaction.timeout.ms=2000`; the coordinator aborted it, and the commit threw an `%s`"
+            "a transaction stayed open for longer than `transaction.timeout.ms=2000`; the coordinator aborted it, and the commit threw an `%s`"
                 .formatted(Text.of(failure)),
-            "the wait came before the first record, and %s came out"
-                .formatted(Text.of(written.committed())));
+            "the wait came before the first send, and the record was committed");
   }
 
   /** Returns whether a record and the mark that it is aborted are written. */

@@ -33,6 +33,6 @@ final class TransactionTimeoutOutOfRangeTest {
     new Proof("transaction-timeout-out-of-range", Wrong.class, Repaired.class)
         .observed(
             "`initTransactions` threw a `%s`".formatted(Text.of(refusal)),
-            "the transaction was committed");
+            "the transaction committed");
   }
 }

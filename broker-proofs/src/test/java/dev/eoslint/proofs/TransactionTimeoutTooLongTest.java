@@ -39,10 +39,9 @@ final class TransactionTimeoutTooLongTest {
     assertThat(wait).isEqualTo(Duration.ofMinutes(15));
     new Proof("transaction-timeout-too-long", Wrong.class, Repaired.class)
         .observed(
-            "a producer crashed in a transaction, and n1 was written after it; a reader with `read_committed` got %d records, and the coordinator was going to wait for %d milliseconds"
+            "a producer crashed during a transaction, and another record followed; a `read_committed` consumer was blocked and received %d records, with the abort not due for %d ms"
                 .formatted(seen.size(), wait.toMillis()),
-            "with `transaction.timeout.ms=2000` the coordinator aborted the transaction, and the reader got %s"
-                .formatted(Text.of(seenWithRepair)));
+            "with `transaction.timeout.ms=2000`, the coordinator aborted the transaction, and the consumer received the record that followed");
   }
 
   /** Readings of which the first is written when the program crashes at the second. */

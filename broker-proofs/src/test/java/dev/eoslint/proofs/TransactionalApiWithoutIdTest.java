@@ -34,6 +34,6 @@ final class TransactionalApiWithoutIdTest {
         .observed(
             "`initTransactions` threw an `%s`, and the topic held %d records"
                 .formatted(Text.of(refusal), empty.end()),
-            "the topic held %s".formatted(Text.of(written.committed())));
+            "both records were written");
   }
 }

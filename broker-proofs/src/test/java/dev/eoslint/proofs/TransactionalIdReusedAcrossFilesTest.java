@@ -48,9 +48,8 @@ final class TransactionalIdReusedAcrossFilesTest {
             List.of(WrongOrders.class, WrongInvoices.class),
             List.of(RepairedOrders.class, RepairedInvoices.class))
         .observed(
-            "the service for orders was fenced when that for invoices started, and fenced it in turn when it was started again; %s came out"
-                .formatted(Text.of(lossy.committed())),
-            "both could write, and %s came out".formatted(Text.of(complete.committed())));
+            "an order service was fenced when an invoice service started, and fenced that one in turn when it restarted, so the invoice was not written",
+            "both services wrote their records");
   }
 
   private static void assertFenced(ThrowingCallable call) {

@@ -37,8 +37,7 @@ final class TransactionalIdSharedInProcessTest {
     assertThat(separate).containsExactly("w1", "r0", "r1");
     new Proof("transactional-id-shared-in-process", Wrong.class, Repaired.class)
         .observed(
-            "of two producers with one id, the first was fenced with its first transaction and the"
-                + " second could write",
+            "of two producers with one id, the first was fenced at its first transaction, and only the second could write",
             "both could write");
   }
 }

@@ -33,6 +33,6 @@ final class TransactionalIdWithoutTransactionsTest {
         .observed(
             "`send` threw an `%s`, and the topic held %d records"
                 .formatted(Text.of(refusal), empty.end()),
-            "the topic held %s".formatted(Text.of(written.committed())));
+            "the record was written");
   }
 }

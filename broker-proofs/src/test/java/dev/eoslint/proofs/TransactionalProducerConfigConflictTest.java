@@ -35,7 +35,7 @@ final class TransactionalProducerConfigConflictTest {
     assertThat(topic.committed()).containsExactly("v2", "copy of v2");
     new Proof("transactional-producer-config-conflict", Wrong.class, Repaired.class)
         .observed(
-            "the constructor threw a `%s`".formatted(Text.of(refusal)),
-            "the producer was made, and its records were written");
+            "the producer's constructor threw a `%s`".formatted(Text.of(refusal)),
+            "the producer started and wrote its records");
   }
 }

@@ -40,8 +40,8 @@ final class TransactionalProducerSharedAcrossThreadsTest {
     assertThat(all).containsExactlyInAnyOrder("a1", "a2", "b1", "b2");
     new Proof("transactional-producer-shared-across-threads", Wrong.class, Repaired.class)
         .observed(
-            "two threads wrote an invoice each; %d met an `%s` in `beginTransaction`, and %d of 4 items came out"
+            "two threads each wrote an invoice of two items; %d thread got an `%s` from `beginTransaction`, and only %d of the 4 items were written"
                 .formatted(failures.size(), Text.of(failures.get(0)), half.size()),
-            "%d of 4 items came out".formatted(all.size()));
+            "%d of the 4 items were written".formatted(all.size()));
   }
 }

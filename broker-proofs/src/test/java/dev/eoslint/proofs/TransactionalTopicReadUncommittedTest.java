@@ -34,8 +34,7 @@ final class TransactionalTopicReadUncommittedTest {
     assertThat(paid).containsExactly("2C");
     new Proof("transactional-topic-read-uncommitted", Wrong.class, Repaired.class)
         .observed(
-            "1A and 1B were written in a transaction that was aborted, 2C in one that was committed; the reader got %s"
-                .formatted(Text.of(taken)),
-            "it got %s".formatted(Text.of(paid)));
+            "the topic held two aborted records and a committed one, and the consumer received all three",
+            "it received only the committed record");
   }
 }

@@ -35,8 +35,8 @@ final class TwoPhaseCommitFlagWithoutEffectTest {
     assertThat(topic.committed()).containsExactly("v2", "copy of v2");
     new Proof("two-phase-commit-flag-without-effect", Wrong.class, Repaired.class)
         .observed(
-            "beside `transaction.timeout.ms` the constructor threw a `%s`"
+            "with `transaction.timeout.ms` set too, the producer's constructor threw a `%s`"
                 .formatted(Text.of(refusal)),
-            "the producer was made, and its records were written");
+            "the producer started and wrote its records");
   }
 }

@@ -29,8 +29,7 @@ final class UncheckedSendTest {
     assertThat(failure).hasCauseInstanceOf(RecordTooLargeException.class);
     new Proof("unchecked-send", Wrong.class, Repaired.class)
         .observed(
-            "of three records the second was longer than `max.request.size`; `flush` and `close` returned normally, and the topic held %s"
-                .formatted(Text.of(written)),
-            "the program got a `%s`".formatted(Text.ofCause(failure)));
+            "the second of three records exceeded `max.request.size`; `flush` and `close` returned normally, and the record was missing from the topic",
+            "the application got a `%s`".formatted(Text.ofCause(failure)));
   }
 }

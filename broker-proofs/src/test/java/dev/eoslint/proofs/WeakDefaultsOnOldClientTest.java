@@ -25,8 +25,7 @@ final class WeakDefaultsOnOldClientTest {
     new Proof("weak-defaults-on-old-client", Wrong.class, Repaired.class)
         .observedWith(
             clients,
-            "the answer to r2 was lost, the client sent r2 again, and the topic held %s"
-                .formatted(Text.of(doubled)),
-            "it held %s".formatted(Text.of(once)));
+            "the broker's response to a send was lost, the client retried, and the record was written twice",
+            "the record was written once");
   }
 }
