@@ -28,7 +28,6 @@ final class AcksNotAllTest {
 
     assertThat(wrong).isEqualTo(new Outcome(true, List.of("r1")));
     assertThat(repaired).isEqualTo(new Outcome(false, List.of("r1")));
-    assertThat(wrong.values()).containsExactly("r1");
     new Proof("acks-not-all", Wrong.class, Repaired.class)
         .observed(
             "with two of three brokers down, a record was acknowledged; when the third broker stopped and the other two came back, the record was gone",

@@ -18,7 +18,6 @@ final class BrokerDataDurabilityTest {
 
     assertThat(wrong).isEqualTo(new Outcome(true, Optional.empty()));
     assertThat(repaired).isEqualTo(new Outcome(false, Optional.of(List.of("r1"))));
-    assertThat(repaired.values().orElseThrow()).containsExactly("r1");
     new Proof("broker-data-durability", Program.class, Program.class)
         .observed(
             "with two of three brokers down, a record was acknowledged; when the third broker stopped and the other two came back, the topic had no leader and could not be read",

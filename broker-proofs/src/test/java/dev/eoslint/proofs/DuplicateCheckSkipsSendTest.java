@@ -31,7 +31,6 @@ final class DuplicateCheckSkipsSendTest {
       assertThat(wrong.query("select fares from till")).containsExactly("6");
       assertThat(complete).isEqualTo(crashes.records());
       assertThat(repaired.query("select fares from till")).containsExactly("6");
-      assertThat(complete).containsExactly("r1", "r2", "r3", "r4", "r5", "r6");
       // The check also skips the calls of the program to its steps.
       new Proof("duplicate-check-skips-send", Wrong.class, Repaired.class)
           .alsoReportedBy("failure-skipped-then-committed")

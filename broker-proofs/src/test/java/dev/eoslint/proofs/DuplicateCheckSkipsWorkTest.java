@@ -36,7 +36,6 @@ final class DuplicateCheckSkipsWorkTest {
 
       assertThat(incomplete).containsExactly("r1", "r3", "r4");
       assertThat(complete).isEqualTo(crashes.records());
-      assertThat(complete).containsExactly("r1", "r2", "r3", "r4");
       new Proof("duplicate-check-skips-work", Wrong.class, Repaired.class)
           .observed(
               "four records each met a crash at a different step, and the work of one never reached the database",

@@ -42,7 +42,6 @@ record OverlappingInstances(Broker broker, Proof proof) {
     List<String> complete = whole.committed();
     assertThat(lossy).containsExactly("b1");
     assertThat(complete).containsExactlyInAnyOrder("a1", "a2", "b1");
-    assertThat(complete.stream().sorted().toList()).containsExactly("a1", "a2", "b1");
     proof.observed(
         "a second instance started while the first had two records in an open transaction; the first was fenced, and its records were never committed",
         "the records of both instances were committed");

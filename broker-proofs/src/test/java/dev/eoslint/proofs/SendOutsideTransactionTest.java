@@ -35,9 +35,8 @@ final class SendOutsideTransactionTest {
 
     assertThat(rejection).isInstanceOf(IllegalStateException.class);
     assertThat(before).containsExactly("o1");
-    assertThat(after).containsExactlyInAnyOrder("o1", "express o1", "o2");
-    assertThat(expected.committed()).containsExactly("o1", "express o1", "o2");
     assertThat(after).containsExactly("o1", "express o1", "o2");
+    assertThat(expected.committed()).containsExactly("o1", "express o1", "o2");
     new Proof("send-outside-transaction", Wrong.class, Repaired.class)
         .observed(
             "a `send` between two transactions threw an `%s`, but its record was still written as part of the next transaction"
