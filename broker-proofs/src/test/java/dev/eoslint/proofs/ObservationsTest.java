@@ -47,6 +47,12 @@ final class ObservationsTest {
     assertThatCode(() -> Class.forName(test.append("Test").toString())).doesNotThrowAnyException();
   }
 
+  @ParameterizedTest
+  @MethodSource("observations")
+  void anObservationNamesNoRecordOfItsProof(Observation observation) {
+    assertThat(observation.sentence()).doesNotContainPattern("\\b([a-z]\\d|\\d[A-Z])\\b");
+  }
+
   @Test
   void noOtherPageClaimsAnObservation() {
     assertThat(rules().stream().map(Repository::pageOf).map(PageSentences::new))

@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.rule.RuleDescription;
+import java.util.stream.Collectors;
 
 /** All that there is to know of a rule, for a terminal. */
 public final class RuleExplanation {
@@ -27,12 +28,19 @@ public final class RuleExplanation {
     return heading("Facts")
         + fact("title", rule.title())
         + fact("severity", rule.severity().word())
+        + otherSeverities()
         + fact("confidence", rule.confidence().word())
         + fact("default", onByDefault ? "on" : "off")
         + (rule.fixable() ? fact("fixable", "with eoslint fix") : "")
         + fact("since", "eoslint " + rule.since())
         + fact("kafka", rule.kafkaVersions())
         + fact("tags", String.join(", ", rule.tags()));
+  }
+
+  private String otherSeverities() {
+    return rule.otherSeverities().entrySet().stream()
+        .map(other -> fact("", other.getKey().word() + " if " + other.getValue()))
+        .collect(Collectors.joining());
   }
 
   private static String fact(String name, String value) {

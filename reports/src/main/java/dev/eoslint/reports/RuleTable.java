@@ -1,13 +1,19 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.rule.RuleDescription;
+import dev.eoslint.analyzer.rule.Severity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** All rules at a glance, in the order of their names. */
+/**
+ * All rules at a glance, in the order of their names. Of several severities, the usual one comes
+ * first.
+ */
 public final class RuleTable {
 
   private static final List<String> HEADINGS =
@@ -64,11 +70,17 @@ public final class RuleTable {
   private List<String> cells(RuleDescription rule, String name, String title) {
     return List.of(
         name,
-        rule.severity().word(),
+        severities(rule),
         rule.confidence().word(),
         onByDefault.contains(rule.name()) ? "on" : "off",
         title,
         rule.fixable() ? "yes" : "");
+  }
+
+  private static String severities(RuleDescription rule) {
+    return Stream.concat(Stream.of(rule.severity()), rule.otherSeverities().keySet().stream())
+        .map(Severity::word)
+        .collect(Collectors.joining("/"));
   }
 
   private static int width(List<List<String>> rows, int column) {

@@ -37,6 +37,20 @@ final class RuleExplanationTest {
   }
 
   @Test
+  void saysWhenAFindingHasAnotherSeverity() {
+    RuleDescription rule = VaryingRule.description();
+
+    assertThat(new RuleExplanation(rule, true).text())
+        .contains(
+            """
+            severity    warning
+                        error if Kafka rejects it
+                        info if nothing depends on it
+            confidence  high
+            """);
+  }
+
+  @Test
   void saysWhenTheRuleIsOff() {
     assertThat(new RuleExplanation(ResultBuilder.rule("a-rule"), false).text())
         .contains("default     off\n");

@@ -42,6 +42,12 @@ final class RuleTableTest {
             """);
   }
 
+  @Test
+  void listsEverySeverityWithTheUsualOneFirst() {
+    assertThat(new RuleTable(List.of(VaryingRule.description()), Set.of()).text())
+        .contains("varying-rule  warning/error/info  high");
+  }
+
   private static RuleDescription rule(
       String name, Severity severity, Confidence confidence, String title) {
     return new RuleDescription(

@@ -18,6 +18,7 @@ import java.util.Optional;
     title = "Promised guarantee is not met",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf = "the sources do not show whether the promise holds",
     confidence = Confidence.HIGH,
     tags = {"guarantees"})
 final class UnmetGuarantee {

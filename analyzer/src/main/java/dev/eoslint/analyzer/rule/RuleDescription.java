@@ -1,6 +1,9 @@
 package dev.eoslint.analyzer.rule;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A rule as reports and help texts show it.
@@ -14,6 +17,8 @@ import java.util.List;
  * @param tags words that group it
  * @param page what people read about it
  * @param fixable whether its findings can have an automatic fix
+ * @param otherSeverities the other severities that its findings can have, each with a clause that
+ *     follows "if"
  */
 public record RuleDescription(
     String name,
@@ -24,11 +29,27 @@ public record RuleDescription(
     String kafkaVersions,
     List<String> tags,
     PageText page,
-    boolean fixable) {
+    boolean fixable,
+    Map<Severity, String> otherSeverities) {
 
-  /** Copies the tags. */
+  /** Copies the tags, and the other severities in their order. */
   public RuleDescription {
     tags = List.copyOf(tags);
+    otherSeverities = Collections.unmodifiableMap(new LinkedHashMap<>(otherSeverities));
+  }
+
+  /** Describes a rule whose findings all have one severity. */
+  public RuleDescription(
+      String name,
+      String title,
+      String since,
+      Severity severity,
+      Confidence confidence,
+      String kafkaVersions,
+      List<String> tags,
+      PageText page,
+      boolean fixable) {
+    this(name, title, since, severity, confidence, kafkaVersions, tags, page, fixable, Map.of());
   }
 
   /** Describes a rule without automatic fixes. */
@@ -65,7 +86,17 @@ public record RuleDescription(
         info.kafkaVersions(),
         List.of(info.tags()),
         new PageText.Resource(type, pageFolder + info.name() + ".md"),
-        info.fixable());
+        info.fixable(),
+        otherSeveritiesOf(info));
+  }
+
+  private static Map<Severity, String> otherSeveritiesOf(RuleInfo info) {
+    Map<Severity, String> conditions = new LinkedHashMap<>();
+    conditions.put(Severity.ERROR, info.errorIf());
+    conditions.put(Severity.WARNING, info.warningIf());
+    conditions.put(Severity.INFO, info.infoIf());
+    conditions.values().removeIf(String::isEmpty);
+    return conditions;
   }
 
   /**

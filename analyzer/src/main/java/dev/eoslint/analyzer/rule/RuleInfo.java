@@ -24,6 +24,15 @@ public @interface RuleInfo {
   /** What a problem of this rule costs unless the problem says otherwise. */
   Severity severity();
 
+  /** When a problem is an error instead, as a clause that follows "if"; empty for never. */
+  String errorIf() default "";
+
+  /** When a problem is a warning instead, as a clause that follows "if"; empty for never. */
+  String warningIf() default "";
+
+  /** When a problem is an info instead, as a clause that follows "if"; empty for never. */
+  String infoIf() default "";
+
   /** How sure the rule is unless the problem says otherwise. */
   Confidence confidence();
 

@@ -25,6 +25,7 @@ import java.util.Optional;
     title = "Replication factor or min.insync.replicas too low",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "min.insync.replicas is at or above the replication factor",
     confidence = Confidence.MEDIUM,
     tags = {"broker", "durability"})
 public final class BrokerDataDurability implements Rule {

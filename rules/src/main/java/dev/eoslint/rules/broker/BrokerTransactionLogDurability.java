@@ -28,6 +28,10 @@ import java.util.stream.Stream;
     title = "Transaction log is under-replicated",
     since = "0.1.0",
     severity = Severity.WARNING,
+    errorIf =
+        "the settings keep the brokers from creating or writing the transaction log or the offsets topic",
+    infoIf =
+        "the replication factor is 2, min.isr is 1 with only two brokers, or the cluster is one for development",
     confidence = Confidence.MEDIUM,
     tags = {"broker", "transactions", "durability"})
 public final class BrokerTransactionLogDurability implements Rule {

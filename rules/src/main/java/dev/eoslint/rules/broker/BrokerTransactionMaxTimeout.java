@@ -24,6 +24,7 @@ import java.util.Optional;
     title = "Broker's maximum transaction timeout too low or too high",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "the limit is above one hour",
     confidence = Confidence.MEDIUM,
     tags = {"broker", "transactions", "timeout"})
 public final class BrokerTransactionMaxTimeout implements Rule {

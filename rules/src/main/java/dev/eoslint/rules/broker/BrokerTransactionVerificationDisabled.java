@@ -24,6 +24,7 @@ import java.util.Set;
     title = "Transaction verification is disabled",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "a command leaves transaction.version at 0 or 1",
     confidence = Confidence.MEDIUM,
     kafkaVersions = "brokers 3.6 and later",
     tags = {"broker", "transactions"})

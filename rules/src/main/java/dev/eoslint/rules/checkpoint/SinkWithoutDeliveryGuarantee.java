@@ -22,6 +22,7 @@ import java.util.stream.Stream;
     title = "Sink lacks the delivery guarantee that its job expects",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "the guarantee is explicitly NONE",
     confidence = Confidence.HIGH,
     tags = {"producer", "durability", "flink"})
 public final class SinkWithoutDeliveryGuarantee implements Rule {

@@ -25,6 +25,9 @@ import java.util.Optional;
     title = "Transaction times out before its checkpoint commits it",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf =
+        "the interval comes from a cluster's configuration file, the timeout exceeds it by less than 50 seconds, or the value is only a placeholder's default",
+    infoIf = "the value is a placeholder's default and another reason for a warning holds",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "timeouts", "flink"})
 public final class TransactionExpiresBeforeCheckpoint implements Rule {

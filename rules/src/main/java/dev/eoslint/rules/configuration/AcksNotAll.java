@@ -22,6 +22,9 @@ import java.util.Optional;
     title = "Producer does not wait for replication",
     since = "0.1.0",
     severity = Severity.WARNING,
+    errorIf = "acks is a literal 0 and the code reads the offset from RecordMetadata",
+    infoIf =
+        "the value is only a placeholder's default, or it is a framework's default and nothing depends on the delivery",
     confidence = Confidence.MEDIUM,
     fixable = true,
     tags = {"producer", "durability", "configuration"})

@@ -22,6 +22,7 @@ import java.util.Optional;
     title = "Empty transactional id",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf = "the value is only a placeholder's default",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "configuration"})
 public final class BlankTransactionalId implements Rule {

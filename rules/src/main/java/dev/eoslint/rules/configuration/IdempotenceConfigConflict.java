@@ -24,6 +24,7 @@ import java.util.stream.Stream;
     title = "Setting conflicts with enable.idempotence",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf = "the value is only the default of a placeholder or a framework",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"producer", "idempotence", "configuration"})

@@ -22,6 +22,7 @@ import java.util.List;
     title = "Idempotence is disabled",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "enable.idempotence is set to false, or the value is only a placeholder's default",
     confidence = Confidence.MEDIUM,
     fixable = true,
     tags = {"producer", "idempotence", "configuration"})

@@ -24,6 +24,9 @@ import java.util.List;
     title = "Too many in-flight requests for idempotence",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf =
+        "clients 3.x or of an unknown version may only turn idempotence off, or the value is only a placeholder's default",
+    infoIf = "both reasons for a warning hold",
     confidence = Confidence.HIGH,
     kafkaVersions = "3.0.1 and later; all with explicit idempotence or a transactional id",
     fixable = true,

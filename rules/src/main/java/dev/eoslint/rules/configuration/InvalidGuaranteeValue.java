@@ -30,6 +30,7 @@ import java.util.stream.Stream;
     title = "Invalid configuration value",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf = "the value is only a placeholder's default",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"producer", "consumer", "configuration"})

@@ -25,6 +25,8 @@ import java.util.Optional;
     title = "Two-phase commit flag has no effect",
     since = "0.1.0",
     severity = Severity.WARNING,
+    errorIf = "transaction.timeout.ms is set too, which Kafka rejects",
+    infoIf = "the value is only a placeholder's default and transaction.timeout.ms is not set",
     confidence = Confidence.HIGH,
     kafkaVersions = "up to 4.4",
     tags = {"producer", "transactions", "configuration"})

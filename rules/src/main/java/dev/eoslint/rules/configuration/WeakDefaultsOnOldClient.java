@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
     title = "Old client has unsafe producer defaults",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "nothing depends on the delivery",
     confidence = Confidence.MEDIUM,
     kafkaVersions = "up to 2.8, 3.0.0, 3.1.0",
     tags = {"producer", "durability", "configuration"})

@@ -20,6 +20,7 @@ import java.util.List;
     title = "Connector asks for exactly-once but does not get it",
     since = "0.1.0",
     severity = Severity.WARNING,
+    errorIf = "Kafka Connect rejects the configuration",
     confidence = Confidence.HIGH,
     tags = {"connect", "transactions", "configuration"})
 public final class ConnectorExactlyOnceNotEnabled implements Rule {

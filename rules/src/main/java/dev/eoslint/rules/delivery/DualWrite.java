@@ -22,6 +22,8 @@ import java.util.List;
     title = "Database write and send are not atomic",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf =
+        "the database commits first, or the code runs in a listener whose record is redelivered",
     confidence = Confidence.MEDIUM,
     tags = {"producer", "database"})
 public final class DualWrite implements Rule {

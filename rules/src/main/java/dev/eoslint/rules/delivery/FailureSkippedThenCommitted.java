@@ -32,6 +32,8 @@ import java.util.stream.Stream;
     title = "Failed record is skipped",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf =
+        "only secondary work such as a notification is lost, or an error handler without a recoverer skips the record after its retries",
     confidence = Confidence.MEDIUM,
     showsFailure = true,
     tags = {"consumer", "offsets", "failures"})

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
     title = "Code runs under the wrong transaction manager",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "a send misses its transaction, but the topic is named for logs, metrics or traces",
     confidence = Confidence.MEDIUM,
     tags = {"transactions", "database"})
 public final class TransactionManagerMismatch implements Rule {

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
     title = "Send failure is ignored",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "nothing depends on the delivery, or the topic is named for logs, metrics or traces",
     confidence = Confidence.MEDIUM,
     showsFailure = true,
     tags = {"producer", "durability"})

@@ -20,6 +20,7 @@ import java.util.List;
     title = "Non-idempotent side effect in a Kafka transaction",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "a database write is deduplicated only in another system",
     confidence = Confidence.HIGH,
     showsFailure = true,
     tags = {"transactions", "effects", "idempotency"})

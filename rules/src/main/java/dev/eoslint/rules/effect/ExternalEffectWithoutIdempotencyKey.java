@@ -32,6 +32,7 @@ import java.util.stream.Stream;
     title = "Redelivered record repeats a side effect",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "a database write is deduplicated only in another system",
     confidence = Confidence.MEDIUM,
     showsFailure = true,
     tags = {"consumer", "effects", "idempotency"})

@@ -24,6 +24,7 @@ import java.util.Optional;
     title = "Replicas share a hard-coded transactional id",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf = "the id follows the group id",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"producer", "transactions", "identity", "deployment"})

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
     title = "Hard-coded transactional id",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "a deployment file runs exactly one instance, or the id is a framework's default",
     confidence = Confidence.MEDIUM,
     fixable = true,
     tags = {"producer", "transactions", "identity"})

@@ -33,6 +33,8 @@ import java.util.Set;
     title = "Transactional id changes on every restart",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf =
+        "the consumer group still fences zombies, or the id changes only when a pod is replaced",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "identity"})
 public final class RandomTransactionalId implements Rule {

@@ -21,6 +21,7 @@ import java.util.Optional;
     title = "Services share a transactional id",
     since = "0.1.0",
     severity = Severity.WARNING,
+    errorIf = "deployment files run both services",
     confidence = Confidence.MEDIUM,
     tags = {"producer", "transactions", "identity"})
 public final class TransactionalIdReusedAcrossFiles implements Rule {

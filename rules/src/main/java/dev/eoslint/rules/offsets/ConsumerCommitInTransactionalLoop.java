@@ -23,6 +23,7 @@ import java.util.stream.Stream;
     title = "Consumer commits offsets outside the transaction",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf = "a framework also commits the offsets that the transaction commits",
     confidence = Confidence.HIGH,
     showsFailure = true,
     tags = {"consumer", "transactions", "offsets"})

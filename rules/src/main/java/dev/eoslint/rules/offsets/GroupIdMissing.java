@@ -32,6 +32,8 @@ import java.util.Optional;
     title = "Consumer has no group.id",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf =
+        "the consumer joins a new group at each start, or group.id is blank and the Kafka version is unknown",
     confidence = Confidence.HIGH,
     tags = {"consumer", "configuration", "offsets"})
 public final class GroupIdMissing implements Rule {

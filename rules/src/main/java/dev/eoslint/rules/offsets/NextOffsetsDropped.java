@@ -22,6 +22,7 @@ import java.util.List;
     title = "ConsumerRecords rebuilt without nextOffsets",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "the client version is unknown",
     confidence = Confidence.MEDIUM,
     kafkaVersions = "4.0 and later",
     tags = {"consumer", "offsets"})

@@ -23,6 +23,7 @@ import java.util.List;
     title = "Offsets committed past unprocessed records",
     since = "0.1.0",
     severity = Severity.WARNING,
+    errorIf = "a constant above 1 is added to the record's offset",
     confidence = Confidence.HIGH,
     showsFailure = true,
     tags = {"consumer", "transactions", "offsets"})

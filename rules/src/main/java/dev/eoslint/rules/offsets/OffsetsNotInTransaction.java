@@ -31,6 +31,8 @@ import java.util.List;
     title = "Consumed offsets are not in the transaction",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf =
+        "a listener container commits the offsets apart from the transaction, or only some paths leave an offset out",
     confidence = Confidence.HIGH,
     showsFailure = true,
     tags = {"consumer", "transactions", "offsets"})

@@ -22,6 +22,8 @@ import java.util.Optional;
     title = "Offsets sent with a group id string",
     since = "0.1.0",
     severity = Severity.WARNING,
+    errorIf = "the clients are 4.0 or later",
+    infoIf = "the clients are 2.5 to 2.8",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "transactions", "offsets"})

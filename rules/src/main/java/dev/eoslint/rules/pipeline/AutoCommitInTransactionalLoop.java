@@ -27,6 +27,9 @@ import java.util.Optional;
     title = "Auto-commit in a transactional pipeline",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf =
+        "true is only a placeholder's default, the listener starts the transaction itself, or a Flink source starts from the group's offsets",
+    infoIf = "a Flink source does not start from the group's offsets",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "transactions", "offsets"})

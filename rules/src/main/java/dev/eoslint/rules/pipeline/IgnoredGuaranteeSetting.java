@@ -36,6 +36,7 @@ import java.util.stream.Stream;
     title = "Setting never reaches the client",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "the setting is auto.offset.reset, max.poll.interval.ms or transaction.timeout.ms",
     confidence = Confidence.HIGH,
     tags = {"producer", "consumer", "configuration"})
 public final class IgnoredGuaranteeSetting implements Rule {

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
     title = "Transactional pipeline without read_committed",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf = "read_uncommitted is only the default of Kafka or of a placeholder",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "transactions", "isolation"})

@@ -34,6 +34,7 @@ import java.util.Optional;
     title = "Transactional pipeline spans two clusters",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf = "only the names of the variables that hold the addresses differ",
     confidence = Confidence.HIGH,
     tags = {"consumer", "producer", "transactions", "offsets"})
 public final class PipelineSpansClusters implements Rule {

@@ -23,6 +23,7 @@ import java.util.List;
     title = "Abort after a fatal error",
     since = "0.1.0",
     severity = Severity.WARNING,
+    errorIf = "the abort's exception is swallowed and the loop reuses the producer",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "errors"})
 public final class AbortOnFatalError implements Rule {

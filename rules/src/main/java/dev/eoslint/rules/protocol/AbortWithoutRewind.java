@@ -22,6 +22,7 @@ import java.util.List;
     title = "Aborted batch is skipped",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf = "the loop seeks back, but not on every path or not to all aborted records",
     confidence = Confidence.HIGH,
     showsFailure = true,
     tags = {"consumer", "transactions", "offsets"})

@@ -26,6 +26,7 @@ import java.util.List;
     title = "Non-transactional send inside a transaction",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "a framework's send goes to a topic that is named for logs, metrics or traces",
     confidence = Confidence.MEDIUM,
     tags = {"producer", "transactions"})
 public final class ForeignProducerInTransaction implements Rule {

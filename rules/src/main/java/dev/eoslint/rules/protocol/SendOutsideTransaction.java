@@ -28,6 +28,8 @@ import java.util.stream.Stream;
     title = "Send outside a transaction",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf = "a framework's send runs on another thread than its transaction",
+    infoIf = "such a send goes to a topic that is named for logs, metrics or traces",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "protocol"})
 public final class SendOutsideTransaction implements Rule {

@@ -25,6 +25,7 @@ import java.util.Optional;
     title = "Transaction calls out of order",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf = "only some paths reach the call in the wrong state",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "protocol"})
 public final class TransactionCallOutOfOrder implements Rule {

@@ -28,6 +28,10 @@ import java.util.stream.Stream;
     title = "Transaction is neither committed nor aborted",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf =
+        "a throw, an unhandled exception or close() ends the work, the producer may be closed next, or the transaction is a framework's",
+    infoIf =
+        "a framework's send follows the end of its transaction, but the topic is named for logs, metrics or traces",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "protocol"})
 public final class TransactionNotCompleted implements Rule {

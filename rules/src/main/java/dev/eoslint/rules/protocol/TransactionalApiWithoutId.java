@@ -29,6 +29,7 @@ import java.util.stream.Stream;
     title = "Transactions without a transactional.id",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf = "an environment variable can still supply the id, as for Spring Boot's factory",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "protocol"})
 public final class TransactionalApiWithoutId implements Rule {

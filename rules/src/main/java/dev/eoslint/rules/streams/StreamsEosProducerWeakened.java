@@ -26,6 +26,7 @@ import java.util.Set;
     title = "Streams producer settings conflict with exactly-once",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf = "delivery.timeout.ms is below 120000",
     confidence = Confidence.HIGH,
     tags = {"streams", "producer"})
 public final class StreamsEosProducerWeakened implements Rule {

@@ -25,6 +25,7 @@ import java.util.Optional;
     title = "Non-idempotent side effect in a Streams topology",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "a database write is deduplicated only in another system",
     confidence = Confidence.HIGH,
     tags = {"streams", "effects", "idempotency"})
 public final class StreamsExternalEffect implements Rule {

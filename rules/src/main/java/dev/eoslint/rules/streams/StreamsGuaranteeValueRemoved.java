@@ -28,6 +28,9 @@ import java.util.stream.Stream;
     title = "Removed processing.guarantee value",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf =
+        "Kafka Streams is 3.x or of an unknown version, or the value is only a placeholder's default",
+    infoIf = "both reasons for a warning hold",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"streams", "versions"})

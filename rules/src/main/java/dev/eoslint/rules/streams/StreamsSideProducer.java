@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
     title = "Separate producer inside a Streams topology",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "the application is not exactly-once, or the topic is named for errors or auditing",
     confidence = Confidence.HIGH,
     tags = {"streams", "producer", "transactions"})
 public final class StreamsSideProducer implements Rule {

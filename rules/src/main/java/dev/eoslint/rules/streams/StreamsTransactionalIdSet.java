@@ -24,6 +24,7 @@ import java.util.stream.Stream;
     title = "Transactional id set for Kafka Streams",
     since = "0.1.0",
     severity = Severity.ERROR,
+    infoIf = "the application is exactly-once, where Kafka Streams replaces the id",
     confidence = Confidence.HIGH,
     tags = {"streams", "producer", "transactions"})
 public final class StreamsTransactionalIdSet implements Rule {

@@ -25,6 +25,9 @@ import java.util.Optional;
     title = "Delivery timeout is shorter than one request",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf =
+        "delivery.timeout.ms, or a setting that it must cover, is only a placeholder's default",
+    infoIf = "both are only placeholders' defaults",
     confidence = Confidence.HIGH,
     kafkaVersions = "2.1 and later",
     tags = {"producer", "timeouts", "configuration"})

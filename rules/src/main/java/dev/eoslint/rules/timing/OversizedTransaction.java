@@ -31,6 +31,7 @@ import java.util.Optional;
     title = "Transaction is too large",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "a main method publishes a table once",
     confidence = Confidence.MEDIUM,
     tags = {"transactions", "size"})
 public final class OversizedTransaction implements Rule {

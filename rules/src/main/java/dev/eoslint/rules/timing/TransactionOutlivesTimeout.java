@@ -26,6 +26,7 @@ import java.util.Optional;
     title = "Transaction can outlast its timeout",
     since = "0.1.0",
     severity = Severity.WARNING,
+    errorIf = "unconditional waits of known length reach the timeout",
     confidence = Confidence.MEDIUM,
     tags = {"producer", "transactions", "timeouts"})
 public final class TransactionOutlivesTimeout implements Rule {

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
     title = "Transaction timeout is rejected by the broker",
     since = "0.1.0",
     severity = Severity.ERROR,
+    warningIf =
+        "the timeout only exceeds the brokers' default limit, or the value is only a placeholder's default",
+    infoIf = "both reasons for a warning hold",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "timeouts"})
 public final class TransactionTimeoutOutOfRange implements Rule {

@@ -23,6 +23,7 @@ import java.util.List;
     title = "Transaction timeout is too long",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "the timeout is at most 300000 ms, or the value is only a placeholder's default",
     confidence = Confidence.MEDIUM,
     tags = {"producer", "transactions", "timeouts"})
 public final class TransactionTimeoutTooLong implements Rule {
