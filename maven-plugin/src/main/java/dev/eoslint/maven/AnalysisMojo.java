@@ -28,7 +28,7 @@ public abstract class AnalysisMojo extends AbstractMojo {
   private @Nullable String minimumConfidence;
 
   /**
-   * Whether test sources are analysed; what the settings file says, else <code>false</code>.
+   * Whether test sources are analyzed; what the settings file says, else <code>false</code>.
    *
    * @since 0.1.0
    */

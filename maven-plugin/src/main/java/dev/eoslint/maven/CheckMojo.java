@@ -32,7 +32,7 @@ import org.sonatype.plexus.build.incremental.BuildContext;
  * <p>The application is everything below the root of the project: the nearest folder, from the
  * common folder of the modules upwards, that holds <code>.eoslint.yml</code>, <code>eoslint.yml
  * </code>, <code>.git</code> or <code>.mvn</code>, or else the folder of the outermost local parent
- * POM. It is analysed once, by the first module that runs the goal, from the sources as they lie on
+ * POM. It is analyzed once, by the first module that runs the goal, from the sources as they lie on
  * disk; nothing needs to be compiled and no jar is downloaded. So a producer in one module and its
  * consumer in another are seen together, also when Maven builds modules in parallel or only some of
  * them.
@@ -122,7 +122,7 @@ public final class CheckMojo extends AnalysisMojo {
   private List<String> formats = new ArrayList<>();
 
   /**
-   * Whether the build ends with an error when a file of the module could not be analysed, which is
+   * Whether the build ends with an error when a file of the module could not be analyzed, which is
    * a warning otherwise.
    *
    * @since 0.1.0

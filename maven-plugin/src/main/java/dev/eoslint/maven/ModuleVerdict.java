@@ -42,7 +42,7 @@ record ModuleVerdict(
     }
     if (failOnIncomplete && module.incomplete()) {
       throw new MojoExecutionException(
-          "The analysis is incomplete: the warnings above say what was not analysed.");
+          "The analysis is incomplete: the warnings above say what was not analyzed.");
     }
     if (failOn.isReachedBy(module)) {
       throw new MojoFailureException(

@@ -50,7 +50,7 @@ final class SharedAnalyses {
     Object known = shared.putIfAbsent(List.of("options", execution), List.of(module, options));
     if (known instanceof List<?> first && !first.get(1).equals(options)) {
       throw new MojoExecutionException(
-          ("The modules of a build are analysed as one application and need one set of settings,"
+          ("The modules of a build are analyzed as one application and need one set of settings,"
                   + " but '%s' has (%s) and '%s' has (%s). Configure the plugin in the parent POM,"
                   + " or use the settings file.")
               .formatted(first.get(0), first.get(1), module, options));

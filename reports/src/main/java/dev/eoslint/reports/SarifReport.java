@@ -142,7 +142,7 @@ public final class SarifReport implements Report {
     Path repository = options.repositoryRoot().orElse(root).toAbsolutePath().normalize();
     if (!root.startsWith(repository)) {
       throw new IllegalArgumentException(
-          "The analysed tree '%s' does not lie in '%s'.".formatted(root, repository));
+          "The analyzed tree '%s' does not lie in '%s'.".formatted(root, repository));
     }
     return SitePaths.prefix(repository, root);
   }

@@ -66,7 +66,7 @@ final class ChargeSample {
             List.of(),
             List.of(new RelatedSite(at(BILLING, 2), "calls Billing.on")),
             "A failed charge is skipped.",
-            "Mark it afterwards.",
+            "Mark it afterward.",
             steps);
     Verdict verdict =
         Verdict.of(

@@ -76,7 +76,7 @@ final class CounterexampleReportsTest {
                    3. the record is redelivered (line 1)
                    4. the check skips it (line 3)
                    5. the charge never happens (line 5)
-              fix: Mark it afterwards.
+              fix: Mark it afterward.
             """);
   }
 
@@ -89,7 +89,7 @@ final class CounterexampleReportsTest {
             A failed charge is skipped. How: 1. the event is marked (line 4); \
             2. the POST fails (Gateway.java:34); 3. the record is redelivered (line 1); \
             4. the check skips it (line 3); 5. the charge never happens (line 5). \
-            Fix: Mark it afterwards. [a-rule]
+            Fix: Mark it afterward. [a-rule]
             """);
   }
 

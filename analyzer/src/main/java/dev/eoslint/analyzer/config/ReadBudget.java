@@ -31,7 +31,7 @@ final class ReadBudget {
       }
       return reader.apply(new ReadBudget());
     } catch (ExceededException exceeded) {
-      String message = "The file " + exceeded.getMessage() + " and was not analysed.";
+      String message = "The file " + exceeded.getMessage() + " and was not analyzed.";
       return new ConfigFile(
           List.of(),
           List.of(new Notice(Notice.Level.INCOMPLETE, Site.startOf(text.path()), message)));

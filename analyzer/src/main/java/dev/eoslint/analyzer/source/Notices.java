@@ -8,21 +8,21 @@ import java.util.concurrent.ConcurrentSkipListSet;
 /** What reading has to tell so far; each notice once. Safe for use from several threads. */
 final class Notices {
 
-  static final String INPUT_UNREADABLE = "The path to analyse does not exist or cannot be read.";
+  static final String INPUT_UNREADABLE = "The path to analyze does not exist or cannot be read.";
   static final String INPUT_OUTSIDE_ROOT =
-      "The path to analyse leads out of the root through a symbolic link and was not read.";
+      "The path to analyze leads out of the root through a symbolic link and was not read.";
   static final String LINK_OUTSIDE_ROOT =
       "The symbolic link leads to nothing or out of the root and was not followed.";
   static final String FOLDER_UNREADABLE = "The folder could not be read.";
   static final String FILE_UNREADABLE = "The file could not be read.";
   static final String IGNORE_FILE_UNREADABLE =
-      "The file could not be read: what it ignores was analysed too.";
+      "The file could not be read: what it ignores was analyzed too.";
   static final String GUESSED_ENCODING = "The file is not valid UTF-8 and was read as ISO-8859-1.";
 
   private final NavigableSet<Notice> notices = new ConcurrentSkipListSet<>();
 
   static String tooLarge(int limit) {
-    return "The file is larger than " + (limit >> 20) + " MiB and was not analysed.";
+    return "The file is larger than " + (limit >> 20) + " MiB and was not analyzed.";
   }
 
   /** Tells that something that may matter is not analysed. */

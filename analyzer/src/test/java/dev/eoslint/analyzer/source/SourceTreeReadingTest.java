@@ -110,7 +110,7 @@ final class SourceTreeReadingTest {
       assertThat(tree.text(tree.files().get(0)).content()).hasSize(TriggerScan.MAX_JAVA_SIZE);
       assertThat(tree.notices())
           .containsExactly(
-              incomplete("A.java", "The file is larger than 4 MiB and was not analysed."));
+              incomplete("A.java", "The file is larger than 4 MiB and was not analyzed."));
     }
 
     @ParameterizedTest

@@ -230,7 +230,7 @@ final class CorpusReport {
       line(run.repository(), "exit code " + run.exitCode(), run.failure());
     }
     section(
-        "Notices of what was not analysed",
+        "Notices of what was not analyzed",
         runs.stream().mapToLong(run -> run.report().notAnalyzed().size()).sum());
     for (TreeRun run : runs) {
       run.report().notAnalyzed().forEach(notice -> line(run.repository(), notice));
@@ -240,7 +240,7 @@ final class CorpusReport {
   private void writeTimes() {
     section("Time per tree", -1);
     TextTable table =
-        new TextTable(1, "tree", "ms", "exit code", "Java files", "analysed", "findings");
+        new TextTable(1, "tree", "ms", "exit code", "Java files", "analyzed", "findings");
     for (TreeRun run : runs) {
       table.row(
           run.repository(),

@@ -141,7 +141,7 @@ final class CorpusCommandTest {
 
             == Trees that could not be linted: 0
 
-            == Notices of what was not analysed: 0
+            == Notices of what was not analyzed: 0
             """);
   }
 

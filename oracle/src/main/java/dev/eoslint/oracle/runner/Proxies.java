@@ -41,6 +41,6 @@ final class Proxies {
 
   /** Returns an error, since the program would take an exception for a failure and handle it. */
   static AssertionError notModelled(Object what) {
-    return new AssertionError("Not modelled: " + what);
+    return new AssertionError("Not modeled: " + what);
   }
 }

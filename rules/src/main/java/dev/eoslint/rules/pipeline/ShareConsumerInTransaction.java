@@ -55,7 +55,7 @@ public final class ShareConsumerInTransaction implements Rule {
                 : "Offsets of share group records are sent to a transaction.")
         .withWhy(
             records
-                ? "Acknowledgements are not transactional: a record can be redelivered after a"
+                ? "Acknowledgments are not transactional: a record can be redelivered after a"
                     + " commit, or acknowledged despite an abort."
                 : "A share group has no committed offsets, so the call fails or has no effect.")
         .withFix(

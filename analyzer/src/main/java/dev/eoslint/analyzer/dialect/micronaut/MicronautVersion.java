@@ -38,7 +38,7 @@ final class MicronautVersion {
     return new CoverageGap(
         site,
         CoverageGap.Kind.UNSUPPORTED_FRAMEWORK,
-        "How Micronaut shares this producer and confirms its sends was not checked: only releases up to Micronaut Kafka 5 are modelled.",
+        "How Micronaut shares this producer and confirms its sends was not checked: only releases up to Micronaut Kafka 5 are modeled.",
         "Review it against the documentation of your release.");
   }
 }

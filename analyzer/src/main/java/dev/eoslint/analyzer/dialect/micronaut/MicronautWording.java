@@ -32,7 +32,7 @@ final class MicronautWording {
           .withFix(Mistake.HANDED_OFF, ON_LISTENER_THREAD)
           .withFix(Mistake.ACKNOWLEDGED_OUT_OF_ORDER, ON_LISTENER_THREAD)
           .withFix(Mistake.UNCONFIRMED_SEND, BLOCKING_METHOD + ".")
-          .withFix(Mistake.UNCONFIRMED_ROW, BLOCKING_METHOD + ", and settle the row afterwards.")
+          .withFix(Mistake.UNCONFIRMED_ROW, BLOCKING_METHOD + ", and settle the row afterward.")
           .withFix(
               Mistake.ROW_SETTLED_BEFORE_SEND, "Send first, and then update or delete the row.")
           .withFix(Mistake.PLAIN_PRODUCER, RETURN_OUTPUT);

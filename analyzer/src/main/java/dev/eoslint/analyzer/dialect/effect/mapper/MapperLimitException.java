@@ -6,6 +6,6 @@ final class MapperLimitException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   MapperLimitException(String limit) {
-    super("The mapper file " + limit + " and was not analysed.");
+    super("The mapper file " + limit + " and was not analyzed.");
   }
 }

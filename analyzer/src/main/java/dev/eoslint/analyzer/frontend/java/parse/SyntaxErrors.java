@@ -43,7 +43,7 @@ final class SyntaxErrors {
     return new Notice(
         Notice.Level.INCOMPLETE,
         site,
-        "The Java source has a syntax error, so that parts of it were not analysed: "
+        "The Java source has a syntax error, so that parts of it were not analyzed: "
             + (message.endsWith(".") ? message : message + "."));
   }
 }

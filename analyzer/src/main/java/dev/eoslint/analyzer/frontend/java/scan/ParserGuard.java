@@ -90,7 +90,7 @@ public final class ParserGuard {
     return depth <= greatest
         ? Optional.empty()
         : Optional.of(
-            "The file was not analysed: %s are nested %d deep, and at most %d can be parsed."
+            "The file was not analyzed: %s are nested %d deep, and at most %d can be parsed."
                 .formatted(what, depth, greatest));
   }
 }

@@ -34,7 +34,7 @@ final class ParserGuardTest {
     assertThat(refuses(nested("f(x -> { ", 20, " });"))).isEmpty();
     assertThat(refuses(nested("f(x -> { ", 21, " });")))
         .contains(
-            "The file was not analysed: blocks inside of expressions are nested 21 deep, and at"
+            "The file was not analyzed: blocks inside of expressions are nested 21 deep, and at"
                 + " most 20 can be parsed.");
   }
 
@@ -43,7 +43,7 @@ final class ParserGuardTest {
     assertThat(refuses(nested("f(x -> { ", 4, " });") + ")")).isEmpty();
     assertThat(refuses("\n" + nested("f(x -> { ", 5, " });") + ")"))
         .contains(
-            "The file was not analysed: line 2 is not balanced (')' closes nothing) and blocks"
+            "The file was not analyzed: line 2 is not balanced (')' closes nothing) and blocks"
                 + " inside of expressions are nested 5 deep, and at most 4 can be parsed.");
   }
 
@@ -77,7 +77,7 @@ final class ParserGuardTest {
     assertThat(refuses(nested(opening, 200, closing))).isEmpty();
     assertThat(refuses(nested(opening, 201, closing)))
         .contains(
-            "The file was not analysed: "
+            "The file was not analyzed: "
                 + what
                 + " are nested 201 deep, and at most 200 can be parsed.");
   }
