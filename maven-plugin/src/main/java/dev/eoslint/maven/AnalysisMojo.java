@@ -55,7 +55,7 @@ public abstract class AnalysisMojo extends AbstractMojo {
 
   /**
    * The version of the Kafka clients that the application runs with, such as <code>3.9</code>; what
-   * the settings file says, else the newest version that eoslint knows.
+   * the settings file says, else the one in the build, else the newest that eoslint knows.
    *
    * @since 0.1.0
    */
