@@ -35,10 +35,8 @@ final class DuplicateCheckSkipsSendTest {
       new Proof("duplicate-check-skips-send", Wrong.class, Repaired.class)
           .alsoReportedBy("failure-skipped-then-committed")
           .observed(
-              "six records each met a crash at a different step; all were booked once, but the"
-                  + " output held only "
-                  + Text.of(incomplete),
-              "all were booked once, and the output held " + Text.of(complete));
+              "six records each met a crash at a different step; all six reached the database once, but only three reached the output topic",
+              "all six reached both, once each");
     }
   }
 

@@ -38,9 +38,8 @@ final class DuplicateCheckSkipsWorkTest {
       assertThat(complete).isEqualTo(crashes.records());
       new Proof("duplicate-check-skips-work", Wrong.class, Repaired.class)
           .observed(
-              "four records each met a crash at a different step; the database held the work of only "
-                  + Text.of(incomplete),
-              "it held the work of " + Text.of(complete) + ", once each");
+              "four records each met a crash at a different step, and the work of one never reached the database",
+              "the work of all four reached it, once each");
     }
   }
 
