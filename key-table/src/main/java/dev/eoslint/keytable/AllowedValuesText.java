@@ -93,6 +93,8 @@ final class AllowedValuesText {
   }
 
   private static String described(Object validator) {
-    return "described: " + validator;
+    // A lambda has no text but its address, which differs from run to run.
+    String text = validator.toString();
+    return "described: " + (text.startsWith(validator.getClass().getName()) ? "by code" : text);
   }
 }

@@ -3,7 +3,6 @@ package dev.eoslint.keytable;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The configuration keys of one Kafka release.
@@ -32,21 +30,26 @@ record KafkaRelease(String version, List<KeyDefinition> definitions) {
     definitions = List.copyOf(definitions);
   }
 
+  /** Returns the first two numbers of the version, for example {@code 3.9}. */
+  String minorVersion() {
+    return version.substring(0, version.indexOf('.', version.indexOf('.') + 1));
+  }
+
   /**
    * Loads a release and reads its {@code ConfigDef}s.
    *
    * @param version the full version
-   * @param folders the folders whose jars make up the release and what it needs to load
-   * @throws IOException when a folder cannot be read
+   * @param jars what makes up the release and what it needs to load
+   * @throws IOException when a jar cannot be read
    * @throws ReflectiveOperationException when a class of the release does not load or does not look
    *     as in the known releases
    */
-  static KafkaRelease load(String version, List<Path> folders)
+  static KafkaRelease load(String version, List<Path> jars)
       throws IOException, ReflectiveOperationException {
     Thread thread = Thread.currentThread();
     ClassLoader usual = thread.getContextClassLoader();
     try (URLClassLoader kafka =
-        new URLClassLoader(jarsIn(folders), ClassLoader.getPlatformClassLoader())) {
+        new URLClassLoader(urlsOf(jars), ClassLoader.getPlatformClassLoader())) {
       // ConfigDef turns the names of default classes into classes through the context class loader.
       thread.setContextClassLoader(kafka);
       List<KeyDefinition> definitions = new ArrayList<>();
@@ -59,21 +62,17 @@ record KafkaRelease(String version, List<KeyDefinition> definitions) {
     }
   }
 
-  private static URL[] jarsIn(List<Path> folders) throws IOException {
-    List<URL> jars = new ArrayList<>();
-    for (Path folder : folders) {
-      try (Stream<Path> files = Files.list(folder)) {
-        for (Path file : files.sorted().toList()) {
-          jars.add(file.toUri().toURL());
-        }
-      }
+  private static URL[] urlsOf(List<Path> jars) throws IOException {
+    List<URL> urls = new ArrayList<>();
+    for (Path jar : jars) {
+      urls.add(jar.toUri().toURL());
     }
-    return jars.toArray(URL[]::new);
+    return urls.toArray(URL[]::new);
   }
 
   private static List<KeyDefinition> read(String role, Class<?> configClass)
       throws ReflectiveOperationException {
-    Object configDef = Objects.requireNonNull(configClass.getMethod("configDef").invoke(null));
+    Object configDef = Objects.requireNonNull(Reflection.staticField(configClass, "CONFIG"));
     Object noDefault =
         Objects.requireNonNull(Reflection.staticField(configDef.getClass(), "NO_DEFAULT_VALUE"));
     MachineDefaults machine = MachineDefaults.ofThisMachine();

@@ -15,11 +15,12 @@ import org.jspecify.annotations.Nullable;
 final class KeyTable {
   private static final String HEADER =
       """
-      # The configuration keys of Kafka's clients, read from the ConfigDefs of the releases below.
+      # The configuration keys of Kafka's clients, read from the ConfigDefs of every minor release.
       # Generated, do not edit. Written anew by: mvn -pl key-table -am verify -Dkey-table.update
       #
       # Columns, separated by one tab: role, key, Kafka versions, type, default, allowed values.
       # Versions: 3.0+ from there on, 2.8-3.9 both ends included, 3.0 that one only.
+      # A span that begins with the oldest release may have begun earlier.
       # Default: =text, or null when unset, or required when Kafka has no default.
       # Taken from the machine, so named by its Java property: ${java.io.tmpdir},
       # ${ssl.KeyManagerFactory.algorithm}, ${ssl.TrustManagerFactory.algorithm}.
@@ -112,8 +113,7 @@ final class KeyTable {
   }
 
   private String minorVersion(int release) {
-    String version = releases.get(release).version();
-    return version.substring(0, version.lastIndexOf('.'));
+    return releases.get(release).minorVersion();
   }
 
   /** A definition and the first and last release, by index, that it holds in. */

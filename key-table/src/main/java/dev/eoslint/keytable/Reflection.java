@@ -22,14 +22,16 @@ final class Reflection {
   }
 
   /**
-   * Reads a public static field.
+   * Reads a static field that the class itself declares, whatever its visibility.
    *
    * @return the field's value, null when it holds null
-   * @throws NoSuchFieldException when the class has no such public field
-   * @throws IllegalAccessException when the class itself is not public
+   * @throws NoSuchFieldException when the class declares no such field
+   * @throws IllegalAccessException never for classes that live in an unnamed module
    */
   static @Nullable Object staticField(Class<?> owner, String name)
       throws NoSuchFieldException, IllegalAccessException {
-    return owner.getField(name).get(null);
+    Field field = owner.getDeclaredField(name);
+    field.setAccessible(true);
+    return field.get(null);
   }
 }

@@ -14,14 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The configuration keys of Kafka's clients, as the {@code ConfigDef}s of several Kafka releases
- * define them. Immutable; loaded once and passed to whoever asks.
+ * The configuration keys of Kafka's clients, as the {@code ConfigDef}s of every minor release since
+ * 0.11 define them. Immutable; loaded once and passed to whoever asks.
  *
- * <p>A question names a Kafka version. It is answered from the newest release of the table whose
- * minor version is not newer, and from the oldest release when all are newer. Patch releases do not
- * count, because Kafka does not change its definitions in them. A key that Kafka added between two
- * releases of the table is therefore known from the later of them on: whoever wants to call a key
- * unknown asks {@link #rolesKnowing} too.
+ * <p>A question names a Kafka version. It is answered from the same minor release, and from the
+ * nearest one for a version outside the table. Patch releases do not count: the table holds a late
+ * one of each minor release.
  */
 public final class ConfigKeys {
   private static final String TABLE = "config-keys.tsv";

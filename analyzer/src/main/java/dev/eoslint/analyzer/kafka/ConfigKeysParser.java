@@ -71,7 +71,7 @@ final class ConfigKeysParser {
         KafkaVersion.parse(version)
             .orElseThrow(() -> new IllegalArgumentException("Not a version: '" + version + "'"));
     releases.add(release);
-    releasesByMinor.put(version.substring(0, version.lastIndexOf('.')), release);
+    releasesByMinor.put(release.major() + "." + release.minor(), release);
   }
 
   /** Finds the release of the table that a minor version stands for. */

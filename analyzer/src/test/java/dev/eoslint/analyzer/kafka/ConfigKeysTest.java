@@ -102,7 +102,7 @@ final class ConfigKeysTest {
   }
 
   @Test
-  void aVersionBetweenTwoReleasesOfTheTableTakesTheOlderOne() {
+  void aDefaultHoldsUntilTheReleaseThatChangesIt() {
     assertThat(KEYS.defaultOf(PRODUCER, "acks", version("3.5"))).contains("all");
     assertThat(KEYS.defaultOf(PRODUCER, "linger.ms", version("3.5.1"))).contains("0");
     assertThat(KEYS.defaultOf(PRODUCER, "linger.ms", version("4.2"))).contains("5");
@@ -117,7 +117,7 @@ final class ConfigKeysTest {
 
   @Test
   void versionsOutsideTheTableTakeTheNearestRelease() {
-    assertThat(KEYS.defaultOf(PRODUCER, "acks", version("2.0"))).contains("1");
+    assertThat(KEYS.defaultOf(PRODUCER, "acks", version("0.10"))).contains("1");
     assertThat(KEYS.defaultOf(PRODUCER, "acks", version("9.0"))).contains("all");
   }
 
@@ -129,6 +129,32 @@ final class ConfigKeysTest {
         .isPresent();
     assertThat(KEYS.definition(STREAMS, "partition.grouper", version("2.8"))).isPresent();
     assertThat(KEYS.definition(STREAMS, "partition.grouper", version("3.0"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "STREAMS, errors.dead.letter.queue.topic.name, 4.1.1, 4.2.0",
+    "STREAMS, deserialization.exception.handler, 3.9.1, 4.0.0",
+    "STREAMS, processing.exception.handler, 3.8.1, 3.9.0",
+    "STREAMS, default.production.exception.handler, 1.0.2, 1.1.0",
+    "PRODUCER, delivery.timeout.ms, 2.0.1, 2.1.0",
+    "CONSUMER, group.instance.id, 2.2.2, 2.3.0"
+  })
+  void aKeyBeginsInTheReleaseThatAddedIt(ClientRole role, String key, String before, String first) {
+    assertThat(KEYS.definition(role, key, version(before))).isEmpty();
+    assertThat(KEYS.definition(role, key, version(first))).isPresent();
+  }
+
+  @Test
+  void noMinorReleaseIsLeftOut() {
+    List<KafkaVersion> releases = KEYS.releases();
+    for (int i = 1; i < releases.size(); i++) {
+      KafkaVersion before = releases.get(i - 1);
+      assertThat(KafkaVersion.of(releases.get(i).major(), releases.get(i).minor()))
+          .isIn(
+              KafkaVersion.of(before.major(), before.minor() + 1),
+              KafkaVersion.of(before.major() + 1, 0));
+    }
   }
 
   @Test
