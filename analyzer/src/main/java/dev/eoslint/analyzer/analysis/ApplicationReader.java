@@ -26,6 +26,7 @@ import dev.eoslint.analyzer.project.ModuleFiles;
 import dev.eoslint.analyzer.project.ModuleVersions;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.project.Project;
+import dev.eoslint.analyzer.project.VersionGaps;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Notice;
@@ -154,6 +155,7 @@ public final class ApplicationReader {
         .forEach(content -> notices.addAll(deployments.withoutGaps(content.notices())));
     units.forEach(unit -> notices.addAll(unit.notices()));
     Set<CoverageGap> gaps = new TreeSet<>(buildFiles.gaps());
+    gaps.addAll(VersionGaps.of(sources, modules, versions));
     gaps.addAll(deployments.gaps());
     units.forEach(unit -> gaps.addAll(unit.gaps()));
     Set<String> parsed =

@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.dialect.spring.SpringDialect;
 import dev.eoslint.analyzer.dialect.streams.StreamsDialect;
 import dev.eoslint.analyzer.dialect.timing.TimingDialect;
 import dev.eoslint.analyzer.dialect.topic.TopicDialect;
+import dev.eoslint.analyzer.dialect.version.VersionDialect;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -46,7 +47,8 @@ final class Dialects {
         new FlinkDialect(),
         new ConnectDialect(),
         new DeliveryDialect(),
-        new FlowDialect(effects));
+        new FlowDialect(effects),
+        new VersionDialect());
   }
 
   static Triggers triggers(List<Dialect> dialects) {

@@ -90,6 +90,8 @@ final class UnitAnalysis {
             configurations,
             workspace.modules(),
             workspace.libraries().constants(),
+            workspace.libraries().keys(),
+            versions,
             facts);
   }
 

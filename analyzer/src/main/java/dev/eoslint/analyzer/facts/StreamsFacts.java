@@ -79,6 +79,11 @@ public final class StreamsFacts {
     return Merging.merged(applications);
   }
 
+  /** Returns each application as often as an execution has seen it. */
+  public List<ClientFact> sightings() {
+    return List.copyOf(applications);
+  }
+
   public List<Step> steps() {
     return List.copyOf(steps);
   }

@@ -66,13 +66,16 @@ public record CoverageGap(
     /** The sources do not determine a setting that a verdict depends on. */
     UNKNOWN_SETTING,
     /** The code of a pipeline leaves its verdict open in another way. */
-    UNDECIDED;
+    UNDECIDED,
+    /** The release of a framework or client is outside the range that its dialect models. */
+    UNSUPPORTED_VERSION;
 
     /** Returns whether a gap of this kind is only reported, and fails no run with failOnGaps. */
     public boolean isAdvisory() {
       return switch (this) {
         case UNSUPPORTED_FRAMEWORK,
             UNSUPPORTED_LANGUAGE,
+            UNSUPPORTED_VERSION,
             BUDGET_EXHAUSTED,
             UNRESOLVED_FACTORY,
             UNREADABLE_FILE,

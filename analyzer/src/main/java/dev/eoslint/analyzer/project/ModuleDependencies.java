@@ -1,7 +1,10 @@
 package dev.eoslint.analyzer.project;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.project.version.Libraries;
+import dev.eoslint.analyzer.project.version.UnsupportedVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +32,17 @@ public record ModuleDependencies(List<Libraries> nearestFirst) {
    */
   public boolean contains(String artifact) {
     return nearestFirst.stream().anyMatch(libraries -> libraries.artifacts().contains(artifact));
+  }
+
+  /** Returns whether the build files show every direct dependency. */
+  public boolean complete() {
+    return !nearestFirst.isEmpty() && nearestFirst.stream().allMatch(Libraries::complete);
+  }
+
+  /** Returns the frameworks that {@code module} uses in a release that no dialect models. */
+  public List<UnsupportedVersion> unsupported(ApplicationModule module, KafkaVersions versions) {
+    return UnsupportedVersion.in(
+        nearestFirst, versions.ofModules().getOrDefault(module, Optional.empty()));
   }
 
   /** Returns the known dependencies. */

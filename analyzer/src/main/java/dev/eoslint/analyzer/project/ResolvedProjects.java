@@ -45,11 +45,12 @@ final class ResolvedProjects {
     roots.addAll(roots(List.of(module.output()), Role.OUTPUT));
     Libraries libraries =
         Libraries.of(
-            module.dependencies().keySet(),
-            artifact ->
-                Optional.ofNullable(module.dependencies().get(artifact))
-                    .or(() -> Optional.ofNullable(module.managedVersions().get(artifact))),
-            UnaryOperator.identity());
+                module.dependencies().keySet(),
+                artifact ->
+                    Optional.ofNullable(module.dependencies().get(artifact))
+                        .or(() -> Optional.ofNullable(module.managedVersions().get(artifact))),
+                UnaryOperator.identity())
+            .withComplete(project.libraries().complete());
     return new BuildProject(
         project.folder(),
         project.names(),

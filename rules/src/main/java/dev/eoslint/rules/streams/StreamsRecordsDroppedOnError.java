@@ -1,18 +1,13 @@
 package dev.eoslint.rules.streams;
 
-import dev.eoslint.analyzer.model.DroppingHandler;
 import dev.eoslint.analyzer.model.KafkaApplication;
-import dev.eoslint.analyzer.model.Setting;
-import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.StreamsHandler;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 
 /**
  * A rule that reports exception handlers that drop records.
@@ -28,72 +23,59 @@ import java.util.Set;
     tags = {"streams", "errors"})
 public final class StreamsRecordsDroppedOnError implements Rule {
 
-  private static final String DEAD_LETTERS = "errors.dead.letter.queue.topic.name";
-  private static final String OLD_PREFIX = "default.";
-  private static final List<String> KEYS =
-      List.of(
-          "deserialization.exception.handler",
-          "default.deserialization.exception.handler",
-          "production.exception.handler",
-          "default.production.exception.handler",
-          "processing.exception.handler");
-  private static final Set<String> DROPPING =
-      Set.of(
-          "org.apache.kafka.streams.errors.LogAndContinueExceptionHandler",
-          "org.apache.kafka.streams.errors.LogAndContinueProcessingExceptionHandler");
-
   @Override
   public List<Problem> judge(KafkaApplication application) {
     return Streams.judgeEach(application, StreamsRecordsDroppedOnError::judge);
   }
 
   private static List<Problem> judge(Streams.Configured configured) {
-    List<Problem> problems = new ArrayList<>();
-    if (!configured.config().mentions(DEAD_LETTERS)) {
-      for (String key : KEYS) {
-        if (!isReplaced(key, configured)) {
-          configured
-              .certain(key)
-              .flatMap(setting -> problem(setting, configured))
-              .ifPresent(problems::add);
-        }
-      }
-    }
-    return problems;
+    return StreamsHandler.in(
+            configured.config(),
+            configured.whole().keys(),
+            configured.version(),
+            configured.whole().streams().droppingHandlers())
+        .stream()
+        .filter(handler -> handler.certain() && handler.outcome() == StreamsHandler.Outcome.DROPS)
+        .map(handler -> problem(handler, configured))
+        .toList();
   }
 
-  /**
-   * Since 4.0 the keys have names without this prefix, which win over the older ones (KIP-1056).
-   */
-  private static boolean isReplaced(String key, Streams.Configured configured) {
-    return key.startsWith(OLD_PREFIX)
-        && configured.config().mentions(key.substring(OLD_PREFIX.length()));
-  }
-
-  private static Optional<Problem> problem(Setting setting, Streams.Configured configured) {
-    String handler = Streams.text(setting);
-    Optional<Site> own =
-        configured.whole().streams().droppingHandlers().stream()
-            .filter(each -> each.className().equals(handler))
-            .map(DroppingHandler::declaration)
-            .findFirst();
-    if (own.isEmpty() && !DROPPING.contains(handler)) {
-      return Optional.empty();
-    }
+  private static Problem problem(StreamsHandler handler, Streams.Configured configured) {
     Problem problem =
         Problem.at(
-                setting.site(),
+                handler.setting().site(),
                 "Exception handler %s drops records that fail%s."
-                    .formatted(
-                        handler.substring(handler.lastIndexOf('.') + 1), configured.inProfile()))
+                    .formatted(handler.name(), configured.inProfile()))
             .withWhy("Their offsets are still committed, so the records are lost.")
             .withFix(
-                ("Use a handler that writes to a dead-letter topic, or remove %s so that the"
-                        + " application stops on such a record.")
-                    .formatted(setting.spelling()));
-    if (own.isPresent()) {
-      problem = problem.withRelated(own.get(), "always continues");
+                "%s, or remove %s so that the application stops on such a record."
+                    .formatted(remedy(handler), handler.setting().spelling()));
+    if (handler.code().isPresent()) {
+      problem =
+          problem.withRelated(
+              handler.code().get(), recovers(handler) ? "keeps no record" : "always continues");
     }
-    return Optional.of(configured.explained(problem));
+    if (handler.idleTopic().isPresent()) {
+      problem =
+          problem.withRelated(
+              handler.idleTopic().get().site(),
+              handler.code().isPresent()
+                  ? "does not apply to this handler"
+                  : "ignored before Kafka Streams 4.2");
+    }
+    return configured.explained(problem);
+  }
+
+  private static String remedy(StreamsHandler handler) {
+    if (recovers(handler)) {
+      return "Use a DeadLetterPublishingRecoverer";
+    }
+    return handler.idleTopic().isPresent() && handler.code().isEmpty()
+        ? "Upgrade to Kafka Streams 4.2 or later"
+        : "Use a handler that writes to a dead-letter topic";
+  }
+
+  private static boolean recovers(StreamsHandler handler) {
+    return Streams.text(handler.setting()).startsWith("org.springframework.kafka.");
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.timing;
 
+import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -48,7 +49,13 @@ public final class DeliveryTimeoutTooSmall implements Rule {
         producer.amount(Keys.DELIVERY_TIMEOUT).filter(amount -> amount.stated().isPresent());
     Optional<Amount> linger = producer.amount(Keys.LINGER).map(amount -> atLeast(amount, producer));
     Optional<Amount> request = producer.amount(Keys.REQUEST_TIMEOUT);
-    if (delivery.isEmpty() || linger.isEmpty() || request.isEmpty()) {
+    boolean read =
+        producer
+            .application()
+            .keys()
+            .definition(ClientRole.PRODUCER, Keys.DELIVERY_TIMEOUT, producer.version())
+            .isPresent();
+    if (!read || delivery.isEmpty() || linger.isEmpty() || request.isEmpty()) {
       return Optional.empty();
     }
     long needed =

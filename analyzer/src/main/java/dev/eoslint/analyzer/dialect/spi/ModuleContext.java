@@ -3,6 +3,8 @@ package dev.eoslint.analyzer.dialect.spi;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ConfigConstants;
+import dev.eoslint.analyzer.kafka.ConfigKeys;
+import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -15,6 +17,8 @@ import dev.eoslint.analyzer.symbols.JavaProject;
  * @param configurations the configuration that the module finds at run time
  * @param modules the module graph
  * @param constants the constants that name Kafka's settings
+ * @param keys the settings that each release of Kafka knows
+ * @param versions the releases of Kafka that the modules are built with
  * @param facts collects what the dialects find
  */
 public record ModuleContext(
@@ -23,4 +27,6 @@ public record ModuleContext(
     Configurations configurations,
     Modules modules,
     ConfigConstants constants,
+    ConfigKeys keys,
+    KafkaVersions versions,
     FactCollector facts) {}

@@ -13,9 +13,11 @@ import dev.eoslint.analyzer.dialect.spring.delivery.BoundFactories;
 import dev.eoslint.analyzer.dialect.spring.delivery.Deliveries;
 import dev.eoslint.analyzer.dialect.spring.factory.AutoConfiguration;
 import dev.eoslint.analyzer.dialect.spring.factory.ConfiguredClients;
+import dev.eoslint.analyzer.dialect.spring.factory.KafkaStarter;
 import dev.eoslint.analyzer.dialect.spring.factory.PrefixSemantics;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactories;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactoryUsage;
+import dev.eoslint.analyzer.dialect.spring.factory.StreamsConfigurers;
 import dev.eoslint.analyzer.dialect.spring.factory.TransactionRequirements;
 import dev.eoslint.analyzer.dialect.spring.listener.SpringListeners;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
@@ -81,6 +83,7 @@ final class SpringApplication implements DialectSession {
     // The listeners of a shared library run in each application, with its configuration.
     if (module.unit().kind() == AnalysisUnit.Kind.APPLICATION) {
       createProducerFactory(interpreter);
+      StreamsConfigurers.run(beans, boot.beanFactory(), module.facts(), interpreter.engine());
       listeners.run(interpreter);
     }
   }
@@ -112,5 +115,6 @@ final class SpringApplication implements DialectSession {
     producers.all().forEach(ignored::addTo);
     listeners.consumers().forEach(ignored::addTo);
     requirements.finish();
+    new KafkaStarter(module, beans).check(boot);
   }
 }

@@ -30,7 +30,8 @@ public final class SpringDialect implements Dialect {
             "DefaultKafkaProducerFactory",
             "DefaultKafkaConsumerFactory",
             "ConcurrentKafkaListenerContainerFactory",
-            "KafkaStreamsConfiguration"),
+            "KafkaStreamsConfiguration",
+            "StreamsBuilderFactoryBean"),
         /* hints= */ List.of(
             "Bean",
             "Transactional",

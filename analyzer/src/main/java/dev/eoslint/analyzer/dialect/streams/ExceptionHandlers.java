@@ -4,9 +4,10 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.ReportingMethods;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.facts.ConfigView;
 import dev.eoslint.analyzer.facts.StreamsFacts;
-import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.DroppingHandler;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -79,10 +80,12 @@ final class ExceptionHandlers {
 
   private final StreamsFacts facts;
   private final JavaProject project;
+  private final Recoverers recoverers;
 
   ExceptionHandlers(StreamsFacts facts, JavaProject project) {
     this.facts = facts;
     this.project = project;
+    this.recoverers = new Recoverers(facts, project);
   }
 
   /** The scope of a handler that is judged. */
@@ -129,9 +132,14 @@ final class ExceptionHandlers {
         : Optional.empty();
   }
 
-  /** Judges the handlers that {@code config} names and the project declares. */
-  void judge(ClientConfig config, Invocation invocation) {
-    for (Setting setting : config.settings()) {
+  /**
+   * Judges the handlers and recoverers of the project that {@code map} holds.
+   *
+   * @return the settings of the map, with the recoverers by name
+   */
+  List<Setting> judge(ConfigMap map, Invocation invocation) {
+    List<Setting> settings = ConfigView.settings(recoverers.named(map, invocation));
+    for (Setting setting : settings) {
       if (setting.key().endsWith(KEY_ENDING)) {
         setting
             .value()
@@ -144,6 +152,7 @@ final class ExceptionHandlers {
                         new DroppingHandler(type.qualifiedName(), type.declaration().nameSite())));
       }
     }
+    return settings;
   }
 
   private static boolean drops(TypeSymbol type, Invocation invocation) {

@@ -1,74 +1,118 @@
 package dev.eoslint.analyzer.dialect.streams;
 
+import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
+import dev.eoslint.analyzer.config.microprofile.ConfigProperty;
 import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
 import dev.eoslint.analyzer.config.microprofile.ProfileProperties;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.facts.ClientFact;
-import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
+import dev.eoslint.analyzer.kafka.ConfigKeys;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KeyNaming;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.project.ModuleDependencies;
 import dev.eoslint.analyzer.source.SourceFile;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The Kafka Streams application that Quarkus makes of its configuration.
  *
- * <p>Source: "Using Apache Kafka Streams" in the guides of Quarkus: what begins with {@code
- * kafka-streams.} is passed on to Kafka Streams without that prefix; {@code quarkus.kafka-streams.}
- * are keys of the extension itself. System properties and environment variables can set any of
- * them, so that the configuration is never complete.
+ * <p>Source: {@code KafkaStreamsProducer} of Quarkus: it passes on what stands under {@code
+ * kafka.}, {@code quarkus.kafka-streams.} and {@code kafka-streams.}, of which the later wins, and
+ * needs none of them. System properties and environment variables can set any key, so that the
+ * configuration is never complete.
  */
 final class QuarkusStreams {
 
+  private static final String EXTENSION = "io.quarkus:quarkus-kafka-streams";
+  private static final String SHARED = "kafka.";
   private static final String PASSED_ON = "kafka-streams.";
   private static final String OF_EXTENSION = "quarkus.kafka-streams.";
 
+  /** What the extension reads itself, and which is no misspelled key of Kafka. */
+  private static final Set<String> OWN_KEYS =
+      Set.of(
+          "application-id", "application-server", "bootstrap-servers", "topics", "topics-timeout");
+
   private QuarkusStreams() {}
 
-  /** Adds the application that {@code file} describes, if Quarkus reads it. */
-  public static void read(SourceFile file, ConfigFile content, FactCollector facts) {
-    if (!MicroProfileConfig.reads(file.path()) || !usesExtension(content)) {
+  /** Adds the application that {@code files} describe, if Quarkus reads them. */
+  static void read(Map<SourceFile, ConfigFile> files, ModuleContext module) {
+    List<String> keys =
+        files.entrySet().stream()
+            .filter(file -> MicroProfileConfig.reads(file.getKey().path()))
+            .flatMap(file -> file.getValue().documents().stream())
+            .flatMap(document -> document.entries().stream())
+            .map(ConfigEntry::key)
+            .toList();
+    if (keys.isEmpty() || !usesExtension(keys, module)) {
       return;
     }
-    List<ProfileProperties> profiles =
-        MicroProfileConfig.of(List.of(content), Map.of(), List.of()).profiles();
-    List<ClientConfig> configs = profiles.stream().map(profile -> config(profile, file)).toList();
+    List<ClientConfig> configs =
+        module.configurations().microProfileConfig().profiles().stream()
+            .map(profile -> config(profile, module.keys()))
+            .toList();
     configs.stream()
         .flatMap(config -> config.settings().stream())
         .map(Setting::site)
-        .min(Comparator.naturalOrder())
+        .min(
+            Comparator.comparing((Site site) -> !MicroProfileConfig.reads(site.file()))
+                .thenComparing(Comparator.naturalOrder()))
         .map(
             first ->
                 new ClientFact(
-                    first, Framework.KAFKA_CLIENTS, List.of(), Optional.empty(), configs))
-        .ifPresent(facts.streams()::addApplication);
+                    first,
+                    Framework.KAFKA_CLIENTS,
+                    List.of(),
+                    Optional.empty(),
+                    configs.stream()
+                        .map(
+                            each ->
+                                each.withNaming(new KeyNaming(first.file(), PASSED_ON, Map.of())))
+                        .toList()))
+        .ifPresent(module.facts().streams()::addApplication);
   }
 
-  private static boolean usesExtension(ConfigFile content) {
-    return content.documents().stream()
-        .flatMap(document -> document.entries().stream())
-        .anyMatch(entry -> entry.key().contains(OF_EXTENSION));
+  /** A parent that is not in the tree can bring the extension, so its keys count as well. */
+  private static boolean usesExtension(List<String> keys, ModuleContext module) {
+    ModuleDependencies build = module.modules().dependenciesOf(module.unit().main());
+    boolean quarkus =
+        keys.stream().anyMatch(key -> key.startsWith("quarkus."))
+            || build.artifacts().stream().anyMatch(each -> each.startsWith("io.quarkus:"));
+    return build.contains(EXTENSION)
+        || keys.stream()
+            .anyMatch(key -> key.contains(OF_EXTENSION) || (quarkus && key.contains(PASSED_ON)));
   }
 
-  private static ClientConfig config(ProfileProperties profile, SourceFile file) {
-    List<Setting> settings =
-        profile.under(PASSED_ON).entrySet().stream()
-            .map(entry -> entry.getValue().asSetting(entry.getKey()))
-            .toList();
+  private static ClientConfig config(ProfileProperties profile, ConfigKeys keys) {
+    Map<String, ConfigProperty> passed = new TreeMap<>(profile.under(SHARED));
+    // The other shared keys are meant for the application's plain clients.
+    passed
+        .keySet()
+        .removeIf(
+            key ->
+                !key.equals("acks") && !keys.rolesKnowing(key).equals(Set.of(ClientRole.STREAMS)));
+    passed.putAll(profile.under(OF_EXTENSION));
+    passed.keySet().removeAll(OWN_KEYS);
+    passed.putAll(profile.under(PASSED_ON));
     return new ClientConfig(
-            ClientRole.STREAMS,
-            settings,
-            List.of(),
-            List.of(),
-            false,
-            profile.profile(),
-            Optional.empty())
-        .withNaming(new KeyNaming(file.path(), PASSED_ON, Map.of()));
+        ClientRole.STREAMS,
+        passed.entrySet().stream()
+            .map(entry -> entry.getValue().asSetting(entry.getKey()))
+            .toList(),
+        List.of(),
+        List.of(),
+        false,
+        profile.profile(),
+        Optional.empty());
   }
 }

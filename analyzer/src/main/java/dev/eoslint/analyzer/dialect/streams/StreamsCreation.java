@@ -26,8 +26,14 @@ final class StreamsCreation {
   private final FactCollector facts;
   private final TopologyFlows flows;
   private final ExceptionHandlers handlers;
+  private final FactoryBeans factoryBeans;
 
-  StreamsCreation(FactCollector facts, TopologyFlows flows, ExceptionHandlers handlers) {
+  StreamsCreation(
+      FactCollector facts,
+      TopologyFlows flows,
+      ExceptionHandlers handlers,
+      FactoryBeans factoryBeans) {
+    this.factoryBeans = factoryBeans;
     this.flows = flows;
     this.facts = facts;
     this.handlers = handlers;
@@ -43,10 +49,11 @@ final class StreamsCreation {
       return Optional.of(
           create(StreamsTypes.SPRING_CONFIGURATION, 0, Framework.SPRING_KAFKA, invocation));
     } else if (invocation.calls(StreamsTypes.SPRING_FACTORY, "setStreamsConfiguration")) {
+      factoryBeans.replacesConfiguration(invocation);
       addApplication(0, Framework.SPRING_KAFKA, invocation);
       return Optional.of(AbstractValue.opaque());
     }
-    return Optional.empty();
+    return factoryBeans.call(invocation);
   }
 
   /** Notes the guarantee of a map, which the code in view need not give to an application. */
@@ -88,12 +95,23 @@ final class StreamsCreation {
   }
 
   private void addApplication(int argument, Framework framework, Invocation invocation) {
+    AbstractValue map = invocation.argument(argument).orElseGet(AbstractValue::opaque);
+    if (factoryBeans.handedOut(map)) {
+      // These are the settings of an application that is known already.
+      return;
+    }
+    ClientConfig read = ConfigView.of(ClientRole.STREAMS, map, invocation.state(), List.of());
     ClientConfig config =
-        ConfigView.of(
-            ClientRole.STREAMS,
-            invocation.argument(argument).orElseGet(AbstractValue::opaque),
-            invocation.state(),
-            List.of());
+        new ClientConfig(
+            read.role(),
+            ConfigMap.of(map, invocation.state())
+                .map(known -> handlers.judge(known, invocation))
+                .orElse(List.of()),
+            read.ignored(),
+            read.frameworkDefaults(),
+            read.complete(),
+            read.profile(),
+            read.beginning());
     ClientFact application =
         new ClientFact(
             invocation.site(),
@@ -103,6 +121,5 @@ final class StreamsCreation {
             List.of(config));
     facts.streams().addApplication(application);
     flows.configured(application);
-    handlers.judge(config, invocation);
   }
 }

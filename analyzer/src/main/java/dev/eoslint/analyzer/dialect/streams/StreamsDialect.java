@@ -1,11 +1,14 @@
 package dev.eoslint.analyzer.dialect.streams;
 
+import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spi.Triggers;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.source.SourceFile;
 import java.util.List;
+import java.util.Map;
 
 /** Kafka Streams. */
 public final class StreamsDialect implements Dialect {
@@ -22,37 +25,26 @@ public final class StreamsDialect implements Dialect {
 
   @Override
   public DialectSession open(ModuleContext module) {
-    return new Session(
-        module,
-        new TopologyFlows(
-            module.facts(),
-            module
-                .modules()
-                .dependenciesOf(module.unit().main())
-                .version("org.apache.kafka:kafka-streams")));
+    return new Session(module, new StreamsSemantics(module, new TopologyFlows(module)));
   }
 
-  private record Session(ModuleContext module, TopologyFlows flows) implements DialectSession {
+  private record Session(ModuleContext module, StreamsSemantics streams) implements DialectSession {
+
     @Override
     public List<LibrarySemantics> semantics() {
-      return List.of(new StreamsSemantics(module.facts(), flows, module.project()));
+      return List.of(streams);
     }
 
     @Override
     public void finish() {
-      module
-          .configurations()
-          .standaloneFiles()
-          .forEach(
-              (file, content) -> {
-                StreamsFiles.read(file, content, module.facts());
-                QuarkusStreams.read(file, content, module.facts());
-              });
+      Map<SourceFile, ConfigFile> files = module.configurations().standaloneFiles();
+      files.forEach((file, content) -> StreamsFiles.read(file, content, module.facts()));
+      QuarkusStreams.read(files, module);
     }
 
     @Override
     public void conclude() {
-      flows.finish();
+      streams.conclude();
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.streams;
 
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -10,7 +11,6 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.StreamsFacts;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Map;
@@ -31,14 +31,17 @@ final class StreamsSemantics implements LibrarySemantics, BoundTopologies {
           "topicPrefix", "topic.");
 
   private final StreamsCreation creations;
+  private final FactoryBeans factoryBeans;
   private final TopologyCode topologies;
   private final ForeignSends sends;
   private final TopologyFlows flows;
 
-  /** Creates semantics that tell {@code facts} what they see. */
-  StreamsSemantics(FactCollector facts, TopologyFlows flows, JavaProject project) {
-    this.creations =
-        new StreamsCreation(facts, flows, new ExceptionHandlers(facts.streams(), project));
+  /** Creates semantics that tell the facts of {@code module} what they see. */
+  StreamsSemantics(ModuleContext module, TopologyFlows flows) {
+    FactCollector facts = module.facts();
+    ExceptionHandlers handlers = new ExceptionHandlers(facts.streams(), module.project());
+    this.factoryBeans = new FactoryBeans(module, handlers);
+    this.creations = new StreamsCreation(facts, flows, handlers, factoryBeans);
     this.topologies = new TopologyCode(facts.streams(), flows);
     this.flows = flows;
     this.sends = new ForeignSends(facts.streams());
@@ -52,14 +55,14 @@ final class StreamsSemantics implements LibrarySemantics, BoundTopologies {
 
   @Override
   public boolean knowsType(String qualifiedName) {
-    return StreamsTypes.isKnown(qualifiedName);
+    return StreamsTypes.isKnown(qualifiedName) || Recoverers.knowsType(qualifiedName);
   }
 
   @Override
   public Optional<AbstractValue> constant(String typeName, String field, Site site) {
     return ExceptionHandlers.isAnswer(typeName)
         ? Optional.of(AbstractValue.known(field, site))
-        : Optional.empty();
+        : Recoverers.key(typeName, field).map(key -> AbstractValue.known(key, site));
   }
 
   @Override
@@ -70,6 +73,13 @@ final class StreamsSemantics implements LibrarySemantics, BoundTopologies {
     ExceptionHandlers.note(invocation);
     sends.note(invocation);
     creations.noteGuarantee(invocation);
+    factoryBeans.observe(invocation);
+  }
+
+  /** States the guarantees, now that all applications and their settings are known. */
+  void conclude() {
+    factoryBeans.apply();
+    flows.finish();
   }
 
   @Override

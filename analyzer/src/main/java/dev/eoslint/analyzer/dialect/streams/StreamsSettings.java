@@ -4,17 +4,16 @@ import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.ClientConfig;
-import dev.eoslint.analyzer.model.DroppingHandler;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.StreamsHandler;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The settings beside {@code processing.guarantee} that bear on the verdict of a topology. */
@@ -23,11 +22,6 @@ final class StreamsSettings {
   /** Kafka Streams applies these prefixes after it has forced {@code read_committed}. */
   private static final List<String> LATE_PREFIXES =
       List.of("main.consumer.", "restore.consumer.", "global.consumer.");
-
-  private static final Pattern FAILING_HANDLER =
-      Pattern.compile("org\\.apache\\.kafka\\.streams\\.errors\\.(LogAndFail|DefaultProduction).*");
-  private static final Pattern DROPPING_HANDLER =
-      Pattern.compile("org\\.apache\\.kafka\\.streams\\.errors\\.LogAndContinue.*");
 
   private StreamsSettings() {}
 
@@ -133,44 +127,33 @@ final class StreamsSettings {
                             .formatted(setting.value().display()))));
   }
 
-  static void stateFailures(
-      FlowFact flow, List<ClientConfig> configs, List<DroppingHandler> dropping, Site guarantee) {
+  static void stateFailures(FlowFact flow, List<StreamsHandler> handlers, Site guarantee) {
     flow.state(
         Claim.Failure.REDELIVERED,
         guarantee,
         "A failure that no handler ends stops the task, which restarts at the committed offsets.");
-    boolean deadLetters =
-        configs.stream().allMatch(config -> config.mentions("errors.dead.letter.queue.topic.name"));
-    for (Setting setting : settings(configs, key -> key.endsWith(".exception.handler")).toList()) {
-      String handler = setting.value().display().strip();
-      String name = handler.substring(handler.lastIndexOf('.') + 1);
-      boolean drops =
-          DROPPING_HANDLER.matcher(handler).matches()
-              || dropping.stream().anyMatch(each -> each.className().equals(handler));
-      boolean replaced =
-          setting.key().startsWith("default.")
-              && configs.stream()
-                  .allMatch(
-                      config -> config.mentions(setting.key().substring("default.".length())));
-      if (replaced || FAILING_HANDLER.matcher(handler).matches()) {
-        continue;
-      }
-      if ((drops && deadLetters) || name.equals("RecoveringDeserializationExceptionHandler")) {
-        flow.state(
-            Claim.Failure.SET_ASIDE,
-            setting.site(),
-            "%s sends failed records to the dead-letter topic.".formatted(name));
-      } else if (drops) {
-        flow.state(
-            Claim.Failure.SKIPPED, setting.site(), "%s drops records that fail.".formatted(name));
-      } else {
-        flow.note(
-            Grounds.open(
-                Doubt.LOSS,
-                setting.site(),
-                "The sources do not show whether the handler in %s drops records."
-                    .formatted(setting.key()),
-                "Use a handler of Kafka Streams, with a dead-letter topic if it continues."));
+    for (StreamsHandler handler : handlers) {
+      Site site = handler.setting().site();
+      switch (handler.outcome()) {
+        case STOPS -> {}
+        case SETS_ASIDE ->
+            flow.state(
+                Claim.Failure.SET_ASIDE,
+                site,
+                "%s sends failed records to the dead-letter topic.".formatted(handler.name()));
+        case DROPS ->
+            flow.state(
+                Claim.Failure.SKIPPED,
+                site,
+                "%s drops records that fail.".formatted(handler.name()));
+        case UNKNOWN ->
+            flow.note(
+                Grounds.open(
+                    Doubt.LOSS,
+                    site,
+                    "The sources do not show whether the handler in %s drops records."
+                        .formatted(handler.setting().key()),
+                    "Use a handler of Kafka Streams, with a dead-letter topic if it continues."));
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.streams;
 
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -13,11 +14,13 @@ import dev.eoslint.analyzer.facts.StreamsFacts;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.DroppingHandler;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.SettingValue;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.StreamsHandler;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -48,7 +51,7 @@ final class TopologyFlows {
           "foreach|peek|process(Values)?|(flatT|t)ransform(Values)?|(flatM|m)ap(Values)?|filter(Not)?|selectKey|groupBy|reduce");
 
   private final FactCollector facts;
-  private final Optional<KafkaVersion> version;
+  private final ModuleContext module;
   private final Map<Build, Topology> topologies = new LinkedHashMap<>();
   private final Map<Build, List<ClientFact>> applications = new LinkedHashMap<>();
   private final Map<Build, Site> unloggedStores = new LinkedHashMap<>();
@@ -59,10 +62,9 @@ final class TopologyFlows {
 
   private record Topology(FlowFact flow, List<StreamsFacts.Output> outputs) {}
 
-  /** Takes the version of Kafka Streams, if the build files show it. */
-  TopologyFlows(FactCollector facts, Optional<KafkaVersion> version) {
-    this.version = version;
-    this.facts = facts;
+  TopologyFlows(ModuleContext module) {
+    this.module = module;
+    this.facts = module.facts();
   }
 
   private Build build() {
@@ -283,6 +285,13 @@ final class TopologyFlows {
     return application.configs().stream().anyMatch(config -> !config.settings().isEmpty());
   }
 
+  private Stream<StreamsHandler> handlers(ClientFact runner) {
+    KafkaVersion version = module.versions().at(runner.creation());
+    List<DroppingHandler> dropping = facts.streams().droppingHandlers();
+    return runner.configs().stream()
+        .flatMap(config -> StreamsHandler.in(config, module.keys(), version, dropping).stream());
+  }
+
   private void state(Topology topology, List<ClientFact> runners) {
     FlowFact flow = topology.flow();
     List<ClientConfig> configs =
@@ -299,7 +308,7 @@ final class TopologyFlows {
           "With %s=%s, offsets, state and output are committed in one transaction."
               .formatted(GUARANTEE, guarantee.text().orElseThrow()));
       StreamsSettings.stateInput(flow, configs, site);
-      flow.note(StreamsSettings.rejected(configs, version));
+      flow.note(StreamsSettings.rejected(configs, module.versions().shownAt(creation)));
     } else if (guarantee.is("at_least_once")) {
       flow.state(
           Claim.Commit.AFTER_PROCESSING,
@@ -331,7 +340,7 @@ final class TopologyFlows {
               creation,
               "No setting from outside the sources lowers acks or names a handler that drops records."));
     }
-    StreamsSettings.stateFailures(flow, configs, facts.streams().droppingHandlers(), site);
+    StreamsSettings.stateFailures(flow, runners.stream().flatMap(this::handlers).toList(), site);
     for (StreamsFacts.Output output : topology.outputs()) {
       flow.writes(
           output.site(),

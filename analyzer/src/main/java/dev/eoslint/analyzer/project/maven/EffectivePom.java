@@ -98,6 +98,17 @@ record EffectivePom(List<Pom> lineage) {
     return Optional.empty();
   }
 
+  /**
+   * Spring Boot's parents only manage versions; any other outside the tree may add dependencies.
+   */
+  boolean showsAllDependencies() {
+    return externalParent().stream()
+            .allMatch(parent -> "org.springframework.boot".equals(parent.getGroupId()))
+        && lineage.stream()
+            .flatMap(pom -> pom.model().getProfiles().stream())
+            .allMatch(profile -> profile.getDependencies().isEmpty());
+  }
+
   Optional<Parent> externalParent() {
     return lineage.get(lineage.size() - 1).parent();
   }

@@ -104,9 +104,10 @@ public final class MavenProjects {
         pom.model().getPackaging().equals("pom"),
         List.copyOf(projects),
         Libraries.of(
-            external,
-            artifact -> management.version(artifact, dependencies.get(artifact)),
-            effective::expand),
+                external,
+                artifact -> management.version(artifact, dependencies.get(artifact)),
+                effective::expand)
+            .withComplete(effective.showsAllDependencies()),
         build.roots(),
         build.filters());
   }

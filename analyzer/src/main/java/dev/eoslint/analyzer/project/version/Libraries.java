@@ -17,8 +17,14 @@ import java.util.stream.Stream;
  * @param artifacts the dependencies, as {@code group:artifact}
  * @param versions the versions that the build states for them and for {@link
  *     ManagedVersions#sources()}
+ * @param complete whether no unseen parent, profile or plugin can declare further dependencies
  */
-public record Libraries(Set<String> artifacts, Map<String, String> versions) {
+public record Libraries(Set<String> artifacts, Map<String, String> versions, boolean complete) {
+
+  /** Creates libraries to which something unseen may add. */
+  public Libraries(Set<String> artifacts, Map<String, String> versions) {
+    this(artifacts, versions, false);
+  }
 
   /**
    * Looks up the versions that matter in a build.
@@ -43,9 +49,18 @@ public record Libraries(Set<String> artifacts, Map<String, String> versions) {
     return new Libraries(Set.copyOf(artifacts), Map.copyOf(versions));
   }
 
+  /** Returns these libraries with what is known of further dependencies. */
+  public Libraries withComplete(boolean known) {
+    return new Libraries(artifacts, versions, known);
+  }
+
   /** Returns the stated or implied version of {@code group:artifact}. */
   public Optional<KafkaVersion> version(String artifact) {
-    return ManagedVersions.versionOf(artifact, versions).flatMap(KafkaVersion::parse);
+    return versionText(artifact).flatMap(KafkaVersion::parse);
+  }
+
+  Optional<String> versionText(String artifact) {
+    return ManagedVersions.versionOf(artifact, versions);
   }
 
   /** Returns whether a dependency is Kafka or an integration with it. */

@@ -44,6 +44,18 @@ final class ManagedVersions {
                     .findFirst());
   }
 
+  /** Returns the artifact or property whose stated version decides that of {@code artifact}. */
+  static String sourceOf(String artifact, Map<String, String> stated) {
+    return stated.containsKey(artifact)
+        ? artifact
+        : ROWS.stream()
+            .filter(row -> row.artifact().equals(artifact))
+            .filter(row -> versionOf(row.source(), stated).flatMap(row::implied).isPresent())
+            .findFirst()
+            .map(row -> sourceOf(row.source(), stated))
+            .orElse(artifact);
+  }
+
   private static List<Row> load() {
     try (InputStream table =
         Objects.requireNonNull(ManagedVersions.class.getResourceAsStream("managed-versions.txt"))) {

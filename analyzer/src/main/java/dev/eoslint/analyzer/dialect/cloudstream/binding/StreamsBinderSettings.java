@@ -24,6 +24,10 @@ public final class StreamsBinderSettings {
   public static final String SKIPPING_HANDLER =
       "org.springframework.cloud.stream.binder.kafka.streams.SkipAndContinueExceptionHandler";
 
+  private static final String RECOVERING_HANDLER =
+      "org.springframework.kafka.streams.RecoveringDeserializationExceptionHandler";
+  private static final String RECOVERER =
+      "org.springframework.cloud.stream.binder.kafka.streams.SendToDlqAndContinue";
   private static final String STREAMS = BindingView.KAFKA + ".streams";
   private static final String BINDER = STREAMS + ".binder";
   private static final String APPLICATION_ID = "application.id";
@@ -31,11 +35,14 @@ public final class StreamsBinderSettings {
   private static final String HANDLER = "deserialization-exception-handler";
   private static final Map<String, String> HANDLERS =
       Map.of(
-          "logAndContinue", "org.apache.kafka.streams.errors.LogAndContinueExceptionHandler",
-          "logAndFail", "org.apache.kafka.streams.errors.LogAndFailExceptionHandler",
+          "logAndContinue",
+          "org.apache.kafka.streams.errors.LogAndContinueExceptionHandler",
+          "logAndFail",
+          "org.apache.kafka.streams.errors.LogAndFailExceptionHandler",
           "sendToDlq",
-              "org.springframework.kafka.streams.RecoveringDeserializationExceptionHandler",
-          "skipAndContinue", SKIPPING_HANDLER);
+          RECOVERING_HANDLER,
+          "skipAndContinue",
+          SKIPPING_HANDLER);
 
   private StreamsBinderSettings() {}
 
@@ -47,6 +54,10 @@ public final class StreamsBinderSettings {
     settings.addAll(view.brokers(BindingView.KAFKA + ".binder"));
     settings.addAll(view.brokers(BINDER));
     settings.addAll(view.field(BINDER + ".replication-factor", REPLICATION));
+    // The binder itself has no branch for skipAndContinue.
+    handler(BINDER, view).stream()
+        .filter(setting -> !setting.value().text().equals(Optional.of(SKIPPING_HANDLER)))
+        .forEach(settings::add);
     settings.addAll(block(BINDER, view));
     BootSettings.settingsOf(ClientRole.PRODUCER, view.binder()).stream()
         .filter(boot -> !settings.contains(view.spelled(boot)))
@@ -58,8 +69,11 @@ public final class StreamsBinderSettings {
           .forEach(setting -> settings.add(prefixed(side + ".", setting)));
     }
     settings.addAll(block(BINDER + ".functions." + function, view));
-    settings.addAll(block(STREAMS + ".default.consumer", view));
-    settings.addAll(block(STREAMS + ".bindings." + view.name() + ".consumer", view));
+    List<String> binding =
+        List.of(STREAMS + ".default.consumer", STREAMS + ".bindings." + view.name() + ".consumer");
+    binding.forEach(prefix -> settings.addAll(block(prefix, view)));
+    // Unlike the binder's, the handler of a binding wins over its configuration.
+    binding.forEach(prefix -> settings.addAll(handler(prefix, view)));
     boolean complete =
         binders.isComplete() && !binders.code().mentions("StreamsBuilderFactoryBean");
     return new ClientConfig(
@@ -80,9 +94,26 @@ public final class StreamsBinderSettings {
   private static List<Setting> block(String prefix, BindingView view) {
     List<Setting> settings =
         new ArrayList<>(view.field(prefix + ".application-id", APPLICATION_ID));
-    view.field(prefix + "." + HANDLER, "default.deserialization.exception.handler")
-        .forEach(handler -> settings.add(withClassName(handler)));
     settings.addAll(view.map(prefix + ".configuration"));
+    return settings;
+  }
+
+  private static List<Setting> handler(String prefix, BindingView view) {
+    List<Setting> settings = new ArrayList<>();
+    for (Setting written :
+        view.field(prefix + "." + HANDLER, "default.deserialization.exception.handler")) {
+      Setting handler = withClassName(written);
+      settings.add(handler);
+      if (handler.value().text().equals(Optional.of(RECOVERING_HANDLER))) {
+        settings.add(
+            new Setting(
+                "spring.deserialization.recoverer",
+                Value.known(RECOVERER, handler.site()),
+                handler.site(),
+                handler.spelling(),
+                false));
+      }
+    }
     return settings;
   }
 

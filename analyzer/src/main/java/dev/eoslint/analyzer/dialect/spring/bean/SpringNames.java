@@ -45,7 +45,9 @@ public final class SpringNames {
                   "ContainerCustomizer",
                   "KafkaListenerContainerFactory",
                   "KafkaStreamsConfiguration",
-                  "StreamsBuilderFactoryBean")),
+                  "StreamsBuilderFactoryBean",
+                  "StreamsBuilderFactoryBeanConfigurer",
+                  "StreamsBuilderFactoryBeanCustomizer")),
           Map.entry(
               "org.springframework.kafka.core",
               List.of(

@@ -177,6 +177,11 @@ public final class AutoConfiguration {
         : configs;
   }
 
+  /** Returns whether code or a listener has asked for Boot's consumer factory. */
+  boolean providedConsumers() {
+    return consumer.isPresent();
+  }
+
   /** Returns whether {@code factory} is the consumer factory that Boot builds. */
   public boolean created(ClientFact factory) {
     return consumer.filter(factory::equals).isPresent();

@@ -29,7 +29,7 @@ public record Overrides(List<Setting> settings, boolean complete) {
   }
 
   /** Returns these overrides where they apply on some paths only. */
-  Overrides conditional() {
+  public Overrides conditional() {
     return new Overrides(settings.stream().map(Overrides::conditional).toList(), complete);
   }
 

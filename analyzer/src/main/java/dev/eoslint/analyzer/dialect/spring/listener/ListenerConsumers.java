@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.spring.listener;
 
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.inject.Execution;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
@@ -13,6 +14,7 @@ import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
+import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Framework;
@@ -40,11 +42,19 @@ final class ListenerConsumers {
   private final Configurations configurations;
   private final AutoConfiguration boot;
   private final FactCollector facts;
+  private final boolean leavesAutoCommit;
 
-  ListenerConsumers(Configurations configurations, AutoConfiguration boot, FactCollector facts) {
-    this.configurations = configurations;
+  ListenerConsumers(ModuleContext module, AutoConfiguration boot) {
+    this.configurations = module.configurations();
     this.boot = boot;
-    this.facts = facts;
+    this.facts = module.facts();
+    this.leavesAutoCommit =
+        module
+            .modules()
+            .dependenciesOf(module.unit().main())
+            .version("org.springframework.kafka:spring-kafka")
+            .filter(version -> !version.isMinorOrLater(KafkaVersion.of(2, 3)))
+            .isPresent();
   }
 
   ClientFact of(Listener listener, ListenerContainers.Container container, Execution at) {
@@ -70,7 +80,7 @@ final class ListenerConsumers {
                 .map(known -> relevantProfiles(known.configs(), container))
                 .orElseGet(() -> List.of(ClientConfig.unknown(ClientRole.CONSUMER)))
                 .stream()
-                .map(config -> config.withIgnored(ignored))
+                .map(config -> inContainer(config).withIgnored(ignored))
                 .toList());
     annotationProperties(listener, at).applyTo(consumer);
     at.attribute(container.factory(), ContainerSemantics.CONSUMER_OVERRIDES)
@@ -83,6 +93,21 @@ final class ListenerConsumers {
         .flatMap(topic -> topicNames(topic, at))
         .forEach(consumer::addTopic);
     return consumer;
+  }
+
+  /** Before Spring Kafka 2.3, a container does not turn auto-commit off. */
+  private ClientConfig inContainer(ClientConfig config) {
+    return new ClientConfig(
+        config.role(),
+        config.settings(),
+        config.ignored(),
+        config.frameworkDefaults().stream()
+            .filter(each -> !(leavesAutoCommit && each.equals(BootSettings.CONTAINER_AUTO_COMMIT)))
+            .toList(),
+        config.complete(),
+        config.profile(),
+        config.beginning(),
+        config.naming());
   }
 
   /** Returns the string of an attribute with its placeholders resolved. */

@@ -48,7 +48,7 @@ public final class SpringListeners {
     this.producers = producers;
     this.facts = module.facts();
     this.containers = new ListenerContainers(beans, boot, module.configurations(), facts);
-    this.consumers = new ListenerConsumers(module.configurations(), boot, facts);
+    this.consumers = new ListenerConsumers(module, boot);
   }
 
   /** Returns the consumers of the listeners that have run. */
