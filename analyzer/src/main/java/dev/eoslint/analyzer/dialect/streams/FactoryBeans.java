@@ -152,7 +152,8 @@ final class FactoryBeans {
   private Optional<Handout> handout(AbstractValue map) {
     return handouts.isEmpty()
         ? Optional.empty()
-        : map.onlyObject().map(id -> handouts.get(new Held(facts.execution(), id)));
+        : map.onlyObject()
+            .flatMap(id -> Optional.ofNullable(handouts.get(new Held(facts.execution(), id))));
   }
 
   private static Target target(Invocation call) {
