@@ -52,9 +52,10 @@ record KafkaRelease(String version, List<KeyDefinition> definitions) {
         new URLClassLoader(urlsOf(jars), ClassLoader.getPlatformClassLoader())) {
       // ConfigDef turns the names of default classes into classes through the context class loader.
       thread.setContextClassLoader(kafka);
+      MachineDefaults machine = MachineDefaults.ofThisMachine().in(version);
       List<KeyDefinition> definitions = new ArrayList<>();
       for (Map.Entry<String, String> role : CONFIG_CLASSES.entrySet()) {
-        definitions.addAll(read(role.getKey(), kafka.loadClass(role.getValue())));
+        definitions.addAll(read(role.getKey(), kafka.loadClass(role.getValue()), machine));
       }
       return new KafkaRelease(version, definitions);
     } finally {
@@ -70,12 +71,12 @@ record KafkaRelease(String version, List<KeyDefinition> definitions) {
     return urls.toArray(URL[]::new);
   }
 
-  private static List<KeyDefinition> read(String role, Class<?> configClass)
+  private static List<KeyDefinition> read(
+      String role, Class<?> configClass, MachineDefaults machine)
       throws ReflectiveOperationException {
     Object configDef = Objects.requireNonNull(Reflection.staticField(configClass, "CONFIG"));
     Object noDefault =
         Objects.requireNonNull(Reflection.staticField(configDef.getClass(), "NO_DEFAULT_VALUE"));
-    MachineDefaults machine = MachineDefaults.ofThisMachine();
     List<KeyDefinition> definitions = new ArrayList<>();
     for (Object key : configKeys(configDef).values()) {
       String name = String.valueOf(Reflection.field(key, "name"));

@@ -1,6 +1,7 @@
 package dev.eoslint.keytable;
 
 import java.io.File;
+import java.util.HashMap;
 import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -36,6 +37,18 @@ record MachineDefaults(Map<String, Answer> answers) {
             "ssl.trustmanager.algorithm",
             new Answer(
                 "ssl.TrustManagerFactory.algorithm", TrustManagerFactory.getDefaultAlgorithm())));
+  }
+
+  /**
+   * Returns those of a release: before 2.8, the state folder is {@code /tmp/kafka-streams}
+   * everywhere.
+   */
+  MachineDefaults in(String version) {
+    Map<String, Answer> asked = new HashMap<>(answers);
+    if (version.matches("([01]|2\\.[0-7])\\..*")) {
+      asked.remove("state.dir");
+    }
+    return new MachineDefaults(asked);
   }
 
   /**

@@ -24,6 +24,12 @@ final class MachineDefaultsTest {
   }
 
   @Test
+  void oldReleasesDoNotAskForTheTemporaryFolder() {
+    assertThat(MACHINE.in("2.7.2").replaceIn("state.dir", "=/tmp/a")).isEqualTo("=/tmp/a");
+    assertThat(MACHINE.in("2.8.2")).isEqualTo(MACHINE);
+  }
+
+  @Test
   void refusesADefaultThatNoLongerComesFromTheMachine() {
     assertThatThrownBy(() -> MACHINE.replaceIn("state.dir", "=/opt/state"))
         .isInstanceOf(IllegalStateException.class)
