@@ -7,8 +7,11 @@ import dev.eoslint.analyzer.config.placeholder.Placeholders;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -69,6 +72,25 @@ record ConnectConfig(List<Setting> settings, boolean complete, Site site, String
                 text(key)
                     .filter(text -> Stream.of(values).anyMatch(text::equalsIgnoreCase))
                     .isPresent());
+  }
+
+  /** Returns the setting that takes effect for each key that matches. */
+  List<Setting> matching(Pattern keys) {
+    Map<String, Setting> last = new LinkedHashMap<>();
+    settings.stream()
+        .filter(setting -> keys.matcher(setting.key()).matches())
+        .forEach(setting -> last.put(setting.key(), setting));
+    return List.copyOf(last.values());
+  }
+
+  /** Returns whether {@code key} is certainly not set, or empty. */
+  boolean isBlank(String key) {
+    return textOr(key, "").filter(String::isEmpty).isPresent();
+  }
+
+  /** Returns whether {@code key} is set to a name or a placeholder. */
+  boolean names(String key) {
+    return get(key).isPresent() && !isBlank(key);
   }
 
   boolean lacks(String key) {

@@ -77,22 +77,19 @@ record Connector(
   Optional<Setting> dropsFailures() {
     return properties
         .when("errors.tolerance", "all")
-        .filter(any -> !isSink() || lacksDeadLetters());
+        .filter(any -> !isSink() || properties.isBlank("errors.deadletterqueue.topic.name"));
   }
 
-  private boolean lacksDeadLetters() {
+  /**
+   * Returns the setting that leaves the transactions to a class that does not override {@code
+   * canDefineTransactionBoundaries}.
+   */
+  Optional<Setting> unsupportedBoundary() {
     return properties
-        .textOr("errors.deadletterqueue.topic.name", "")
-        .filter(String::isEmpty)
-        .isPresent();
-  }
-
-  /** Returns Debezium's setting with which it skips the change events that it cannot process. */
-  Optional<Setting> skipsEvents() {
-    return Stream.of(
-            "event.processing.failure.handling.mode", "event.deserialization.failure.handling.mode")
-        .flatMap(key -> properties.when(key, "warn", "skip", "ignore").stream())
-        .filter(any -> isDebeziumSource())
-        .findFirst();
+        .when(BOUNDARY, "connector")
+        .filter(
+            any ->
+                isDebeziumSource()
+                    || Stream.of(MIRROR, "FileStreamSourceConnector").anyMatch(this::is));
   }
 }

@@ -72,7 +72,8 @@ final class ConnectorFacts {
 
   private void stateFailures() {
     ConnectConfig properties = connector.properties();
-    Optional<Setting> dropping = connector.dropsFailures().or(connector::skipsEvents);
+    Optional<Setting> dropping = connector.dropsFailures();
+    SkippingKeys.of(connector).forEach(this::stateSkip);
     Optional<Setting> tolerant = properties.when("errors.tolerance", "all");
     if (dropping.isPresent()) {
       flow.state(
@@ -83,10 +84,11 @@ final class ConnectorFacts {
           Claim.Failure.SET_ASIDE,
           tolerant.get().site(),
           "A record that fails goes to the dead-letter topic.");
-    } else if (properties
-        .textOr("errors.tolerance", "none")
-        .filter("none"::equalsIgnoreCase)
-        .isPresent()) {
+    } else if (SkippingKeys.of(connector).noneMatch(SkippingKeys.Skip::certain)
+        && properties
+            .textOr("errors.tolerance", "none")
+            .filter("none"::equalsIgnoreCase)
+            .isPresent()) {
       flow.state(
           Claim.Failure.REDELIVERED,
           site,
@@ -94,7 +96,36 @@ final class ConnectorFacts {
     }
   }
 
+  private void stateSkip(SkippingKeys.Skip skip) {
+    Setting setting = skip.setting();
+    if (!skip.certain()) {
+      flow.note(
+          Grounds.open(
+              Grounds.Doubt.LOSS,
+              setting.site(),
+              "The connector may skip a record that fails, depending on %s."
+                  .formatted(setting.spelling()),
+              "Set it to %s.".formatted(skip.safeValue())));
+    } else if (skip.retries()) {
+      flow.state(
+          Claim.Failure.RETRIED_THEN_SKIPPED,
+          setting.site(),
+          "The connector drops a record whose retries are used up.");
+    } else {
+      flow.state(Claim.Failure.SKIPPED, setting.site(), "The connector skips a record that fails.");
+    }
+  }
+
   private void stateSink() {
+    SinkWrites.withoutKey(connector, "upsert", "update")
+        .ifPresent(
+            mode ->
+                flow.note(
+                    Grounds.open(
+                        Grounds.Doubt.LOSS_AND_DUPLICATE,
+                        mode.site(),
+                        "The sink has no primary key by which to find its rows.",
+                        "Set %s.".formatted(SinkWrites.keyMode(connector)))));
     ConnectorHazards.autoCommit(connector)
         .ifPresentOrElse(
             setting ->
@@ -151,10 +182,17 @@ final class ConnectorFacts {
 
   private void stateSource(ClientFact producer, boolean readsKafka, List<Action.Send> sends) {
     boolean transactional = connector.isTransactional().orElse(false);
-    flow.note(
-        Grounds.assumed(
-            site,
-            "The source system can be read again from the offsets that the connector stores."));
+    flow.note(SourceReplay.of(connector));
+    ExactlyOnceSupport.rejection(connector)
+        .ifPresent(
+            rejected ->
+                flow.note(
+                    Grounds.open(
+                        Grounds.Doubt.LOSS_AND_DUPLICATE,
+                        rejected.site(),
+                        "A distributed worker rejects the connector because of this setting.",
+                        "Correct or remove the setting.")));
+
     if (transactional) {
       Site enabled =
           connector.workers().get(0).properties().get(Worker.EXACTLY_ONCE).orElseThrow().site();

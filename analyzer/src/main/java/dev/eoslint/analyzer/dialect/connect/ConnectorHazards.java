@@ -21,16 +21,22 @@ final class ConnectorHazards {
   private ConnectorHazards() {}
 
   static Stream<DeliveryHazard> of(Connector connector) {
-    return Stream.of(
-            connector.dropsFailures().map(setting -> dropped(setting, connector)),
-            connector.skipsEvents().map(setting -> skipped(setting, connector)),
-            autoCommit(connector).map(setting -> committedEarly(setting, connector)),
-            repeatedInsert(connector),
-            lateCommit(connector),
-            ownId(connector),
-            forbiddenOverride(connector),
-            lostIsolation(connector))
-        .flatMap(Optional::stream);
+    Stream<DeliveryHazard> skips =
+        SkippingKeys.of(connector)
+            .filter(SkippingKeys.Skip::certain)
+            .map(skip -> skipped(skip, connector));
+    Stream<DeliveryHazard> others =
+        Stream.of(
+                connector.dropsFailures().map(setting -> dropped(setting, connector)),
+                autoCommit(connector).map(setting -> committedEarly(setting, connector)),
+                repeatedInsert(connector),
+                keylessUpsert(connector),
+                lateCommit(connector),
+                ownId(connector),
+                forbiddenOverride(connector),
+                lostIsolation(connector))
+            .flatMap(Optional::stream);
+    return Stream.concat(skips, others);
   }
 
   /** Returns the setting with which the consumer of a sink commits by itself. */
@@ -55,15 +61,41 @@ final class ConnectorHazards {
                 "Set errors.tolerance to none, so that the task stops on such a record."));
   }
 
-  private static DeliveryHazard skipped(Setting mode, Connector connector) {
-    return swallowed(
-        mode,
-        connector,
+  private static DeliveryHazard skipped(SkippingKeys.Skip skip, Connector connector) {
+    Setting mode = skip.setting();
+    boolean debezium = connector.isDebeziumSource();
+    return new DeliveryHazard.SwallowedFailure(
+        mode.site(),
+        skip.retries()
+            ? DeliveryHazard.SwallowedFailure.Means.NO_RECOVERER
+            : DeliveryHazard.SwallowedFailure.Means.LOGGING_HANDLER,
+        connector.site(),
+        false,
         Explanation.of(
-            "Debezium skips the change events that fail: %s is %s."
-                .formatted(mode.spelling(), mode.value().display()),
-            "It moves on in the database's log, so the changes never reach Kafka.",
-            "Set %s to fail.".formatted(mode.spelling())));
+            "%s that fail: %s is %s."
+                .formatted(
+                    debezium
+                        ? "Debezium skips the change events"
+                        : "The connector skips the records",
+                    mode.spelling(),
+                    mode.value().display()),
+            debezium
+                ? "It moves on in the database's log, so the changes never reach Kafka."
+                : "Their offsets are still committed, so the records are lost.",
+            "Set %s to %s.".formatted(mode.spelling(), skip.safeValue())));
+  }
+
+  private static Optional<DeliveryHazard> keylessUpsert(Connector connector) {
+    return SinkWrites.withoutKey(connector, "upsert")
+        .map(
+            mode ->
+                ineffective(
+                    mode,
+                    "JDBC sink cannot upsert without a primary key: %s is none."
+                        .formatted(SinkWrites.keyMode(connector)),
+                    "The task fails on its first record.",
+                    "Set %s to kafka, or to record_key if a key stands for one row. An existing table needs that primary key."
+                        .formatted(SinkWrites.keyMode(connector))));
   }
 
   private static DeliveryHazard swallowed(

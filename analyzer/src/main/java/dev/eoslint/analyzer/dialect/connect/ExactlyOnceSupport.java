@@ -18,6 +18,7 @@ final class ExactlyOnceSupport {
 
   private static final String AT_LEAST_ONCE =
       "Source connectors run at least once, so a restart writes records twice.";
+  private static final String REJECTED = "The worker rejects the connector.";
   private static final String INTERNAL_REST = "dedicated.mode.enable.internal.rest";
 
   private ExactlyOnceSupport() {}
@@ -46,14 +47,43 @@ final class ExactlyOnceSupport {
                       "Remove it, and make the connector's writes idempotent, for example with an upsert."));
     }
     return Stream.of(
-            invalid(
-                    properties,
-                    Connector.EXACTLY_ONCE,
-                    "The worker rejects the connector.",
-                    List.of("requested", "required"))
-                .or(() -> unsupported(connector)),
+            invalidValue(connector)
+                .or(() -> unsupported(connector))
+                .or(() -> unsupportedBoundary(connector)),
             workerKeyOf(connector))
         .flatMap(Optional::stream);
+  }
+
+  /** Returns why no distributed worker takes a source connector, whatever it enables. */
+  static Optional<DeliveryHazard> rejection(Connector connector) {
+    return invalidValue(connector).or(() -> unsupportedBoundary(connector));
+  }
+
+  private static Optional<DeliveryHazard> invalidValue(Connector connector) {
+    ConnectConfig properties = connector.properties();
+    return invalid(properties, Connector.EXACTLY_ONCE, REJECTED, List.of("requested", "required"))
+        .or(
+            () ->
+                invalid(
+                    properties,
+                    Connector.BOUNDARY,
+                    REJECTED,
+                    List.of("poll", "interval", "connector")));
+  }
+
+  /** Source: {@code DistributedHerder.validateSourceConnectorTransactionBoundary}. */
+  private static Optional<DeliveryHazard> unsupportedBoundary(Connector connector) {
+    return connector
+        .unsupportedBoundary()
+        .map(
+            setting ->
+                hazard(
+                    setting,
+                    connector.isTransactional().orElse(false),
+                    "%s is connector, but %s cannot define its own transactions."
+                        .formatted(setting.spelling(), connector.simpleType()),
+                    REJECTED,
+                    "Set %s to poll.".formatted(setting.spelling())));
   }
 
   /** Returns the hazards of a whole file for the dedicated mode of MirrorMaker. */
@@ -196,7 +226,7 @@ final class ExactlyOnceSupport {
                                 standalone
                                     ? "is standalone"
                                     : "does not enable " + Worker.EXACTLY_ONCE),
-                        rejected ? "The worker rejects the connector." : AT_LEAST_ONCE,
+                        rejected ? REJECTED : AT_LEAST_ONCE,
                         enable(worker))));
   }
 

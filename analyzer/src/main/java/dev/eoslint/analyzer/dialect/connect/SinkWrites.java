@@ -43,6 +43,17 @@ final class SinkWrites {
         sink, kind, Effect.Repetition.UNDECIDED, "eoslint does not know how this connector writes");
   }
 
+  /** Returns the insert mode of a JDBC sink without a primary key, if it is one of these. */
+  static Optional<Setting> withoutKey(Connector sink, String... modes) {
+    return sink.properties()
+        .when(INSERT_MODE, modes)
+        .filter(any -> sink.is("JdbcSinkConnector") && isKeyless(sink).orElse(false));
+  }
+
+  private static Optional<Boolean> isKeyless(Connector sink) {
+    return sink.properties().textOr(keyMode(sink), "none").map("none"::equalsIgnoreCase);
+  }
+
   /** Returns the key with which a JDBC sink chooses the primary key of its rows. */
   static String keyMode(Connector sink) {
     return sink.type().startsWith("io.debezium.") ? "primary.key.mode" : "pk.mode";
@@ -55,9 +66,9 @@ final class SinkWrites {
   private static Effect ofJdbc(Connector sink) {
     String mode =
         sink.properties().textOr(INSERT_MODE, "insert").orElse("").toLowerCase(Locale.ROOT);
-    Optional<Boolean> keyless =
-        sink.properties().textOr(keyMode(sink), "none").map("none"::equalsIgnoreCase);
-    if (mode.equals("upsert") || mode.equals("update")) {
+    Optional<Boolean> keyless = isKeyless(sink);
+    if ((mode.equals("upsert") || mode.equals("update")) && !keyless.orElse(true)) {
+
       return effect(
           sink,
           EffectKind.SQL,

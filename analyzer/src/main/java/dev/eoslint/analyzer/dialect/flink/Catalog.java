@@ -9,8 +9,13 @@ import java.util.stream.Stream;
 /** The tables and views of a job, by their unqualified names. */
 final class Catalog {
 
+  private final ConnectorVersion version;
   private final Map<String, TableOptions> tables = new LinkedHashMap<>();
   private final Map<String, Node> views = new HashMap<>();
+
+  Catalog(ConnectorVersion version) {
+    this.version = version;
+  }
 
   /** Returns this catalog without its views, whose operators belong to the job that made them. */
   Catalog forNextScript() {
@@ -40,6 +45,10 @@ final class Catalog {
   Stream<Sink> declaredSinks() {
     return tables.values().stream()
         .filter(table -> table.isKafka() && table.hasSinkOptions())
-        .map(TableOptions::sink);
+        .map(this::sink);
+  }
+
+  Sink sink(TableOptions table) {
+    return table.sink(version);
   }
 }

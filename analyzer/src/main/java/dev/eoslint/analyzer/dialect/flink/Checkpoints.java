@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,6 +57,7 @@ final class Checkpoints {
   private final ModuleContext module;
   private final boolean checkpointsUnseenJob;
   private final Map<SourceFile, SourceText> files;
+  private final Map<String, List<Setting>> settingsInFiles = new HashMap<>();
 
   /**
    * Reads the files around the module.
@@ -159,6 +161,10 @@ final class Checkpoints {
   }
 
   private List<Setting> inFiles(String key) {
+    return settingsInFiles.computeIfAbsent(key, this::search);
+  }
+
+  private List<Setting> search(String key) {
     List<Setting> settings = new ArrayList<>();
     files.forEach(
         (file, text) -> {

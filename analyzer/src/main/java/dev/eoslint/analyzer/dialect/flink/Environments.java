@@ -39,10 +39,12 @@ final class Environments {
 
   private final FactCollector facts;
   private final SourceSites sites;
+  private final ConnectorVersion version;
   private final Handles<JobGraph> jobs = new Handles<>(JOB);
   private boolean checkpointsUnseenJob;
 
-  Environments(FactCollector facts, SourceSites sites) {
+  Environments(FactCollector facts, SourceSites sites, ConnectorVersion version) {
+    this.version = version;
     this.facts = facts;
     this.sites = sites;
   }
@@ -202,7 +204,7 @@ final class Environments {
   }
 
   private AbstractValue create(ConfigMap configuration, Invocation call) {
-    JobGraph job = new JobGraph(call.site(), facts.program(), new Catalog());
+    JobGraph job = new JobGraph(call.site(), facts.program(), new Catalog(version));
     return call.state()
         .reference(
             new LibraryObject(

@@ -23,6 +23,7 @@ final class FlinkSession implements DialectSession, LibrarySemantics {
   private static final Set<String> GETTERS = Set.of("get", "getRequired", "getInt", "getLong");
 
   private final ModuleContext module;
+  private final ConnectorVersion version;
   private final OperatorCode code = new OperatorCode();
   private final Environments environments;
   private final SourceBuilders sources;
@@ -34,8 +35,9 @@ final class FlinkSession implements DialectSession, LibrarySemantics {
   FlinkSession(ModuleContext module) {
     SourceSites sites = new SourceSites(module.project().sources());
     this.module = module;
+    this.version = ConnectorVersion.of(module);
     this.scripts = new SqlScripts(module, sites);
-    this.environments = new Environments(module.facts(), sites);
+    this.environments = new Environments(module.facts(), sites, version);
     this.sources = new SourceBuilders(sites);
     this.sinks = new SinkBuilders(module, sites, code);
     this.operators = new Operators(environments, sources, sinks, code, sites);
@@ -139,7 +141,7 @@ final class FlinkSession implements DialectSession, LibrarySemantics {
         .filter(node -> !attached.contains(node.site()))
         .map(
             node -> {
-              JobGraph job = new JobGraph(node.site(), Optional.empty(), new Catalog());
+              JobGraph job = new JobGraph(node.site(), Optional.empty(), new Catalog(version));
               job.add(node);
               return job;
             })

@@ -73,12 +73,14 @@ record JobBuilder(
 
   /** Bounded inserts may run in turn, and the planner may merge inserts into one table. */
   void write(Optional<TableOptions> table, List<Node> inputs, Site site) {
-    Optional<Sink> sink = table.filter(TableOptions::isKafka).map(TableOptions::sink);
+    Optional<Sink> sink = table.filter(TableOptions::isKafka).map(catalog()::sink);
     Node node =
         add(
             site,
             inputs,
-            sink.<Node.Role>map(kafka -> new Node.Writes(kafka, path)).orElseGet(Node.Unseen::new));
+            sink.<Node.Role>map(kafka -> new Node.Writes(kafka, path))
+                .orElseGet(
+                    () -> new Node.Unseen(table.filter(TableOptions::discardsRows).isPresent())));
     if (sink.isPresent() && node.isEndless()) {
       noteTwin(node, sink.get(), Value.known(sink.get().topics().get(0).display()));
     }

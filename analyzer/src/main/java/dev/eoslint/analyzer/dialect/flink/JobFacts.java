@@ -8,10 +8,13 @@ import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.TransactionScope;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,12 +27,14 @@ final class JobFacts {
   private final JobGraph job;
   private final Checkpoints checkpoints;
   private final JobFlows flows;
+  private final Reach reach;
   private final FactCollector facts;
   private final Map<Node, ScopeFact> transactions = new LinkedHashMap<>();
 
   JobFacts(JobGraph job, Checkpoints checkpoints, FactCollector facts) {
     this.checkpoints = checkpoints;
     this.flows = new JobFlows(job, checkpoints, facts.flows());
+    this.reach = new Reach(job);
     this.job = job;
     this.facts = facts;
   }
@@ -72,7 +77,7 @@ final class JobFacts {
               writes.path(),
               Optional.of(producer));
       sends(node).forEach(transaction::add);
-      node.upstream().stream()
+      reach.upTo(node).stream()
           .flatMap(Node::actions)
           .filter(Effect.class::isInstance)
           .forEach(transaction::add);
@@ -96,19 +101,19 @@ final class JobFacts {
   private void addPipelines(Node reader, Node.Reads reads) {
     ClientFact consumer = reads.source().consumer();
     facts.addConsumer(consumer);
-    flows.addInput(reader, reads, consumer);
-    List<Node> beside =
-        new ArrayList<>(
-            job.nodes().stream().filter(node -> node.upstream().contains(reader)).toList());
+    List<Node> after = reach.after(reader);
+    flows.addInput(reads, consumer, after);
+    timerCommit(reads.source(), after).ifPresent(facts::addHazard);
+    Set<Node> beside = new LinkedHashSet<>(after);
     PipelineFact transactional = new PipelineFact(reader.site(), Optional.of(consumer), List.of());
-    transactions.forEach(
-        (sink, transaction) -> {
-          Set<Node> upstream = sink.upstream();
-          if (upstream.contains(reader)) {
-            transactional.addTransaction(transaction, false);
-            beside.removeAll(upstream);
-          }
-        });
+    for (Node node : after) {
+      ScopeFact transaction = transactions.get(node);
+      if (transaction != null) {
+        transactional.addTransaction(transaction, false);
+        reach.upTo(node).forEach(beside::remove);
+      }
+    }
+
     PipelineFact plain = new PipelineFact(reader.site(), Optional.of(consumer), List.of());
     beside.forEach(node -> Stream.concat(node.actions(), sends(node)).forEach(plain::add));
     if (!transactional.transactions().isEmpty()) {
@@ -117,6 +122,36 @@ final class JobFacts {
     if (transactional.transactions().isEmpty() || !plain.actions().isEmpty()) {
       facts.addPipeline(plain);
     }
+  }
+
+  /**
+   * Without checkpoints, a restart resumes from what the client has committed on its timer. Source:
+   * "Consumer Offset Committing" in the connector's documentation.
+   */
+  private Optional<DeliveryHazard> timerCommit(Source source, List<Node> after) {
+    if (!flows.lacksCheckpoints() || !source.resumesFromGroup() || !source.endless()) {
+      return Optional.empty();
+    }
+    return source
+        .autoCommit()
+        .filter(setting -> !setting.conditional())
+        .filter(setting -> setting.value().text().filter("true"::equalsIgnoreCase).isPresent())
+        .flatMap(
+            setting ->
+                after.stream()
+                    .filter(Node::doesWork)
+                    .findFirst()
+                    .map(
+                        work ->
+                            new DeliveryHazard.HandOff(
+                                setting.site(),
+                                work.site(),
+                                false,
+                                Explanation.of(
+                                    "Flink source auto-commits what it has fetched, and the sources show no checkpoints.",
+                                    "A restart resumes from those offsets, and loses the records that were still in the job.",
+                                    "Enable checkpoints, as with %s, and remove %s."
+                                        .formatted(Checkpoints.INTERVAL, Source.AUTO_COMMIT)))));
   }
 
   private static Stream<Action.Send> sends(Node node) {

@@ -22,13 +22,15 @@ import java.util.Optional;
 final class JobFlows {
 
   private final JobGraph job;
-  private final Checkpoints checkpoints;
+  private final Optional<Setting> atLeastOnce;
+  private final boolean exactlyOnce;
   private final Effective interval;
   private final FlowFacts flows;
 
   JobFlows(JobGraph job, Checkpoints checkpoints, FlowFacts flows) {
     this.job = job;
-    this.checkpoints = checkpoints;
+    this.atLeastOnce = checkpoints.atLeastOnceMode(job);
+    this.exactlyOnce = checkpoints.areExactlyOnce(job);
     this.interval = checkpoints.interval(job);
     this.flows = flows;
   }
@@ -39,7 +41,14 @@ final class JobFlows {
     return new Flow.Origin(Flow.Kind.JOB, Framework.FLINK.displayName(), name, name, site);
   }
 
-  void addInput(Node reader, Node.Reads reads, ClientFact consumer) {
+  /** Returns whether the job takes no checkpoints, as far as the sources go. */
+  boolean lacksCheckpoints() {
+    return interval instanceof Effective.DefaultApplies
+        || (interval instanceof Effective.SetHere && checkpointInterval().isEmpty());
+  }
+
+  /** States the flow of a source whose records reach the operators {@code after}. */
+  void addInput(Node.Reads reads, ClientFact consumer, List<Node> after) {
     FlowFact flow = reads.flow();
     flow.readBy(consumer);
     checkpointInterval()
@@ -55,8 +64,8 @@ final class JobFlows {
                     Claim.Failure.SKIPPED,
                     option.site(),
                     "The table skips the records that it cannot parse."));
-    job.nodes().stream()
-        .filter(node -> node.as(Node.Unseen.class).isPresent() && node.upstream().contains(reader))
+    after.stream()
+        .filter(node -> node.as(Node.Unseen.class).isPresent())
         .forEach(
             unseen ->
                 flow.noteUnseenWork(
@@ -72,7 +81,10 @@ final class JobFlows {
     Optional<CheckpointedJob.Sink> known = sink.model(writer.isEndless());
     Optional<Claim> confirmation = known.map(JobFlows::confirmation);
     Grounds grounds =
-        known.filter(any -> sink.isTransactional()).map(this::ofTransactions).orElse(Grounds.NONE);
+        known
+            .filter(any -> sink.isTransactional())
+            .map(model -> ofTimeout(model).and(ofPrefix(model, sink.mayLackPrefix())))
+            .orElse(Grounds.NONE);
     for (FlowFact flow : feeding.isEmpty() ? List.of(withoutKafkaSource(writer)) : feeding) {
       sink.topics()
           .forEach(
@@ -100,7 +112,6 @@ final class JobFlows {
     if (!setting.isInCode()) {
       flow.note(Grounds.assumed(setting, "The job runs on a cluster with this configuration."));
     }
-    Optional<Setting> atLeastOnce = checkpoints.atLeastOnceMode(job);
     boolean transactional =
         flow.outputs().stream()
             .flatMap(output -> output.confirmation().stream())
@@ -115,7 +126,7 @@ final class JobFlows {
               Grounds.Harm.DUPLICATE,
               atLeastOnce.get().site(),
               "AT_LEAST_ONCE checkpoints can include records that a restart replays."));
-    } else if (transactional && !checkpoints.areExactlyOnce(job)) {
+    } else if (transactional && !exactlyOnce) {
       flow.note(
           Grounds.open(
               Grounds.Doubt.DUPLICATE,
@@ -188,18 +199,19 @@ final class JobFlows {
         site, "A checkpoint and a restart together take less than transaction.timeout.ms.");
   }
 
-  private Grounds ofTransactions(CheckpointedJob.Sink sink) {
-    return ofTimeout(sink)
-        .and(
-            sink.prefix() == CheckpointedJob.Prefix.OWN
-                ? Grounds.assumed(
-                    sink.transactionSetting().orElseGet(sink::site),
-                    "No other job on the cluster uses the sink's transactional ids.")
-                : Grounds.open(
-                    Grounds.Doubt.LOSS,
-                    sink.site(),
-                    "The sink has no transactional id prefix of its own.",
-                    "Add %s.".formatted(sink.spelling().prefix())));
+  private static Grounds ofPrefix(CheckpointedJob.Sink sink, boolean mayLack) {
+    if (sink.prefix() == CheckpointedJob.Prefix.OWN && !mayLack) {
+      return Grounds.assumed(
+          sink.transactionSetting().orElseGet(sink::site),
+          "No other job on the cluster uses the sink's transactional ids.");
+    }
+    return Grounds.open(
+        Grounds.Doubt.LOSS,
+        sink.site(),
+        mayLack
+            ? "The sink has no transactional id prefix of its own, unless it runs on Flink 1.13 or older."
+            : "The sink has no transactional id prefix of its own.",
+        "Add %s.".formatted(sink.spelling().prefix()));
   }
 
   private static Optional<Long> number(Setting setting) {

@@ -46,8 +46,16 @@ final class Node {
    */
   record Writes(Sink sink, List<CallStep> path) implements Role {}
 
-  /** Reads, processes or writes records with a connector or function that is not in the sources. */
-  record Unseen() implements Role {}
+  /**
+   * Reads, processes or writes records with a connector or function that is not in the sources.
+   *
+   * @param discards whether it is known to only print or drop them
+   */
+  record Unseen(boolean discards) implements Role {
+    Unseen() {
+      this(false);
+    }
+  }
 
   Site site() {
     return site;
@@ -91,5 +99,12 @@ final class Node {
     return as(Runs.class).stream()
         .flatMap(runs -> runs.processing().stream())
         .flatMap(processing -> processing.actions().stream());
+  }
+
+  /** Returns whether something can depend on a record's reaching it. */
+  boolean doesWork() {
+    return role instanceof Writes
+        || (role instanceof Unseen unseen && !unseen.discards())
+        || actions().findAny().isPresent();
   }
 }

@@ -64,8 +64,15 @@ record Sink(
             "the constructor argument Semantic.AT_LEAST_ONCE",
             BUILDER_CALLS.prefix())),
     TABLE(Guarantee.AT_LEAST_ONCE, Prefix.MISSING, tableOptions()),
-    /** Before Flink 1.14, or of an unknown version, with the option {@code sink.semantic}. */
-    LEGACY_TABLE(Guarantee.AT_LEAST_ONCE, Prefix.OWN, tableOptions());
+    /** With {@code sink.semantic}, before Flink 1.14. */
+    LEGACY_TABLE(Guarantee.AT_LEAST_ONCE, Prefix.OWN, tableOptions()),
+    /** With {@code sink.semantic}, from Flink 1.14 to version 3 of the connector. */
+    LENIENT_TABLE(Guarantee.AT_LEAST_ONCE, Prefix.SHARED_DEFAULT, tableOptions()),
+    /**
+     * With {@code sink.semantic}, in a version that is not known. Rules give it the benefit of the
+     * doubt.
+     */
+    UNVERSIONED_TABLE(Guarantee.AT_LEAST_ONCE, Prefix.OWN, tableOptions());
 
     private final Guarantee byDefault;
     private final Prefix withoutPrefix;
@@ -154,6 +161,13 @@ record Sink(
                         .map(Setting::site),
                     endless,
                     api.spelling));
+  }
+
+  /**
+   * Returns whether it has a prefix of its own in old versions only, and the version is not known.
+   */
+  boolean mayLackPrefix() {
+    return api == Api.UNVERSIONED_TABLE && option(PREFIX).isEmpty();
   }
 
   private Prefix prefix() {

@@ -23,7 +23,6 @@ final class SinkBuilders {
   private static final String PROPERTIES = "properties";
   private static final String OPTIONS = "sink options";
   private static final String TOPIC = "topic";
-  private static final String CONNECTOR = "org.apache.flink:flink-connector-kafka";
 
   private final ModuleContext module;
   private final SourceSites sites;
@@ -205,20 +204,10 @@ final class SinkBuilders {
     return Optional.of(
         new Sink(
             creation,
-            legacy ? Sink.Api.LEGACY : builderApi(),
+            legacy ? Sink.Api.LEGACY : ConnectorVersion.of(module).ofBuilder(),
             legacy ? config : Options.ofBuilder(config),
             options.get().values(TOPIC),
             ConfigView.settings(options.get().content()),
             options.get().content().complete()));
-  }
-
-  private Sink.Api builderApi() {
-    return module
-        .modules()
-        .dependenciesOf(module.unit().main())
-        .version(CONNECTOR)
-        .filter(version -> version.major() >= 4)
-        .map(version -> Sink.Api.STRICT_BUILDER)
-        .orElse(Sink.Api.BUILDER);
   }
 }

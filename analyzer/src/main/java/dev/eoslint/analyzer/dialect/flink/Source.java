@@ -15,6 +15,7 @@ import java.util.Optional;
  *
  * @param resumesFromGroup whether it starts from the group's offsets when there is no checkpoint
  * @param endless whether it is certainly unbounded
+ * @param autoCommit its {@code enable.auto.commit}, which checkpoints may override
  * @param skipsMalformed the option with which its format drops what it cannot parse
  */
 record Source(
@@ -23,6 +24,7 @@ record Source(
     List<Value> topics,
     boolean resumesFromGroup,
     boolean endless,
+    Optional<Setting> autoCommit,
     Optional<Setting> skipsMalformed) {
 
   static final String AUTO_COMMIT = "enable.auto.commit";

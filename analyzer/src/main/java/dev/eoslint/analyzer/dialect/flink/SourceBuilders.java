@@ -156,6 +156,7 @@ final class SourceBuilders {
                 .filter(COMMITTED::equals)
                 .isPresent(),
             options.get().content().complete() && options.get().setting(END).isEmpty(),
+            properties.get().setting(Source.AUTO_COMMIT),
             Optional.empty()));
   }
 

@@ -48,7 +48,8 @@ final class SqlScripts {
                     job(
                         text,
                         catalogs
-                            .computeIfAbsent(file.folder(), any -> new Catalog())
+                            .computeIfAbsent(
+                                file.folder(), any -> new Catalog(ConnectorVersion.of(module)))
                             .forNextScript()));
               }
             });

@@ -92,6 +92,11 @@ record TableOptions(List<Setting> settings, boolean complete) {
         "Write the options as constants, or review them manually.");
   }
 
+  /** Returns whether nothing depends on the rows that are written to it. */
+  boolean discardsRows() {
+    return text(CONNECTOR).filter(Set.of("print", "blackhole")::contains).isPresent();
+  }
+
   /** Returns whether an option shows that the table is meant to be written. */
   boolean hasSinkOptions() {
     return get(Sink.GUARANTEE).or(() -> get(SEMANTIC)).isPresent();
@@ -105,6 +110,7 @@ record TableOptions(List<Setting> settings, boolean complete) {
         topics(),
         !upsert && text("scan.startup.mode").orElse("group-offsets").equals("group-offsets"),
         complete && get("scan.bounded.mode").isEmpty(),
+        get(CLIENT + Source.AUTO_COMMIT),
         settings.stream()
             .filter(option -> option.key().endsWith(".ignore-parse-errors"))
             .filter(option -> !option.value().text().equals(Optional.of("false")))
@@ -112,7 +118,7 @@ record TableOptions(List<Setting> settings, boolean complete) {
   }
 
   /** The deprecated {@code sink.semantic} wins over its successor. */
-  Sink sink() {
+  Sink sink(ConnectorVersion version) {
     Optional<Setting> semantic =
         get(SEMANTIC)
             .map(
@@ -121,7 +127,7 @@ record TableOptions(List<Setting> settings, boolean complete) {
                         Sink.GUARANTEE, old.value(), old.site(), SEMANTIC, old.conditional()));
     return new Sink(
         creation(),
-        semantic.isPresent() ? Sink.Api.LEGACY_TABLE : Sink.Api.TABLE,
+        semantic.isPresent() ? version.ofTableWithSemantic() : Sink.Api.TABLE,
         config(ClientRole.PRODUCER, List.of()),
         topics(),
         Stream.of(semantic, get(Sink.GUARANTEE), get(Sink.PREFIX))

@@ -59,6 +59,15 @@ public final class Channel {
     return settings(attribute).filter(property -> property.is(value)).findFirst();
   }
 
+  /** Returns such a setting in a profile that does not set the attribute {@code missing}. */
+  public Optional<ConfigProperty> settingWithout(String attribute, String value, String missing) {
+    return profiles.stream()
+        .filter(profile -> profile.find(missing).isEmpty())
+        .flatMap(profile -> profile.find(attribute).stream())
+        .filter(property -> property.is(value))
+        .findFirst();
+  }
+
   /** Returns the value that an attribute certainly has in every profile, in lower case. */
   public Optional<String> value(String attribute, String byDefault) {
     return valueOr(attribute, Optional.of(byDefault).filter(any -> isComplete()));

@@ -207,7 +207,18 @@ record ListenerClaims(ListenerRun run, FlowFact flow) {
               site,
               "A failure stops the channel, and the record is read again after a restart.");
       case "dead-letter-queue", "delayed-retry-topic" ->
-          flow.state(Claim.Failure.SET_ASIDE, site, "A failed record is sent to another topic.");
+          run.retriesWithoutDeadLetters()
+              .ifPresentOrElse(
+                  strategy ->
+                      flow.state(
+                          Claim.Failure.RETRIED_THEN_SKIPPED,
+                          strategy,
+                          "A record whose retries are used up is logged and acknowledged."),
+                  () ->
+                      flow.state(
+                          Claim.Failure.SET_ASIDE,
+                          site,
+                          "A failed record is sent to another topic."));
       case "ignore" ->
           flow.state(Claim.Failure.SKIPPED, site, "A failed record is logged and acknowledged.");
       default ->

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 public final class ListenerRun implements Frame.EnclosingScope {
 
   static final String FAILURE_STRATEGY = "failure-strategy";
+  static final String DEAD_LETTERS = "dead-letter-queue.topic";
 
   private final Channel channel;
   private final Signature signature;
@@ -215,13 +216,27 @@ public final class ListenerRun implements Frame.EnclosingScope {
 
   /** Returns the setting that acknowledges the records that the listener rejects. */
   Optional<Site> droppingStrategy() {
-    boolean rejects =
-        signature.acknowledgment() == Signature.Acknowledgment.POST_PROCESSING
-            || has(Operation.Basic.REPOSITION);
     return channel
         .setting(FAILURE_STRATEGY, "ignore")
-        .filter(any -> rejects && !isTransactional())
+        .filter(any -> usesFailureStrategy())
         .map(ConfigProperty::site);
+  }
+
+  /**
+   * Returns the strategy that acknowledges a record after its last retry. Unlike {@code
+   * KafkaDeadLetterQueue}, {@code KafkaDelayedRetryTopic} has no default dead-letter topic.
+   */
+  Optional<Site> retriesWithoutDeadLetters() {
+    return channel
+        .settingWithout(FAILURE_STRATEGY, "delayed-retry-topic", DEAD_LETTERS)
+        .map(ConfigProperty::site);
+  }
+
+  /** Returns whether the channel's failure strategy decides what becomes of a failed record. */
+  boolean usesFailureStrategy() {
+    return !isTransactional()
+        && (signature.acknowledgment() == Signature.Acknowledgment.POST_PROCESSING
+            || has(Operation.Basic.REPOSITION));
   }
 
   void addUnseenCommand(Site call, Frame frame) {

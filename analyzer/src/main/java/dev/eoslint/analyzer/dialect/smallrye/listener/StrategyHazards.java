@@ -28,6 +28,7 @@ record StrategyHazards(ListenerRun run, Channels channels) {
             processing.flatMap(work -> autoCommit(run.channel(), work)),
             latestOutOfOrder(),
             processing.flatMap(this::ignoredFailureOfUnseenWork),
+            droppedAfterRetries(),
             processing.flatMap(this::acknowledgedBeforeProcessing),
             processing.flatMap(this::recoveredFailure),
             processing.flatMap(work -> neverCommitted()),
@@ -129,6 +130,27 @@ record StrategyHazards(ListenerRun run, Channels channels) {
                     processing,
                     false,
                     SmallRyeWording.of(run.channel()).of(Mistake.DROPPED_RECORD)));
+  }
+
+  /** Whoever sets up retries expects the listener to fail, whether or not its work is seen. */
+  private Optional<DeliveryHazard> droppedAfterRetries() {
+    Channel channel = run.channel();
+    return run.retriesWithoutDeadLetters()
+        .filter(any -> run.usesFailureStrategy() && channel.isComplete())
+        .map(
+            strategy ->
+                new DeliveryHazard.SwallowedFailure(
+                    strategy,
+                    DeliveryHazard.SwallowedFailure.Means.NO_RECOVERER,
+                    run.processing().orElse(run.entry()),
+                    false,
+                    Explanation.of(
+                        "Channel '%s' skips a record whose retries are used up: it has no dead-letter topic."
+                            .formatted(channel.name()),
+                        "An outage that outlasts the retries loses the records that fail during it.",
+                        "Set "
+                            + channel.assignment(
+                                ListenerRun.DEAD_LETTERS, "dead-letter-topic-" + channel.name()))));
   }
 
   private Optional<DeliveryHazard> acknowledgedBeforeProcessing(Site processing) {

@@ -1,0 +1,174 @@
+package dev.eoslint.analyzer.dialect.connect;
+
+import dev.eoslint.analyzer.model.Setting;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The keys with which a connector's own code skips the records that fail, whatever {@code
+ * errors.tolerance} says. Keys that only skip tombstones, fields or repeated writes are no rows.
+ */
+final class SkippingKeys {
+
+  private static final String DEAD_LETTERS = "errors.deadletterqueue.topic.name";
+  private static final String ON_ERROR = "behavior\\.on\\.error";
+  private static final String MALFORMED = "behavior\\.on\\.malformed\\.documents";
+
+  private static final List<Row> ROWS =
+      List.of(
+          // CommonConnectorConfig and BinlogConnectorConfig
+          new Row(
+              Connector::isDebeziumSource,
+              "(event\\.(processing|deserialization)\\.failure|inconsistent\\.schema)\\.handling\\.mode",
+              "warn|skip|ignore",
+              "fail",
+              Keeper.NONE),
+          // ElasticsearchClient.handleResponse and ElasticsearchSinkTask.tryWriteRecord
+          new Row(sink("Elasticsearch"), MALFORMED, "warn|ignore", "fail", Keeper.REPORTER),
+          new Row(
+              sink("Elasticsearch"), "drop\\.invalid\\.message", "true", "false", Keeper.REPORTER),
+          // OpenSearchSinkConnectorConfig, where only the value report uses the reporter
+          new Row(sink("Open[sS]earch"), MALFORMED, "warn|ignore", "fail", Keeper.NONE),
+          new Row(sink("Open[sS]earch"), MALFORMED, "report", "fail", Keeper.REPORTER),
+          new Row(
+              sink("Open[sS]earch"), "drop\\.invalid\\.message", "true", "false", Keeper.REPORTER),
+          // StartedMongoSinkTask.handleTolerableWriteException and MongoSourceConfig.tolerateErrors
+          new Row(sink("Mongo"), "mongo\\.errors\\.tolerance", "all|data", "none", Keeper.REPORTER),
+          new Row(
+              connector -> connector.is("MongoSourceConnector"),
+              "mongo\\.errors\\.tolerance",
+              "all",
+              "none",
+              Keeper.MONGO_SOURCE),
+          // The configuration reference of Confluent's HTTP sink
+          new Row(
+              connector -> connector.type().equals("io.confluent.connect.http.HttpSinkConnector"),
+              ON_ERROR,
+              "log|ignore",
+              "fail",
+              Keeper.CONFLUENT),
+          // TopicPartitionWriter and FileWriter.handleErrors
+          new Row(sink("Kusto"), ON_ERROR, "log|ignore", "fail", Keeper.KUSTO),
+          // ScyllaDbSinkTask.handleErrors
+          new Row(sink("ScyllaDb"), ON_ERROR, "log|ignore", "FAIL", Keeper.NONE),
+          // SplunkSinkTask.handleFailedBatches
+          new Row(sink("Splunk"), "splunk\\.hec\\.max\\.retries", "[1-9]\\d*", "-1", Keeper.NONE)
+              .afterRetries(),
+          // "Error policies" in the documentation of Stream Reactor
+          new Row(
+              connector -> connector.isSink() && connector.type().contains("streamreactor"),
+              "connect\\.\\w+\\.error\\.policy",
+              "noop",
+              "THROW",
+              Keeper.NONE));
+
+  private SkippingKeys() {}
+
+  /** Where a connector can keep the records that it skips, by the keys that name the topic. */
+  private enum Keeper {
+    NONE(""),
+    /** Connect's {@code ErrantRecordReporter}. */
+    REPORTER(DEAD_LETTERS),
+    MONGO_SOURCE("mongo." + DEAD_LETTERS),
+    CONFLUENT("reporter.error.topic.name"),
+    KUSTO("misc.deadletterqueue.topic.name");
+
+    private final String topicKey;
+
+    Keeper(String topicKey) {
+      this.topicKey = topicKey;
+    }
+
+    /** Returns whether the record is certainly neither kept nor the end of the task. */
+    boolean isOff(ConnectConfig properties) {
+      return switch (this) {
+        case NONE -> true;
+        // A reporter that only logs throws, unless errors.tolerance is all, which is judged itself.
+        case REPORTER ->
+            properties.isBlank(topicKey)
+                && properties
+                    .textOr("errors.log.enable", "false")
+                    .filter("false"::equalsIgnoreCase)
+                    .isPresent();
+        case MONGO_SOURCE -> properties.isBlank(topicKey) && properties.isBlank(DEAD_LETTERS);
+        // Its topic has a default name, so the brokers turn it on.
+        case CONFLUENT -> properties.isBlank("reporter.bootstrap.servers");
+        case KUSTO -> properties.isBlank(topicKey);
+      };
+    }
+
+    /** Returns whether the sources show that the record is kept or stops the task. */
+    boolean isOn(ConnectConfig properties) {
+      return this != NONE
+          && (properties.names(topicKey)
+              || (this == MONGO_SOURCE && properties.names(DEAD_LETTERS))
+              || (this == REPORTER && properties.when("errors.log.enable", "true").isPresent()));
+    }
+  }
+
+  private record Row(
+      Predicate<Connector> connectors,
+      Pattern key,
+      Pattern values,
+      String safeValue,
+      Keeper keeper,
+      boolean retries) {
+
+    Row(
+        Predicate<Connector> connectors,
+        String key,
+        String values,
+        String safeValue,
+        Keeper keeper) {
+      this(
+          connectors,
+          Pattern.compile(key),
+          Pattern.compile(values, Pattern.CASE_INSENSITIVE),
+          safeValue,
+          keeper,
+          false);
+    }
+
+    Row afterRetries() {
+      return new Row(connectors, key, values, safeValue, keeper, true);
+    }
+
+    Optional<Skip> in(ConnectConfig properties, Setting setting) {
+      Optional<Boolean> skips =
+          setting.value().text().map(text -> values.matcher(text.strip()).matches());
+      return skips.orElse(true) && !keeper.isOn(properties)
+          ? Optional.of(
+              new Skip(setting, safeValue, retries, skips.isPresent() && keeper.isOff(properties)))
+          : Optional.empty();
+    }
+  }
+
+  /**
+   * A setting that skips failed records.
+   *
+   * @param safeValue the value with which no record is skipped
+   * @param retries whether a record is tried several times first
+   * @param certain false if the sources leave open its value, or whether the record is kept
+   */
+  record Skip(Setting setting, String safeValue, boolean retries, boolean certain) {}
+
+  /** Returns the settings of {@code connector} that skip records, or may. */
+  static Stream<Skip> of(Connector connector) {
+    ConnectConfig properties = connector.properties();
+    return ROWS.stream()
+        .filter(row -> row.connectors().test(connector))
+        .flatMap(
+            row ->
+                properties.matching(row.key()).stream()
+                    .flatMap(setting -> row.in(properties, setting).stream()));
+  }
+
+  /** Matches the class and both of its aliases. */
+  private static Predicate<Connector> sink(String product) {
+    Predicate<String> name = Pattern.compile(product + "Sink(Connector)?").asMatchPredicate();
+    return connector -> name.test(connector.simpleType());
+  }
+}
