@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.config;
 
+import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -50,6 +51,22 @@ public record ConfigDocument(String path, int index, List<ConfigEntry> entries) 
                         mapping.apply(each.value()),
                         each.keySite(),
                         each.valueSite(),
+                        each.style()))
+            .toList());
+  }
+
+  ConfigDocument mapSites(UnaryOperator<Site> mapping) {
+    return new ConfigDocument(
+        path,
+        index,
+        entries.stream()
+            .map(
+                each ->
+                    new ConfigEntry(
+                        each.key(),
+                        each.value(),
+                        mapping.apply(each.keySite()),
+                        mapping.apply(each.valueSite()),
                         each.style()))
             .toList());
   }

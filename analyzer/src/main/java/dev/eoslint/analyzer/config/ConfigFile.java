@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.config;
 
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -10,18 +11,36 @@ import java.util.function.UnaryOperator;
  * @param documents the documents that hold anything, in order; a document that cannot be read is
  *     left out as a whole
  * @param notices what could not be read and what is odd, in order
+ * @param refusals those of the notices that name a limit of eoslint; the text there may be valid
  */
-public record ConfigFile(List<ConfigDocument> documents, List<Notice> notices) {
+public record ConfigFile(
+    List<ConfigDocument> documents, List<Notice> notices, List<Notice> refusals) {
 
   /** Keeps copies of the lists. */
   public ConfigFile {
     documents = List.copyOf(documents);
     notices = List.copyOf(notices);
+    refusals = List.copyOf(refusals);
+  }
+
+  /** Creates a file that is within the limits. */
+  public ConfigFile(List<ConfigDocument> documents, List<Notice> notices) {
+    this(documents, notices, List.of());
   }
 
   ConfigFile mapValues(UnaryOperator<String> mapping) {
     return new ConfigFile(
-        documents.stream().map(each -> each.mapValues(mapping)).toList(), notices);
+        documents.stream().map(each -> each.mapValues(mapping)).toList(), notices, refusals);
+  }
+
+  /** Returns the same content at other places, for a text that was cut out of a larger one. */
+  public ConfigFile mapSites(UnaryOperator<Site> mapping) {
+    UnaryOperator<Notice> moved =
+        notice -> new Notice(notice.level(), mapping.apply(notice.site()), notice.message());
+    return new ConfigFile(
+        documents.stream().map(each -> each.mapSites(mapping)).toList(),
+        notices.stream().map(moved).toList(),
+        refusals.stream().map(moved).toList());
   }
 
   /** Returns whether nothing of the file is missing in {@link #documents()}. */

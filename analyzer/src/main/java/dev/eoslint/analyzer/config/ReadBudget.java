@@ -32,9 +32,9 @@ final class ReadBudget {
       return reader.apply(new ReadBudget());
     } catch (ExceededException exceeded) {
       String message = "The file " + exceeded.getMessage() + " and was not analysed.";
-      return new ConfigFile(
-          List.of(),
-          List.of(new Notice(Notice.Level.INCOMPLETE, Site.startOf(text.path()), message)));
+      List<Notice> refusal =
+          List.of(new Notice(Notice.Level.INCOMPLETE, Site.startOf(text.path()), message));
+      return new ConfigFile(List.of(), refusal, refusal);
     }
   }
 

@@ -9,6 +9,7 @@ final class UnreadableYamlException extends Exception {
 
   private final int offset;
   private final String problem;
+  private final boolean limit;
 
   /**
    * Creates an exception.
@@ -17,9 +18,23 @@ final class UnreadableYamlException extends Exception {
    * @param problem half a sentence that completes "could not be read:"
    */
   UnreadableYamlException(int offset, String problem) {
+    this(offset, problem, false);
+  }
+
+  private UnreadableYamlException(int offset, String problem, boolean limit) {
     super(problem);
+    this.limit = limit;
     this.offset = offset;
     this.problem = oneLine(problem);
+  }
+
+  /** Returns an exception for a document that may be valid; {@code problem} names the limit. */
+  static UnreadableYamlException pastLimit(int offset, String problem) {
+    return new UnreadableYamlException(offset, problem, true);
+  }
+
+  boolean isPastLimit() {
+    return limit;
   }
 
   int offset() {

@@ -100,7 +100,7 @@ final class YamlComposer {
     budget.addNodes(1);
     int start = offset(event.getStartMark());
     if (depth > MAXIMUM_DEPTH) {
-      throw new UnreadableYamlException(
+      throw UnreadableYamlException.pastLimit(
           start, "collections are nested more than %d deep".formatted(MAXIMUM_DEPTH));
     }
     if (event instanceof AliasEvent alias) {

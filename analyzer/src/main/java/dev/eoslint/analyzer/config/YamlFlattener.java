@@ -52,7 +52,7 @@ final class YamlFlattener {
     budget.addFlatText(path);
     budget.addNodes(aliasDepth > 0 ? 1 : 0);
     if (aliasDepth > 0 && ++aliasedNodes > MAXIMUM_ALIASED_NODES) {
-      throw new UnreadableYamlException(
+      throw UnreadableYamlException.pastLimit(
           shown.start(), "aliases expand to more than %d nodes".formatted(MAXIMUM_ALIASED_NODES));
     }
     if (node instanceof YamlNode.Alias alias) {
@@ -113,7 +113,7 @@ final class YamlFlattener {
   private List<MergedPair> mergedPairs(YamlNode value) throws UnreadableYamlException {
     YamlNode node = value instanceof YamlNode.Alias alias ? alias.target() : value;
     if (++aliasedNodes > MAXIMUM_ALIASED_NODES) {
-      throw new UnreadableYamlException(
+      throw UnreadableYamlException.pastLimit(
           value.start(),
           "merge keys expand to more than %d nodes".formatted(MAXIMUM_ALIASED_NODES));
     }

@@ -51,40 +51,53 @@ final class YamlReader implements ConfigReader {
     Matcher escapes = ESCAPED_DOLLAR.matcher(template.masked());
     boolean escaped = !json && escapes.find();
     String masked = escaped ? escapes.replaceAll(BACKSLASH_MASK) : template.masked();
+    List<Notice> refusals = new ArrayList<>();
     for (Chunk chunk : chunks(masked, budget)) {
-      readChunk(chunk, text, template, budget, documents, notices);
+      readChunk(chunk, text, template, budget, documents)
+          .ifPresent(
+              failure -> {
+                Notice notice = notice(failure, text);
+                notices.add(notice);
+                if (failure.isPastLimit()) {
+                  refusals.add(notice);
+                }
+              });
     }
-    ConfigFile file = new ConfigFile(documents, notices);
+    ConfigFile file = new ConfigFile(documents, notices, refusals);
+
     return escaped ? file.mapValues(value -> value.replace(BACKSLASH_MASK, "\\")) : file;
   }
 
-  private static void readChunk(
+  private static Notice notice(UnreadableYamlException failure, SourceText text) {
+    int offset = Math.min(failure.offset(), text.content().length());
+    return new Notice(
+        Notice.Level.INCOMPLETE,
+        text.site(offset, offset),
+        "The document %s: %s."
+            .formatted(
+                failure.isPastLimit() ? "is past a limit of eoslint" : "could not be read",
+                failure.problem()));
+  }
+
+  /** Adds the documents of a chunk, and returns what is to be noted of it. */
+  private static Optional<UnreadableYamlException> readChunk(
       Chunk chunk,
       SourceText text,
       TemplateText template,
       ReadBudget budget,
-      List<ConfigDocument> documents,
-      List<Notice> notices) {
+      List<ConfigDocument> documents) {
     String content = chunk.content();
     for (int attempt = 0; attempt <= MAXIMUM_SPOILT_LINES; attempt++) {
       int before = documents.size();
       Optional<UnreadableYamlException> failure =
           readDocuments(content, chunk.start(), text, template, budget, documents);
-      if (failure.isEmpty()) {
-        return;
-      }
-      if (!template.isTemplate()) {
-        int offset = Math.min(failure.get().offset(), text.content().length());
-        notices.add(
-            new Notice(
-                Notice.Level.INCOMPLETE,
-                text.site(offset, offset),
-                "The document could not be read: %s.".formatted(failure.get().problem())));
-        return;
+      if (failure.isEmpty() || failure.get().isPastLimit() || !template.isTemplate()) {
+        return failure;
       }
       documents.subList(before, documents.size()).clear();
       content = withoutLineAt(content, failure.get().offset() - chunk.start());
     }
+    return Optional.empty();
   }
 
   private static Optional<UnreadableYamlException> readDocuments(

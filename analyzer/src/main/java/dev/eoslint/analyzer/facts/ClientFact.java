@@ -24,6 +24,7 @@ public final class ClientFact {
   private List<ClientConfig> configs;
   private final List<TransactionalIdentity> identities = new ArrayList<>();
   private final List<Value> topics = new ArrayList<>();
+  private final Set<String> topicNames = new TreeSet<>();
   private final List<Value> absorbedTopics = new ArrayList<>();
   private Copies copies = new Copies.One();
   private Optional<String> bean = Optional.empty();
@@ -108,7 +109,9 @@ public final class ClientFact {
 
   /** Adds a topic that the client reads. */
   public void addTopic(Value topic) {
-    if (topics.stream().noneMatch(known -> known.sameMeaning(topic))) {
+    if (topic instanceof Value.Known name
+        ? topicNames.add(name.literal())
+        : topics.stream().noneMatch(known -> known.sameMeaning(topic))) {
       topics.add(topic);
     }
   }

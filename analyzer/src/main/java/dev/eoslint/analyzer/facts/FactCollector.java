@@ -25,7 +25,7 @@ public final class FactCollector {
   private final List<ClientFact> consumers = new ArrayList<>();
   private final List<ScopeFact> scopes = new ArrayList<>();
   private final List<PipelineFact> pipelines = new ArrayList<>();
-  private final List<Action.Send> plainSends = new ArrayList<>();
+  private final Set<Action.Send> plainSends = new LinkedHashSet<>();
   private final StreamsFacts streams = new StreamsFacts();
   private final TopicFacts topics = new TopicFacts();
   private final Map<Integer, ClientFact> clientsByObject = new HashMap<>();
@@ -215,9 +215,7 @@ public final class FactCollector {
 
   /** Remembers something that is sent outside of any transaction. */
   public void addPlainSend(Action.Send send) {
-    if (!plainSends.contains(send)) {
-      plainSends.add(send);
-    }
+    plainSends.add(send);
   }
 
   /** Adds {@code action} to the transaction or processing that frameworks hold around it. */

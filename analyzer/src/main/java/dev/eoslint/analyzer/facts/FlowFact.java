@@ -28,7 +28,7 @@ public final class FlowFact implements Frame.Processing {
   private Optional<ClientFact> consumer = Optional.empty();
   private final List<Value> inputs = new ArrayList<>();
   private final Set<Claim> claims = new LinkedHashSet<>();
-  private final List<Output> outputs = new ArrayList<>();
+  private final Set<Output> outputs = new LinkedHashSet<>();
   private final Set<Flow.SideEffect> effects = new LinkedHashSet<>();
   private final Set<Grounds> grounds = new LinkedHashSet<>();
   private final Set<Grounds> unseenWork = new LinkedHashSet<>();
@@ -108,9 +108,7 @@ public final class FlowFact implements Frame.Processing {
 
   /** Adds an output, which need not have a known confirmation. */
   public void add(Output output) {
-    if (!outputs.contains(output)) {
-      outputs.add(output);
-    }
+    outputs.add(output);
   }
 
   public List<Output> outputs() {

@@ -6,9 +6,11 @@ import dev.eoslint.analyzer.source.index.WordFilter;
 import dev.eoslint.analyzer.source.index.WordMatcher;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
@@ -100,8 +102,8 @@ final class TriggerScan {
    * be reported as missing.
    */
   private Optional<Revision> rejectLarge(FoundFile found) throws IOException {
-    // A SQL file of that size is a dump, whatever words its data holds.
-    boolean matters = found.kind() != FileKind.SQL && largeFileMatters(found);
+    boolean matters =
+        found.kind() == FileKind.SQL ? definesKafkaTable(found) : largeFileMatters(found);
     if (found.kind() == FileKind.YAML || found.kind() == FileKind.PROPERTIES) {
       return Optional.of(
           new Revision(
@@ -116,6 +118,14 @@ final class TriggerScan {
   private static SourceFile sourceFile(FoundFile found, boolean matters) {
     return new SourceFile(
         found.path().toString(), found.location(), found.kind(), found.test(), matters);
+  }
+
+  /** Any other SQL file of that size is a dump, whatever words its data holds. */
+  private static boolean definesKafkaTable(FoundFile found) throws IOException {
+    try (InputStream stream = found.open()) {
+      String start = new String(stream.readNBytes(MAX_SCRIPT_SIZE), StandardCharsets.ISO_8859_1);
+      return Pattern.compile("'connector'\\s*+=\\s*+'(?:upsert-)?kafka'").matcher(start).find();
+    }
   }
 
   private boolean largeFileMatters(FoundFile found) throws IOException {

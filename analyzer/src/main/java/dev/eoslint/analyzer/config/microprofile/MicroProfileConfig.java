@@ -1,16 +1,16 @@
 package dev.eoslint.analyzer.config.microprofile;
 
-import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,8 +22,15 @@ import java.util.stream.Stream;
  *
  * @param profiles the default profile first, then the others but those of development and tests
  * @param complete whether no source is known to exist that is not read here
+ * @param gap says that only the default profile is held, since the others are past a limit
  */
-public record MicroProfileConfig(List<ProfileProperties> profiles, boolean complete) {
+public record MicroProfileConfig(
+    List<ProfileProperties> profiles, boolean complete, Optional<CoverageGap> gap) {
+
+  /** Each profile repeats the properties of the default one, and each client has all profiles. */
+  private static final int MAX_PROFILES = 100;
+
+  private static final int MAX_PROPERTIES = 100_000;
 
   private static final String PRODUCTION = "prod";
   private static final String PROFILE = "quarkus.profile";
@@ -43,8 +50,6 @@ public record MicroProfileConfig(List<ProfileProperties> profiles, boolean compl
     profiles = List.copyOf(profiles);
   }
 
-  private record Source(ConfigSourceFile file, List<ConfigEntry> entries) {}
-
   /** Returns whether a file of this path is read without code asking for it. */
   public static boolean reads(String path) {
     return ConfigSourceFile.of(path).isPresent();
@@ -58,83 +63,81 @@ public record MicroProfileConfig(List<ProfileProperties> profiles, boolean compl
    */
   public static MicroProfileConfig of(
       List<ConfigFile> files, Map<String, Value> variables, List<String> active) {
-    List<Source> sources =
-        files.stream()
-            .flatMap(file -> file.documents().stream())
-            .flatMap(
-                document ->
-                    ConfigSourceFile.of(document.path())
-                        .map(file -> new Source(file, document.entries()))
-                        .stream())
-            .sorted(Comparator.comparingInt(source -> source.file().ordinal()))
-            .toList();
-    List<ProfileProperties> profiles = profiles(sources, variables, active);
+    ProfiledEntries entries = new ProfiledEntries(files);
+    List<String> base = active.isEmpty() ? defaultProfiles(entries, variables) : active;
+    Map<String, Site> others = new TreeMap<>(active.isEmpty() ? deployed(entries) : Map.of());
+    base.forEach(others::remove);
+    Optional<CoverageGap> gap = pastLimit(entries, base, others);
+    List<ProfileProperties> profiles =
+        new ArrayList<>(List.of(view(Optional.empty(), base, entries, variables)));
+    if (gap.isEmpty()) {
+      others
+          .keySet()
+          .forEach(
+              name ->
+                  profiles.add(
+                      view(Optional.of(name), with(base, List.of(name)), entries, variables)));
+    }
     boolean complete =
         files.stream().allMatch(ConfigFile::complete)
             && profiles.stream()
                 .flatMap(each -> FURTHER_SOURCES.stream().flatMap(key -> each.find(key).stream()))
                 .allMatch(further -> further.is("false"));
-    return new MicroProfileConfig(profiles, complete);
+    return new MicroProfileConfig(profiles, complete, gap);
   }
 
-  private static List<ProfileProperties> profiles(
-      List<Source> sources, Map<String, Value> variables, List<String> active) {
-    if (!active.isEmpty()) {
-      return List.of(view(Optional.empty(), active, sources, variables));
-    }
-    ProfileProperties production = view(Optional.empty(), List.of(PRODUCTION), sources, variables);
-    Set<String> others = new TreeSet<>();
-    for (Source source : sources) {
-      source.file().profile().ifPresent(others::add);
-      source.entries().forEach(entry -> others.addAll(ProfiledKey.of(entry.key()).profiles()));
-    }
-    others.removeIf(name -> name.equals(PRODUCTION) || NOT_DEPLOYED.matcher(name).matches());
+  private static Map<String, Site> deployed(ProfiledEntries entries) {
+    Map<String, Site> profiles = new HashMap<>(entries.profiles());
+    profiles
+        .keySet()
+        .removeIf(name -> name.equals(PRODUCTION) || NOT_DEPLOYED.matcher(name).matches());
+    return profiles;
+  }
+
+  private static List<String> defaultProfiles(
+      ProfiledEntries entries, Map<String, Value> variables) {
     List<String> selected =
-        production.find(PROFILE).flatMap(property -> property.value().text()).stream()
+        view(Optional.empty(), List.of(PRODUCTION), entries, variables)
+            .find(PROFILE)
+            .flatMap(property -> property.value().text())
+            .stream()
             .flatMap(names -> Stream.of(names.split(",")))
             .map(String::strip)
-            .filter(others::contains)
+            .filter(deployed(entries)::containsKey)
             .toList();
-    List<String> base = with(List.of(PRODUCTION), selected);
-    others.removeAll(selected);
-    return Stream.concat(
-            Stream.of(view(Optional.empty(), base, sources, variables)),
-            others.stream()
-                .map(
-                    name -> view(Optional.of(name), with(base, List.of(name)), sources, variables)))
-        .toList();
+    return with(List.of(PRODUCTION), selected);
+  }
+
+  private static Optional<CoverageGap> pastLimit(
+      ProfiledEntries entries, List<String> base, Map<String, Site> others) {
+    long properties =
+        entries.sizeWith(base) * others.size()
+            + others.keySet().stream().mapToLong(entries::sizeOf).sum();
+    if (others.size() <= MAX_PROFILES && properties <= MAX_PROPERTIES) {
+      return Optional.empty();
+    }
+    String limit =
+        others.size() > MAX_PROFILES
+            ? "there are more than " + MAX_PROFILES + " others"
+            : "the others have more than " + MAX_PROPERTIES + " properties in all";
+    return Optional.of(
+        new CoverageGap(
+            Collections.min(others.values()),
+            CoverageGap.Kind.UNREADABLE_FILE,
+            "Only the default profile was checked: %s.".formatted(limit),
+            "Name the profiles that are deployed with activeProfiles in eoslint.yml."));
   }
 
   private static List<String> with(List<String> first, List<String> second) {
     return Stream.concat(first.stream(), second.stream()).toList();
   }
 
-  /** A key of a profile beats a plain key of its own source, but not that of a higher source. */
   private static ProfileProperties view(
       Optional<String> name,
       List<String> active,
-      List<Source> sources,
+      ProfiledEntries entries,
       Map<String, Value> variables) {
-    Map<String, ConfigEntry> entries = new HashMap<>();
-    for (Source source : sources) {
-      if (source.file().profile().map(active::contains).orElse(true)) {
-        source.entries().stream()
-            .filter(entry -> rank(entry.key(), active) >= 0)
-            .sorted(Comparator.comparingInt(entry -> rank(entry.key(), active)))
-            .forEach(entry -> entries.put(ProfiledKey.of(entry.key()).name(), entry));
-      }
-    }
-    return new ProfileProperties(name, entries, overrides(variables, active));
-  }
-
-  /** Returns 0 for a plain key, more for later active profiles, and -1 for inactive ones. */
-  private static int rank(String key, List<String> active) {
-    List<String> profiles = ProfiledKey.of(key).profiles();
-    int last = profiles.stream().mapToInt(active::indexOf).max().orElse(-1);
-    if (last >= 0) {
-      return last + 1;
-    }
-    return profiles.isEmpty() ? 0 : -1;
+    return new ProfileProperties(name, entries.winners(active), overrides(variables, active));
   }
 
   /** The variable {@code _PROD_NAME} is the property {@code %prod.name}. */

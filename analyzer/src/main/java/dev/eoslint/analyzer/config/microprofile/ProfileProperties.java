@@ -9,9 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,9 +23,11 @@ public final class ProfileProperties {
   /** SmallRye Config refuses expressions that nest deeper. */
   private static final int DEEPEST = 32;
 
+  private static final Pattern NOT_IN_VARIABLE = Pattern.compile("[^A-Za-z0-9]");
+
   private final Optional<String> profile;
-  private final Map<String, ConfigEntry> entries;
-  private final Map<String, Value> variables;
+  private final NavigableMap<String, ConfigEntry> entries;
+  private final NavigableMap<String, Value> variables;
   private final Map<String, Optional<ConfigProperty>> resolved = new HashMap<>();
   private int depth;
 
@@ -42,7 +46,7 @@ public final class ProfileProperties {
 
   /** Returns the name of the environment variable that sets a property. */
   static String variableName(String property) {
-    return property.replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
+    return NOT_IN_VARIABLE.matcher(property).replaceAll("_").toUpperCase(Locale.ROOT);
   }
 
   /** Returns the profile; empty for the one that the application runs with by default. */
@@ -77,22 +81,24 @@ public final class ProfileProperties {
    * underscores of a variable that no file names are read as dots, as in Kafka's keys.
    */
   public Map<String, ConfigProperty> under(String prefix) {
-    Set<String> ofFiles =
-        entries.keySet().stream()
-            .filter(name -> name.startsWith(prefix))
-            .collect(Collectors.toSet());
+    Set<String> ofFiles = startingWith(prefix, entries).collect(Collectors.toSet());
     Set<String> named =
         ofFiles.stream().map(ProfileProperties::variableName).collect(Collectors.toSet());
     String start = variableName(prefix);
     Stream<String> ofVariables =
-        variables.keySet().stream()
-            .filter(name -> name.startsWith(start) && !named.contains(name))
+        startingWith(start, variables)
+            .filter(name -> !named.contains(name))
             .map(name -> name.substring(start.length()).toLowerCase(Locale.ROOT).replace('_', '.'));
     Map<String, ConfigProperty> found = new TreeMap<>();
     Stream.concat(ofFiles.stream().map(name -> name.substring(prefix.length())), ofVariables)
         .sorted()
         .forEach(rest -> find(prefix + rest).ifPresent(property -> found.put(rest, property)));
     return found;
+  }
+
+  /** A stream of a submap counts its entries first, so the range needs an upper end too. */
+  private static Stream<String> startingWith(String prefix, NavigableMap<String, ?> sorted) {
+    return sorted.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream();
   }
 
   private Optional<ConfigProperty> fromVariable(String name) {

@@ -7,14 +7,20 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The workers and connectors of one file. */
 final class ConnectFile {
@@ -25,6 +31,13 @@ final class ConnectFile {
 
   private static final String STRIMZI_CLUSTER = "metadata.labels.strimzi.io/cluster";
   private static final String OFFSET_FILE = "offset.storage.file.filename";
+
+  private static final Pattern LIST_ITEM = Pattern.compile("\\[\\d+]\\.");
+
+  private static final int MAX_CONNECTORS = 2_000;
+
+  /** Each connector is matched with each worker, and has the settings of all that match. */
+  private static final int MAX_WORKERS = 100;
 
   private final SourceFile file;
   private final List<Worker> workers = new ArrayList<>();
@@ -51,8 +64,24 @@ final class ConnectFile {
     if (connectors.isEmpty()
         && gaps.isEmpty()
         && (file.kind() == FileKind.SHELL || file.kind() == FileKind.YAML)) {
-      InlineJson.in(text).forEach(object -> read(ConfigReaders.json().read(object), true));
+      InlineJson.in(text, MAX_CONNECTORS + 1).forEach(object -> read(object, true));
     }
+
+    if (connectors.size() + gaps.size() > MAX_CONNECTORS) {
+      refuse(MAX_CONNECTORS + " connectors");
+    } else if (workers.size() > MAX_WORKERS) {
+      refuse(MAX_WORKERS + " workers");
+    }
+  }
+
+  private void refuse(String limit) {
+    Stream.of(connectors, workers, mirrorMakers, gaps).forEach(List::clear);
+    gaps.add(
+        new CoverageGap(
+            Site.startOf(file.path()),
+            CoverageGap.Kind.UNREADABLE_FILE,
+            "This file was not checked for Kafka Connect: it has more than %s.".formatted(limit),
+            "Split it into smaller files."));
   }
 
   List<Worker> workers() {
@@ -72,15 +101,28 @@ final class ConnectFile {
     return List.copyOf(gaps);
   }
 
+  private static CoverageGap unread(ConfigFile json) {
+    Notice first = json.notices().get(0);
+    return json.refusals().contains(first)
+        ? new CoverageGap(
+            first.site(),
+            CoverageGap.Kind.UNREADABLE_FILE,
+            first.message(),
+            "Keep each connector in a small JSON file of its own.")
+        : new CoverageGap(
+            first.site(),
+            CoverageGap.Kind.UNREADABLE_FILE,
+            "This connector could not be read as JSON, so it was not checked.",
+            "Keep it in a JSON file, with any placeholders inside strings.");
+  }
+
   private void read(ConfigFile content, boolean json) {
+    // Other configuration files have their notices reported where they are read.
     if (json && !content.complete()) {
-      gaps.add(
-          new CoverageGap(
-              content.notices().get(0).site(),
-              CoverageGap.Kind.UNREADABLE_FILE,
-              "This connector is not valid JSON as it is written, so it was not checked.",
-              "Keep it in a JSON file, with any placeholders inside strings."));
+      gaps.add(unread(content));
     }
+    boolean complete = content.complete();
+
     for (ConfigDocument document : content.documents()) {
       document
           .find("kind")
@@ -91,8 +133,7 @@ final class ConnectFile {
                       .filter(version -> version.value().startsWith("kafka.strimzi.io/"))
                       .isPresent())
           .ifPresentOrElse(
-              kind -> readResource(document, kind),
-              () -> readPlain(document, content.complete(), json));
+              kind -> readResource(document, kind), () -> readPlain(document, complete, json));
     }
   }
 
@@ -132,9 +173,30 @@ final class ConnectFile {
   }
 
   private void readPlain(ConfigDocument document, boolean complete, boolean json) {
-    List<ConfigEntry> classes =
-        document.entries().stream().filter(entry -> entry.key().endsWith(Connector.CLASS)).toList();
-    classes.forEach(type -> readConnector(document, type, complete, json));
+    Map<String, ConfigEntry> classes = new LinkedHashMap<>();
+    document.entries().stream()
+        .filter(entry -> entry.key().endsWith(Connector.CLASS))
+        .forEach(entry -> classes.put(entry.key(), entry));
+    if (!classes.isEmpty()) {
+      // Debezium Server and the embedded engine run a connector without Connect's workers.
+      boolean embedded =
+          file.name().startsWith("application")
+              || document.find("offset.storage").or(() -> document.find(OFFSET_FILE)).isPresent();
+      Map<String, List<ConfigEntry>> items =
+          document.entries().stream().collect(Collectors.groupingBy(ConnectFile::listItemOf));
+      for (ConfigEntry type : classes.values()) {
+        Matcher place = CONNECTOR.matcher(type.key());
+        if (place.matches() && !embedded) {
+          ConfigDocument item =
+              new ConfigDocument(
+                  document.path(), document.index(), items.getOrDefault(place.group(1), List.of()));
+          add(connector(item, type, place, complete, json));
+        } else {
+          gaps.add(deployedOtherwise(type));
+        }
+      }
+    }
+
     workers.addAll(ContainerWorkers.in(document));
     if (!classes.isEmpty() || file.kind() != FileKind.PROPERTIES) {
       return;
@@ -155,37 +217,35 @@ final class ConnectFile {
         .ifPresent(properties -> workers.add(new Worker(properties, mode, Optional.empty())));
   }
 
-  /** Debezium Server and the embedded engine run a connector without Connect's workers. */
-  private void readConnector(
-      ConfigDocument document, ConfigEntry type, boolean complete, boolean json) {
-    Matcher place = CONNECTOR.matcher(type.key());
-    boolean embedded =
-        file.name().startsWith("application")
-            || document.find("offset.storage").or(() -> document.find(OFFSET_FILE)).isPresent();
-    if (!place.matches() || embedded) {
-      gaps.add(
-          new CoverageGap(
-              type.keySite(),
-              CoverageGap.Kind.UNSUPPORTED_FRAMEWORK,
-              "This connector is run or deployed by something other than Kafka Connect's own files or Strimzi, so it was not checked.",
-              "Review its delivery guarantees yourself; exclude the file to accept the gap."));
-      return;
-    }
+  /** Returns the start of the entry's key, such as {@code [3].}, if its document is a list. */
+  private static String listItemOf(ConfigEntry entry) {
+    Matcher item = LIST_ITEM.matcher(entry.key());
+    return item.lookingAt() ? item.group() : "";
+  }
+
+  private static CoverageGap deployedOtherwise(ConfigEntry type) {
+    return new CoverageGap(
+        type.keySite(),
+        CoverageGap.Kind.UNSUPPORTED_FRAMEWORK,
+        "This connector is run or deployed by something other than Kafka Connect's own files or Strimzi, so it was not checked.",
+        "Review its delivery guarantees yourself; exclude the file to accept the gap.");
+  }
+
+  private Connector connector(
+      ConfigDocument item, ConfigEntry type, Matcher place, boolean complete, boolean json) {
     String prefix = place.group(1) + place.group(2);
     String name =
-        document
-            .find(place.group(1) + "name")
-            .or(() -> document.find(prefix + "name"))
+        item.find(place.group(1) + "name")
+            .or(() -> item.find(prefix + "name"))
             .map(ConfigEntry::value)
             .orElseGet(file::name);
-    add(
-        new Connector(
-            name,
-            type.value().strip(),
-            ConnectConfig.under(prefix, document, type.site()).completeIf(complete),
-            List.of(),
-            false,
-            json));
+    return new Connector(
+        name,
+        type.value().strip(),
+        ConnectConfig.under(prefix, item, type.site()).completeIf(complete),
+        List.of(),
+        false,
+        json);
   }
 
   private void add(Connector connector) {

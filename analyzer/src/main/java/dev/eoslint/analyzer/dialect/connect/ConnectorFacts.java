@@ -53,6 +53,7 @@ final class ConnectorFacts {
   void report() {
     flow.isPartOf(new Flow.PlugIn(Flow.PlugIn.Role.CONFIGURATION, List.of(connector.type())));
     Optional<ClientFact> consumer = ConnectClients.consumer(connector).map(this::addConsumer);
+    ConnectorTopics.gaps(connector).forEach(facts::addGap);
     stateFailures();
     if (connector.isSink()) {
       stateSink();

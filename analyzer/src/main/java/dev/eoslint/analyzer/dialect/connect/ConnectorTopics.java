@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.connect;
 
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -16,7 +17,29 @@ final class ConnectorTopics {
 
   private static final Pattern NAME = Pattern.compile("[\\w.-]+");
 
+  private static final int MAX_TOPICS = 5_000;
+
   private ConnectorTopics() {}
+
+  /** Returns a gap for each list of the connector whose topics are too many to be read. */
+  static Stream<CoverageGap> gaps(Connector connector) {
+    ConnectConfig properties = connector.properties();
+    return Stream.of("topics", "topic", "kafka.topic", "table.include.list")
+        .filter(key -> properties.text(key).filter(ConnectorTopics::isTooLong).isPresent())
+        .flatMap(key -> properties.get(key).stream())
+        .map(
+            list ->
+                new CoverageGap(
+                    list.site(),
+                    CoverageGap.Kind.UNREADABLE_FILE,
+                    "The topics of this connector count as unknown: %s has more than %d entries."
+                        .formatted(list.spelling(), MAX_TOPICS),
+                    "Split the connector, or review its topics manually."));
+  }
+
+  private static boolean isTooLong(String list) {
+    return list.chars().filter(character -> character == ',').count() >= MAX_TOPICS;
+  }
 
   static List<Value> read(Connector connector) {
     return names(connector, "topics", UnaryOperator.identity());
@@ -56,6 +79,7 @@ final class ConnectorTopics {
     ConnectConfig properties = connector.properties();
     Site site = properties.get(key).map(Setting::site).orElseGet(connector::site);
     return properties.text(key).stream()
+        .filter(list -> !isTooLong(list))
         .flatMap(list -> Stream.of(list.split(",")))
         .map(String::strip)
         .map(

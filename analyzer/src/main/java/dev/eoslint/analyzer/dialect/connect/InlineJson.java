@@ -1,5 +1,8 @@
 package dev.eoslint.analyzer.dialect.connect;
 
+import dev.eoslint.analyzer.config.ConfigFile;
+import dev.eoslint.analyzer.config.ConfigReaders;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,25 +21,40 @@ final class InlineJson {
   private InlineJson() {}
 
   /**
-   * Returns each JSON object of {@code script} that names a connector class, as a text in which it
-   * keeps its line and column.
+   * Reads each JSON object of {@code script} that names a connector class, with the places that its
+   * entries have in the script.
+   *
+   * @param most after how many objects to stop
    */
-  static List<SourceText> in(SourceText script) {
-    List<SourceText> objects = new ArrayList<>();
+  static List<ConfigFile> in(SourceText script, int most) {
+    List<ConfigFile> objects = new ArrayList<>();
     String content = script.content();
     Matcher start = OBJECT_START.matcher(content);
     int end = 0;
-    while (start.find(end)) {
+    while (objects.size() < most && start.find(end)) {
       end = endOfObject(content, start.start());
       String object = content.substring(start.start(), end);
-      int line = script.lineOf(start.start());
       if (object.contains('"' + Connector.CLASS + '"')
-          && !script.line(line).stripLeading().startsWith("#")) {
-        String margin = "\n".repeat(line - 1) + " ".repeat(script.columnOf(start.start()) - 1);
-        objects.add(new SourceText(script.path(), margin + withoutShellSyntax(object)));
+          && !script.line(script.lineOf(start.start())).stripLeading().startsWith("#")) {
+        Site origin = script.site(start.start(), start.start());
+        objects.add(
+            ConfigReaders.json()
+                .read(new SourceText(script.path(), withoutShellSyntax(object)))
+                .mapSites(site -> moved(site, origin)));
       }
     }
     return objects;
+  }
+
+  private static Site moved(Site site, Site origin) {
+    int lines = origin.startLine() - 1;
+    int columns = origin.startColumn() - 1;
+    return new Site(
+        site.file(),
+        site.startLine() + lines,
+        site.startColumn() + (site.startLine() == 1 ? columns : 0),
+        site.endLine() + lines,
+        site.endColumn() + (site.endLine() == 1 ? columns : 0));
   }
 
   /** Replaces it with text of the same width, so that positions stay exact. */

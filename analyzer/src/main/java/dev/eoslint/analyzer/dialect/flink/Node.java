@@ -22,7 +22,7 @@ final class Node {
 
   Node(Site site, List<Node> inputs, Role role) {
     this.site = site;
-    this.inputs = List.copyOf(inputs);
+    this.inputs = inputs.stream().distinct().toList();
     this.role = role;
   }
 
@@ -68,8 +68,13 @@ final class Node {
 
   /** Returns this node and all that records pass before it. */
   Set<Node> upstream() {
+    return upstreamOf(List.of(this));
+  }
+
+  /** Returns these nodes and all that records pass before them. */
+  static Set<Node> upstreamOf(List<Node> nodes) {
     Set<Node> reached = new LinkedHashSet<>();
-    Deque<Node> open = new ArrayDeque<>(List.of(this));
+    Deque<Node> open = new ArrayDeque<>(nodes);
     while (!open.isEmpty()) {
       Node next = open.remove();
       if (reached.add(next)) {

@@ -13,13 +13,15 @@ final class SqlStatement {
   private final Site site;
   private final JobBuilder job;
   private final SourceSites sites;
+  private final ScriptBudget budget;
 
   /**
    * Prepares a statement.
    *
    * @param site the call that runs it, or its place in a script
    */
-  SqlStatement(SqlText sql, Site site, JobBuilder job, SourceSites sites) {
+  SqlStatement(SqlText sql, Site site, JobBuilder job, SourceSites sites, ScriptBudget budget) {
+    this.budget = budget;
     this.sql = sql;
     this.site = site;
     this.job = job;
@@ -32,9 +34,9 @@ final class SqlStatement {
       return create();
     } else if (sql.is(0, "INSERT", "EXECUTE", "BEGIN")) {
       for (int index = 0; index < sql.size(); index++) {
-        if (sql.is(index, "INSERT") && sql.is(index + 1, "INTO", "OVERWRITE")) {
+        if (isInsert(index)) {
           int name = sql.endOfName(index + 2);
-          job.write(hinted(name), query(name + 1), site);
+          write(hinted(name), query(name + 1));
         }
       }
     } else if (sql.is(0, "SELECT", "WITH")) {
@@ -46,11 +48,22 @@ final class SqlStatement {
     return Optional.empty();
   }
 
-  /** Returns the tables and views that the query from {@code start} to the next semicolon reads. */
+  private boolean isInsert(int index) {
+    return sql.is(index, "INSERT") && sql.is(index + 1, "INTO", "OVERWRITE");
+  }
+
+  private void write(Optional<TableOptions> table, List<Node> inputs) {
+    budget.spend(Node.upstreamOf(inputs).size());
+    job.write(table, inputs, site);
+  }
+
+  /** Returns the tables and views that the query from {@code start} to the next statement reads. */
   List<Node> query(int start) {
     List<Node> inputs = new ArrayList<>();
     boolean inFrom = false;
-    for (int index = start; index < sql.size() && !sql.is(index, ";"); index++) {
+    for (int index = start;
+        index < sql.size() && !sql.is(index, ";") && !isInsert(index);
+        index++) {
       inFrom = sql.is(index, "FROM") || (inFrom && !sql.is(index, "SELECT", "WHERE", "BY"));
       int name = sql.endOfName(index + 1);
       Optional<Node> view = job.catalog().view(sql.name(name));
@@ -83,9 +96,10 @@ final class SqlStatement {
             ? TableOptions.read(sql, with + 1, site, sites)
             : new TableOptions(List.of(), !sql.isComputed(sql.size() - 1));
     TableOptions options = like < query ? inherited(like).with(own) : own;
+    budget.spend(options.settings().size());
     job.catalog().addTable(sql.name(name), options);
     if (query < sql.size()) {
-      job.write(Optional.of(options), query(query), site);
+      write(Optional.of(options), query(query));
     }
     return options.mayHideKafkaOptions()
         ? Optional.of(
@@ -107,8 +121,11 @@ final class SqlStatement {
   /** Returns the table whose name is at {@code name}, with the options of a hint after it. */
   private Optional<TableOptions> hinted(int name) {
     boolean hint = sql.is(name + 1, "/*+") && sql.is(name + 2, "OPTIONS");
-    return job.catalog()
-        .table(sql.name(name))
-        .map(table -> hint ? table.with(TableOptions.read(sql, name + 3, site, sites)) : table);
+    Optional<TableOptions> options =
+        job.catalog()
+            .table(sql.name(name))
+            .map(table -> hint ? table.with(TableOptions.read(sql, name + 3, site, sites)) : table);
+    budget.spend(1 + options.map(table -> table.settings().size()).orElse(0));
+    return options;
   }
 }

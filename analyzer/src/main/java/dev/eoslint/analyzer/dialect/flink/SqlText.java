@@ -24,6 +24,9 @@ final class SqlText {
               + HOLE
               + ")++|\\S");
 
+  /** A table has at most three. Each token can start a name, so longer ones must be cut short. */
+  private static final int MAX_NAME_PARTS = 8;
+
   private final List<Value> holes = new ArrayList<>();
   private final List<Site> origins;
   private final List<String> tokens;
@@ -81,7 +84,7 @@ final class SqlText {
   /** Returns the index of the last part of the qualified name that starts at {@code index}. */
   int endOfName(int index) {
     int end = index;
-    while (is(end + 1, ".")) {
+    while (is(end + 1, ".") && end - index < 2 * MAX_NAME_PARTS) {
       end += 2;
     }
     return end;

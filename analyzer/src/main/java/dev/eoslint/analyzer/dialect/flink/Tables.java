@@ -73,7 +73,9 @@ final class Tables {
     return switch (call.method()) {
       case "sqlQuery" ->
           Optional.of(
-              new SqlStatement(new SqlText(first.asValue()), call.site(), job, sites).query(0));
+              new SqlStatement(
+                      new SqlText(first.asValue()), call.site(), job, sites, ScriptBudget.ofCode())
+                  .query(0));
       case "from" ->
           Optional.of(
               List.of(
@@ -119,7 +121,7 @@ final class Tables {
 
   private void execute(SqlText sql, JobBuilder job, Invocation call) {
     Site site = sites.lastCall(call);
-    new SqlStatement(sql, site, job, sites)
+    new SqlStatement(sql, site, job, sites, ScriptBudget.ofCode())
         .execute()
         .filter(any -> usesKafka())
         .ifPresent(reason -> module.facts().addGap(TableOptions.gap(site, reason)));

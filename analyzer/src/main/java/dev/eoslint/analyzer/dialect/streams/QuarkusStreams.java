@@ -36,8 +36,9 @@ final class QuarkusStreams {
     if (!MicroProfileConfig.reads(file.path()) || !usesExtension(content)) {
       return;
     }
-    List<ProfileProperties> profiles =
-        MicroProfileConfig.of(List.of(content), Map.of(), List.of()).profiles();
+    MicroProfileConfig all = MicroProfileConfig.of(List.of(content), Map.of(), List.of());
+    all.gap().ifPresent(facts::addGap);
+    List<ProfileProperties> profiles = all.profiles();
     List<ClientConfig> configs = profiles.stream().map(profile -> config(profile, file)).toList();
     configs.stream()
         .flatMap(config -> config.settings().stream())

@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.project.gradle;
 
+import dev.eoslint.analyzer.project.model.BuildFileException;
+import dev.eoslint.analyzer.project.model.BuildSources;
 import dev.eoslint.analyzer.source.Folders;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,11 +23,15 @@ final class GradleBuild {
       Pattern.compile(
           "(?:findP|p)roject ?\\( ?[\"']:?([^\"']++)[\"'] ?\\)[?!]*\\.(projectDir|name) ?= ?(.*)");
 
+  private static final int MAX_INCLUDES = 10_000;
+
   private final GradleProject root;
   private final Map<String, String> included = new LinkedHashMap<>();
   private final Map<String, GradleProject> byFolder = new LinkedHashMap<>();
   private final Map<String, GradleProject> byAccessor = new HashMap<>();
   private final Map<String, List<GradleProject>> byName = new HashMap<>();
+
+  private int includes;
 
   GradleBuild(String folder) {
     root = new GradleProject(folder, folder, null);
@@ -55,13 +61,23 @@ final class GradleBuild {
       if (descriptor.group(2).equals("projectDir")) {
         locate(path, value);
       } else if (included.containsKey(path)) {
-        included.put(path.substring(0, path.lastIndexOf(':') + 1) + value, included.get(path));
+        put(path.substring(0, path.lastIndexOf(':') + 1) + value, included.get(path));
       }
     }
   }
 
   private void locate(String path, String directory) {
-    Folders.resolve(root.folder(), directory).ifPresent(folder -> included.put(path, folder));
+    Folders.resolve(root.folder(), BuildSources.boundedPath(directory))
+        .ifPresent(folder -> put(path, folder));
+  }
+
+  private void put(String path, String folder) {
+
+    if (++includes > MAX_INCLUDES) {
+      throw new BuildFileException(
+          "it includes, moves or renames more than " + MAX_INCLUDES + " projects");
+    }
+    included.put(BuildSources.boundedPath(path), folder);
   }
 
   Collection<String> includedFolders() {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.project.gradle;
 
+import dev.eoslint.analyzer.project.model.BuildSources;
 import dev.eoslint.analyzer.project.model.ResourceFilter;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceLayout.Role;
@@ -37,7 +38,8 @@ final class SourceSets {
   }
 
   void add(Role role, String path) {
-    Folders.resolve(folder, path).ifPresent(resolved -> roots.add(new Root(resolved, role)));
+    Folders.resolve(folder, BuildSources.boundedPath(path))
+        .ifPresent(resolved -> roots.add(new Root(resolved, role)));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.project.maven;
 
+import dev.eoslint.analyzer.project.model.BuildSources;
 import dev.eoslint.analyzer.project.model.ResourceFilter;
 import dev.eoslint.analyzer.project.model.ResourceFilter.Delimiter;
 import dev.eoslint.analyzer.source.Folders;
@@ -82,7 +83,7 @@ final class BuildSection {
   }
 
   private Optional<String> resolve(String path) {
-    return Folders.resolve(pom.pom().folder(), pom.expand(path));
+    return Folders.resolve(pom.pom().folder(), BuildSources.boundedPath(pom.expand(path)));
   }
 
   private Stream<String> directory(Function<Build, String> element, String standard) {

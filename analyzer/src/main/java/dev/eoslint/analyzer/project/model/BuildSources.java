@@ -19,12 +19,30 @@ public final class BuildSources {
   /** How many characters a build file can have. */
   public static final int MAX_LENGTH = 1_000_000;
 
+  private static final int MAX_PATH_LENGTH = 1_000;
+
   private final SourceTree tree;
   private final Set<CoverageGap> gaps = new TreeSet<>();
 
   /** Creates a view of {@code tree} without gaps. */
   public BuildSources(SourceTree tree) {
     this.tree = tree;
+  }
+
+  /**
+   * Returns a path as a build file writes it, if it is within the limits. Each folder around a path
+   * is looked up by its whole name, which takes memory in the square of the path's length.
+   *
+   * @throws BuildFileException if it is too long or too deep
+   */
+  public static String boundedPath(String path) {
+    if (path.length() > MAX_PATH_LENGTH) {
+      throw new BuildFileException("a path is longer than " + MAX_PATH_LENGTH + " characters");
+    } else if (path.chars().filter(each -> each == '/' || each == '\\' || each == ':').count()
+        >= MAX_DEPTH) {
+      throw new BuildFileException("a path is more than " + MAX_DEPTH + " deep");
+    }
+    return path;
   }
 
   /** Returns the files of a kind that do not belong to tests, sorted by path. */

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,9 @@ public final class Channels {
 
   private static final Pattern NAME = Pattern.compile("\"([^\"]+)\"\\..+|([^.\"]+)\\..+");
 
+  /** How many channels of one direction only the settings may name. */
+  private static final int MAX_UNUSED = 2_000;
+
   private final Wiring wiring;
   private final Platform platform;
   private final Map<Direction, Map<String, Channel>> channels = new LinkedHashMap<>();
@@ -38,9 +42,10 @@ public final class Channels {
     this.platform = new Platform(module, config.byDefault());
     ChannelClients clients =
         new ChannelClients(platform, wiring, module.constants(), config.complete());
+    config.gap().ifPresent(gaps::add);
     for (Direction direction : Direction.values()) {
       Map<String, Channel> byName = new TreeMap<>();
-      for (String name : names(direction, wiring, config)) {
+      for (String name : names(direction, config)) {
         List<Attributes> profiles =
             config.profiles().stream()
                 .map(profile -> new Attributes(direction, name, profile))
@@ -84,18 +89,31 @@ public final class Channels {
         .anyMatch(file -> sources.text(file).content().contains("messaging"));
   }
 
-  private static Set<String> names(Direction direction, Wiring wiring, MicroProfileConfig config) {
+  private Set<String> names(Direction direction, MicroProfileConfig config) {
     Set<String> names = new TreeSet<>();
     wiring.endpoints().stream()
         .filter(endpoint -> endpoint.direction() == direction)
         .forEach(endpoint -> names.add(endpoint.channel()));
     String prefix = direction.prefix();
+    Set<String> configured = new HashSet<>();
     config.profiles().stream()
         .flatMap(profile -> profile.names().stream())
         .filter(key -> key.startsWith(prefix))
         .map(key -> NAME.matcher(key.substring(prefix.length())))
         .filter(Matcher::matches)
-        .forEach(name -> names.add(name.group(name.group(1) == null ? 2 : 1)));
+        .forEach(name -> configured.add(name.group(name.group(1) == null ? 2 : 1)));
+    configured.removeAll(names);
+    if (configured.size() > MAX_UNUSED) {
+      gaps.add(
+          new CoverageGap(
+              Site.startOf(platform.configurationFile()),
+              CoverageGap.Kind.UNREADABLE_FILE,
+              "The channels under %s that no code names were not checked: there are more than %d."
+                  .formatted(prefix.substring(0, prefix.length() - 1), MAX_UNUSED),
+              "Remove the settings of channels that are not used."));
+    } else {
+      names.addAll(configured);
+    }
     return names;
   }
 
