@@ -33,8 +33,7 @@ final class SkippingKeys {
           // OpenSearchSinkConnectorConfig, where only the value report uses the reporter
           new Row(sink("Open[sS]earch"), MALFORMED, "warn|ignore", "fail", Keeper.NONE),
           new Row(sink("Open[sS]earch"), MALFORMED, "report", "fail", Keeper.REPORTER),
-          new Row(
-              sink("Open[sS]earch"), "drop\\.invalid\\.message", "true", "false", Keeper.REPORTER),
+          new Row(sink("Open[sS]earch"), "drop\\.invalid\\.message", "true", "false", Keeper.NONE),
           // StartedMongoSinkTask.handleTolerableWriteException and MongoSourceConfig.tolerateErrors
           new Row(sink("Mongo"), "mongo\\.errors\\.tolerance", "all|data", "none", Keeper.REPORTER),
           new Row(
