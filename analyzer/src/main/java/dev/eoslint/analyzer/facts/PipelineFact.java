@@ -6,9 +6,11 @@ import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The processing of the records of one consumer as it was seen in one execution. */
 public final class PipelineFact implements Frame.Processing {
@@ -18,7 +20,7 @@ public final class PipelineFact implements Frame.Processing {
   private final List<CallStep> path;
   private final Map<ScopeFact, Boolean> transactions = new LinkedHashMap<>();
   private final List<ScopeFact> ownTransactions = new ArrayList<>();
-  private final List<Action> actions = new ArrayList<>();
+  private final Set<Action> actions = new LinkedHashSet<>();
   private Optional<ContainerFact> container = Optional.empty();
 
   /**
@@ -88,9 +90,7 @@ public final class PipelineFact implements Frame.Processing {
 
   /** Adds something that the processing does outside of transactions, once. */
   public void add(Action action) {
-    if (!actions.contains(action)) {
-      actions.add(action);
-    }
+    actions.add(action);
   }
 
   /** Returns the calls from the entry to code with the path {@code inner}. */

@@ -12,7 +12,6 @@ import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Wait;
 import dev.eoslint.analyzer.model.WholeInput;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,7 +29,7 @@ public final class ScopeFact implements Frame.WatchedScope {
   private final TransactionScope.Kind kind;
   private final List<CallStep> path;
   private Optional<ClientFact> producer;
-  private final List<Action> actions = new ArrayList<>();
+  private final Set<Action> actions = new LinkedHashSet<>();
   private final Set<TransactionEnd> ends = new LinkedHashSet<>();
   private final Set<Integer> consumers = new TreeSet<>();
   private Optional<MethodSymbol> beginner = Optional.empty();
@@ -115,9 +114,7 @@ public final class ScopeFact implements Frame.WatchedScope {
 
   /** Adds something that happens inside, once. */
   public void add(Action action) {
-    if (!actions.contains(action)) {
-      actions.add(action);
-    }
+    actions.add(action);
   }
 
   /** Returns the ways in which it ends or is left open. */
