@@ -22,7 +22,7 @@ final class Node {
 
   Node(Site site, List<Node> inputs, Role role) {
     this.site = site;
-    this.inputs = List.copyOf(inputs);
+    this.inputs = inputs.stream().distinct().toList();
     this.role = role;
   }
 
@@ -46,8 +46,16 @@ final class Node {
    */
   record Writes(Sink sink, List<CallStep> path) implements Role {}
 
-  /** Reads, processes or writes records with a connector or function that is not in the sources. */
-  record Unseen() implements Role {}
+  /**
+   * Reads, processes or writes records with a connector or function that is not in the sources.
+   *
+   * @param discards whether it is known to only print or drop them
+   */
+  record Unseen(boolean discards) implements Role {
+    Unseen() {
+      this(false);
+    }
+  }
 
   Site site() {
     return site;
@@ -60,8 +68,13 @@ final class Node {
 
   /** Returns this node and all that records pass before it. */
   Set<Node> upstream() {
+    return upstreamOf(List.of(this));
+  }
+
+  /** Returns these nodes and all that records pass before them. */
+  static Set<Node> upstreamOf(List<Node> nodes) {
     Set<Node> reached = new LinkedHashSet<>();
-    Deque<Node> open = new ArrayDeque<>(List.of(this));
+    Deque<Node> open = new ArrayDeque<>(nodes);
     while (!open.isEmpty()) {
       Node next = open.remove();
       if (reached.add(next)) {
@@ -91,5 +104,12 @@ final class Node {
     return as(Runs.class).stream()
         .flatMap(runs -> runs.processing().stream())
         .flatMap(processing -> processing.actions().stream());
+  }
+
+  /** Returns whether something can depend on a record's reaching it. */
+  boolean doesWork() {
+    return role instanceof Writes
+        || (role instanceof Unseen unseen && !unseen.discards())
+        || actions().findAny().isPresent();
   }
 }

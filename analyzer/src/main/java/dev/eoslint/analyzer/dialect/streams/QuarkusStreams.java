@@ -57,6 +57,7 @@ final class QuarkusStreams {
     if (keys.isEmpty() || !usesExtension(keys, module)) {
       return;
     }
+    module.configurations().microProfileConfig().gap().ifPresent(module.facts()::addGap);
     List<ClientConfig> configs =
         module.configurations().microProfileConfig().profiles().stream()
             .map(profile -> config(profile, module.keys()))
