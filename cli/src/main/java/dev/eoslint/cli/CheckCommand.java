@@ -100,7 +100,11 @@ final class CheckCommand implements Command {
     LintSettings settings = request.settings();
     LintResult result;
     try (ProgressLine progress = ProgressLine.start(surroundings)) {
-      result = new Checker(linter.get(), request).withProgress(progress).run(comparison);
+      result =
+          new Checker(linter.get(), request)
+              .withProgress(progress)
+              .run(comparison)
+              .withFixesBuilt();
     }
     ReportWriter writer =
         new ReportWriter(

@@ -86,7 +86,8 @@ final class FixCommand implements Command {
       tell("error: " + failure);
     }
     tell(lines.summary());
-    return outcome.failures().isEmpty() ? exitCode : ExitCode.FAULT;
+    boolean faulty = outcome.remaining().notices().stream().anyMatch(Notice::isFault);
+    return outcome.failures().isEmpty() && !faulty ? exitCode : ExitCode.FAULT;
   }
 
   private ExitCode reportRemaining(LintResult result, LintSettings settings, long start)

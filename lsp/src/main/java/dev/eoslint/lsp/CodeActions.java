@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.lint.suppression.SuppressionInsertion;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.DeepStack;
+import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceText;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.lsp4j.CodeAction;
+import org.eclipse.lsp4j.CodeActionDisabled;
 import org.eclipse.lsp4j.CodeActionKind;
 import org.eclipse.lsp4j.CodeActionParams;
 import org.eclipse.lsp4j.CodeActionTriggerKind;
@@ -113,7 +115,15 @@ final class CodeActions {
                   quickFix(title(fix, finding), edits.of(fix.edits(), analysis), finding, analysis);
               action.setIsPreferred(fix.isSafe());
               return action;
-            });
+            })
+        .or(() -> analysis.result().fixes().faultOf(finding).map(CodeActions::failed));
+  }
+
+  private static CodeAction failed(Notice fault) {
+    CodeAction action = new CodeAction(fault.message());
+    action.setKind(CodeActionKind.QuickFix);
+    action.setDisabled(new CodeActionDisabled(fault.message()));
+    return action;
   }
 
   /** The title is all that most editors show, so it names the other files and the risk. */

@@ -64,7 +64,10 @@ final class Analyzer {
     long start = System.nanoTime();
     LintRequest request = request(options);
     LintResult result =
-        run(request, each -> checker(each).run(options.comparison()), Function.identity());
+        run(
+            request,
+            each -> checker(each).run(options.comparison()).withFixesBuilt(),
+            Function.identity());
     return new BuildAnalysis(
         result, reactor, request.settings(), Duration.ofNanos(System.nanoTime() - start));
   }

@@ -51,6 +51,7 @@ public final class FixLines {
           .of(finding)
           .flatMap(Fix::risk)
           .ifPresent(risk -> reasons.put(finding, "The fix is unsafe. " + risk));
+      remaining.fixes().faultOf(finding).ifPresent(fault -> reasons.put(finding, fault.message()));
     }
     outcome
         .skipped()

@@ -1,5 +1,6 @@
 package dev.eoslint.reports;
 
+import dev.eoslint.analyzer.config.SecretNames;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,20 +28,28 @@ final class PublicSettings {
   private static final Pattern SEPARATOR =
       Pattern.compile("(?:[\"']? *[=:( ]|\",|(?<=_CONFIG),)\\s*+[\"']?$");
 
+  /** The start of a placeholder with a default. Group 1 is its name. */
+  private static final Pattern WITH_DEFAULT = Pattern.compile("\\$\\{([\\w.-]++):");
+
   private static final int LOOKBEHIND = 120;
 
   private PublicSettings() {}
 
   /** Returns whether {@code text} is the dotted name of a public setting. */
   static boolean isKey(String text) {
-    return text.contains(".") && PLAIN_VALUE.matcher(text).matches() && KEY.matcher(text).find();
+    return text.contains(".")
+        && !hasSecretDefault(text)
+        && PLAIN_VALUE.matcher(text).matches()
+        && KEY.matcher(text).find();
   }
 
   /** Returns whether the range of {@code source} is a plain value that follows a public key. */
   static boolean isValue(String source, int start, int end) {
     String before = source.substring(Math.max(start - LOOKBEHIND, 0), start);
     Matcher separator = SEPARATOR.matcher(before);
-    if (!PLAIN_VALUE.matcher(source).region(start, end).matches() || !separator.find()) {
+    if (!PLAIN_VALUE.matcher(source).region(start, end).matches()
+        || !separator.find()
+        || hasSecretDefault(source.substring(start, end))) {
       return false;
     }
     String key = before.substring(0, separator.start());
@@ -48,5 +57,9 @@ final class PublicSettings {
     return separator.group().startsWith("\",")
         ? isKey(key.substring(key.lastIndexOf('"') + 1))
         : KEY.matcher(key).find();
+  }
+
+  private static boolean hasSecretDefault(String value) {
+    return WITH_DEFAULT.matcher(value).results().anyMatch(it -> SecretNames.isSecret(it.group(1)));
   }
 }

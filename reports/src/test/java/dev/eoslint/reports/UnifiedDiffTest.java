@@ -45,6 +45,9 @@ final class UnifiedDiffTest {
         "keystore-key: |\n  hunter2\n  hunter2",
         "- name: API_TOKEN\n  value: hunter2",
         "url=https://me:hunter2@registry",
+        "db.pass: hunter2",
+        "id=${api.token:hunter2}",
+        "word=hunter2\napi.secret=${word}",
         "put(SASL_JAAS_CONFIG, \"\"\"\nhunter2\n\"\"\");",
         "title=\u001B[2Jhunter2"
       })

@@ -145,4 +145,12 @@ record FixProject(Path root) {
   Optional<String> riskOf(String rule) {
     return fixOf(rule).orElseThrow().risk();
   }
+
+  /** Returns the advice of the first finding of a rule, which has to fire. */
+  String adviceOf(String rule) {
+    List<Finding> all = LINTER.lint(root).findings();
+    List<Finding> found = all.stream().filter(it -> it.rule().equals(rule)).toList();
+    assertThat(found).as("%s among %s", rule, all).isNotEmpty();
+    return found.get(0).fix();
+  }
 }

@@ -195,7 +195,7 @@ final class FixSafetyTest {
   }
 
   @Test
-  void aPlaceholderIsUnsafeIfAnotherKeyReadsItToo() throws Exception {
+  void aPlaceholderStaysIfAnotherKeyReadsItToo() throws Exception {
     project
         .listener("")
         .write(
@@ -207,18 +207,19 @@ final class FixSafetyTest {
      spring.kafka.producer.properties.enable.idempotence=${strict}
      """);
 
-    assertThat(project.riskOf(AUTO_COMMIT)).isPresent();
+    assertThat(project.fixed(PROPERTIES))
+        .contains("strict=true", "enable-auto-commit=false", "idempotence=${strict}");
   }
 
   @Test
-  void aPlaceholderIsUnsafeIfAKeyOutsideKafkaReadsItToo() throws Exception {
+  void aPlaceholderStaysIfAKeyOutsideKafkaReadsItToo() throws Exception {
     String own = PREFIX + "lax=true\nspring.kafka.consumer.enable-auto-commit=${lax}\n";
     project.listener("").write(PROPERTIES, own);
     assertThat(project.riskOf(AUTO_COMMIT)).isEmpty();
 
     project.write(PROPERTIES, own + "spring.jpa.show-sql=${lax}\n");
-    assertThat(project.riskOf(AUTO_COMMIT))
-        .contains("The change also reaches spring.jpa.show-sql.");
+    assertThat(project.fixed(PROPERTIES))
+        .contains("lax=true", "enable-auto-commit=false", "show-sql=${lax}");
   }
 
   @Test

@@ -17,6 +17,7 @@ public final class LoopFact {
   private final Set<ConsumerLoop.HandOver> handOvers = new LinkedHashSet<>();
 
   private boolean keepsPositions;
+  private Optional<Site> modeWithoutCommit = Optional.empty();
 
   LoopFact(Site poll, Optional<ClientFact> consumer) {
     this.poll = poll;
@@ -67,5 +68,14 @@ public final class LoopFact {
   /** Returns what other threads get. */
   public List<ConsumerLoop.HandOver> handOvers() {
     return List.copyOf(handOvers);
+  }
+
+  /** Says that {@code condition} chooses a mode in which the code commits nothing. */
+  public void markModeWithoutCommit(Site condition) {
+    modeWithoutCommit = Optional.of(condition);
+  }
+
+  public Optional<Site> modeWithoutCommit() {
+    return modeWithoutCommit;
   }
 }

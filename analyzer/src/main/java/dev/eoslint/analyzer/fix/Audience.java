@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.fix;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.ClientConfig;
-import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
@@ -12,26 +11,31 @@ import dev.eoslint.analyzer.rule.Change;
 import dev.eoslint.analyzer.rule.FixIntent;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Tells who reads the settings of an application, and who of them asks for a change. */
 final class Audience {
 
   /**
-   * A client, or one of the poll loops and listeners whose consumers the model holds as one.
+   * A change that a client asks for.
    *
-   * @param entry the loop or listener, if one is seen
+   * @param client the number of its identity
+   * @param entry the loop or listener; empty for all of the client
    */
-  private record Reader(Client client, Optional<Site> entry) {}
+  private record Wish(int client, List<String> goal, Optional<Site> entry) {}
 
   private final KafkaApplication application;
-  private final Map<String, List<Reader>> readersByFile = new HashMap<>();
-  private final Map<Site, List<FixIntent>> intentsByCreation = new HashMap<>();
+  private final Readers readers;
+  private final Map<Object, Integer> numbers = new HashMap<>();
+  private final IdentityHashMap<Client, List<Integer>> numbersByClient = new IdentityHashMap<>();
+  private final Map<Wish, List<FixIntent>> wishes = new HashMap<>();
+  private final Map<Wish, FixIntent> renamings = new HashMap<>();
 
   /**
    * Creates an audience.
@@ -40,66 +44,34 @@ final class Audience {
    */
   Audience(KafkaApplication application, List<FixIntent> intents) {
     this.application = application;
+    this.readers = new Readers(application);
     for (FixIntent intent : intents) {
-      intent
-          .clients()
-          .forEach(
-              client ->
-                  intentsByCreation
-                      .computeIfAbsent(client.creation(), any -> new ArrayList<>())
-                      .add(intent));
-    }
-    Stream.concat(application.producers().stream(), application.streams().applications().stream())
-        .forEach(client -> add(new Reader(client, Optional.empty())));
-    Map<Site, List<Reader>> seen =
-        Stream.concat(
-                application.pipelines().stream()
-                    .map(
-                        pipeline -> new Reader(pipeline.consumer(), Optional.of(pipeline.entry()))),
-                application.plainConsuming().loops().stream()
-                    .filter(loop -> !loop.transactional())
-                    .map(loop -> new Reader(loop.consumer(), Optional.of(loop.poll()))))
-            .collect(Collectors.groupingBy(reader -> reader.client().creation()));
-    for (Consumer consumer : application.consumers()) {
-      List<Reader> own =
-          seen.getOrDefault(consumer.creation(), List.of()).stream()
-              .filter(reader -> isSame(reader.client(), consumer))
-              .toList();
-      own.forEach(this::add);
-      if (own.isEmpty()) {
-        add(new Reader(consumer, Optional.empty()));
+      for (Client client : intent.clients()) {
+        int number = numbersOf(client).get(client instanceof StreamsApplication ? 1 : 0);
+        for (Change change : intent.changes()) {
+          wishes
+              .computeIfAbsent(
+                  new Wish(number, goal(change), intent.entry()), any -> new ArrayList<>())
+              .add(intent);
+          if (change instanceof Change.RenameKey) {
+            renamings.putIfAbsent(new Wish(number, goal(change), Optional.empty()), intent);
+          }
+        }
       }
     }
   }
 
-  private void add(Reader reader) {
-    reader.client().configs().stream()
-        .flatMap(Audience::filesOf)
-        .distinct()
-        .forEach(file -> readersByFile.computeIfAbsent(file, any -> new ArrayList<>()).add(reader));
-  }
-
-  /** The folder of a framework's file stands for the files of all its profiles. */
-  private static Stream<String> filesOf(ClientConfig config) {
-    return Stream.concat(
-        config.settings().stream().flatMap(Origins::all).map(Site::file),
-        config.naming().map(Bystanders::folder).stream());
-  }
-
-  /** Returns those who read a file that {@code change} may edit. */
-  private List<Reader> readersOf(Change change) {
-    Stream<String> files = Stream.empty();
-    if (change instanceof Change.SetValue set) {
-      files = Origins.all(set.setting()).map(Site::file);
-    } else if (change instanceof Change.RenameKey rename) {
-      files = Origins.all(rename.setting()).map(Site::file);
-    } else if (change instanceof Change.AddSetting add) {
-      files = filesOf(add.config());
-    }
-    return files
-        .distinct()
-        .flatMap(file -> readersByFile.getOrDefault(file, List.of()).stream())
-        .toList();
+  /**
+   * Returns the numbers of a client and of its creation. Rules see a Streams application through
+   * the configurations of its inner clients, so only its creation identifies it.
+   */
+  private List<Integer> numbersOf(Client client) {
+    return numbersByClient.computeIfAbsent(
+        client,
+        any ->
+            Stream.of(Readers.identity(client), client.creation())
+                .map(identity -> numbers.computeIfAbsent(identity, unseen -> numbers.size()))
+                .toList());
   }
 
   /**
@@ -108,56 +80,42 @@ final class Audience {
    */
   Optional<FixIntent> renameTo(String key, FixIntent asking) {
     return asking.clients().stream()
-        .flatMap(this::intentsFor)
-        .filter(
-            intent ->
-                intent.changes().stream()
-                    .anyMatch(
-                        change ->
-                            change instanceof Change.RenameKey rename && rename.key().equals(key)))
+        .flatMap(client -> numbersOf(client).stream())
+        .map(number -> new Wish(number, List.of(key), Optional.empty()))
+        .flatMap(wish -> Optional.ofNullable(renamings.get(wish)).stream())
         .findFirst();
-  }
-
-  private Stream<FixIntent> intentsFor(Client client) {
-    return intentsByCreation.getOrDefault(client.creation(), List.of()).stream()
-        .filter(intent -> intent.clients().stream().anyMatch(own -> isSame(own, client)));
   }
 
   /**
    * Returns the settings that {@code change} is not meant to touch.
    *
    * @param owner the intent that it is a part of
-   * @param siblings all intents of the same finding
+   * @param isSibling whether an intent belongs to the same finding
    */
-  Bystanders bystanders(Change change, FixIntent owner, List<FixIntent> siblings) {
-    List<Bystanders.View> views = new ArrayList<>();
-    for (Reader reader : readersOf(change)) {
-      boolean wanted = owner.clients().isEmpty() || wants(reader, change, siblings);
-      for (ClientConfig config : reader.client().configs()) {
-        Site site = reader.entry().orElse(reader.client().creation());
-        if (change instanceof Change.SetValue set) {
-          views.add(
-              new Bystanders.View(site, config, otherReadings(config, set.setting(), wanted)));
-        } else if (!wanted && mindsNewKey(config, change)) {
-          views.add(new Bystanders.View(site, config, config.settings()));
-        }
-      }
-    }
-    return new Bystanders(views);
+  Bystanders bystanders(Change change, FixIntent owner, Predicate<FixIntent> isSibling) {
+    return new Bystanders(
+        readers,
+        reader -> {
+          boolean wanted = owner.clients().isEmpty() || wants(reader, change, isSibling);
+          ClientConfig config = reader.config();
+          if (change instanceof Change.SetValue set) {
+            return Optional.of(otherReadings(config, set.setting(), wanted));
+          }
+          return Optional.of(config.settings())
+              .filter(any -> !wanted && mindsNewKey(config, change));
+        });
   }
 
-  private boolean wants(Reader reader, Change change, List<FixIntent> siblings) {
-    return intentsFor(reader.client())
-        .filter(intent -> intent.risk().isEmpty() || siblings.contains(intent))
-        .filter(intent -> intent.entry().isEmpty() || intent.entry().equals(reader.entry()))
-        .flatMap(intent -> intent.changes().stream())
-        .anyMatch(asked -> goal(asked).equals(goal(change)));
-  }
-
-  /** Rules see a Streams application through the configurations of its inner clients. */
-  private static boolean isSame(Client one, Client other) {
-    return one.creation().equals(other.creation())
-        && (one instanceof StreamsApplication || one.configs().equals(other.configs()));
+  private boolean wants(Readers.Reader reader, Change change, Predicate<FixIntent> isSibling) {
+    return numbersOf(reader.client()).stream()
+        .flatMap(
+            number ->
+                Stream.of(Optional.<Site>empty(), reader.entry())
+                    .map(entry -> new Wish(number, goal(change), entry)))
+        .anyMatch(
+            wish ->
+                wishes.getOrDefault(wish, List.of()).stream()
+                    .anyMatch(intent -> intent.risk().isEmpty() || isSibling.test(intent)));
   }
 
   private static List<String> goal(Change change) {

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.fix;
 
+import dev.eoslint.analyzer.fix.Readers.Reader;
 import dev.eoslint.analyzer.kafka.ClientRole;
-import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.KeyNaming;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
@@ -9,55 +9,54 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** The settings that a change is not meant for. An edit that reaches one of them is unsafe. */
-record Bystanders(List<View> views) {
-
-  /**
-   * The settings of one client in one profile.
-   *
-   * @param reader where the client is created or reads
-   */
-  record View(Site reader, ClientConfig config, List<Setting> settings) {}
+/**
+ * The settings that a change is not meant for. An edit that reaches one of them is unsafe.
+ *
+ * @param minded the settings of a reader that have to stay; empty if the change may reach it
+ */
+record Bystanders(Readers readers, Function<Reader, Optional<List<Setting>>> minded) {
 
   /** Returns the risk of editing {@code place}, if a setting gets its value from there. */
   Optional<String> readingAt(Site place) {
-    return reading(place::contains);
+    return first(readers.at(place).filter(reader -> minds(reader, place::contains)));
   }
 
-  /** Returns the risk of editing the places that pass the test. */
-  Optional<String> reading(Predicate<Site> places) {
-    return first(view -> view.settings().stream().flatMap(Origins::all).anyMatch(places));
+  /** Returns the risk of editing the places of {@code file} that pass the test. */
+  Optional<String> reading(String file, Predicate<Site> places) {
+    return first(readers.ofFile(file).filter(reader -> minds(reader, places)));
   }
 
-  /** Returns the risk of adding a framework's property to a file of the given folder. */
+  /** Returns the risk of adding a framework's property to the file of {@code naming}. */
   Optional<String> readingProperty(KeyNaming naming, String key) {
-    return first(
-        view ->
-            view.config()
-                .naming()
-                .filter(own -> folder(own).equals(folder(naming)))
-                .filter(own -> own.anchor().equals(naming.anchor()))
-                .filter(own -> own.propertyFor(key).equals(naming.propertyFor(key)))
-                .isPresent());
+    return first(readers.ofProperty(naming, key).filter(it -> minded.apply(it).isPresent()));
   }
 
-  static String folder(KeyNaming naming) {
-    return naming.file().substring(0, naming.file().lastIndexOf('/') + 1);
+  /** Returns the settings of {@code key} that any client gets by way of {@code place}. */
+  Stream<Setting> settingsAt(Site place, String key) {
+    return readers
+        .at(place)
+        .flatMap(reader -> reader.config().lastSetting(key).stream())
+        .filter(setting -> Origins.all(setting).anyMatch(place::contains));
   }
 
-  private Optional<String> first(Predicate<View> reached) {
-    return views.stream()
-        .filter(reached)
-        .min(Comparator.comparing(View::reader))
+  private boolean minds(Reader reader, Predicate<Site> places) {
+    return minded.apply(reader).orElse(List.of()).stream().flatMap(Origins::all).anyMatch(places);
+  }
+
+  private static Optional<String> first(Stream<Reader> reached) {
+    return reached
+        .min(Comparator.comparing(Reader::site))
         .map(
-            view ->
+            reader ->
                 "The change also reaches the %s at %s:%s."
                     .formatted(
-                        noun(view.config().role()),
-                        view.reader().file(),
-                        view.reader().startLine()));
+                        noun(reader.config().role()),
+                        reader.site().file(),
+                        reader.site().startLine()));
   }
 
   private static String noun(ClientRole role) {

@@ -38,6 +38,12 @@ record EditableText(SourceText source) {
     return insert(endOfLine(offset), lineEnd + String.join(lineEnd, lines));
   }
 
+  /** Adds lines above the one that holds {@code offset}. */
+  TextEdit insertLinesBefore(int offset, List<String> lines) {
+    String lineEnd = lineBreakAt(offset);
+    return insert(source.offset(source.lineOf(offset), 1), String.join(lineEnd, lines) + lineEnd);
+  }
+
   /** Removes the lines of {@code site}, if nothing else is on them. */
   Optional<TextEdit> removeLines(Site site) {
     int first = source.offset(site.startLine(), 1);

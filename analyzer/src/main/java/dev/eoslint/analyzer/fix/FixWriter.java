@@ -1,10 +1,17 @@
 package dev.eoslint.analyzer.fix;
 
+import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.rule.Change;
 import dev.eoslint.analyzer.rule.FixIntent;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Makes one fix of the intents that belong to one finding. */
 final class FixWriter {
@@ -18,17 +25,26 @@ final class FixWriter {
   }
 
   Optional<Fix> write(List<FixIntent> intents) {
+    Set<FixIntent> siblings = Collections.newSetFromMap(new IdentityHashMap<>());
+    siblings.addAll(intents);
+    Set<List<Client>> withBase =
+        intents.stream()
+            .filter(intent -> intent.changes().stream().anyMatch(change -> adds(change, false)))
+            .map(FixIntent::clients)
+            .collect(Collectors.toSet());
+    Set<Change> done = new HashSet<>();
     List<TextEdit> edits = new ArrayList<>();
     Optional<String> risk = Optional.empty();
     for (FixIntent intent : intents) {
       risk = risk.or(intent::risk);
       for (Change change : intent.changes()) {
-        if (isInheritedFromBase(change, intent, intents)) {
+        // What is added to the base configuration holds in its profiles too.
+        if ((adds(change, true) && withBase.contains(intent.clients())) || !done.add(change)) {
           continue;
         }
         Optional<Patch> patch =
             byRenaming(change, intent)
-                .or(() -> patch(change, audience.bystanders(change, intent, intents)));
+                .or(() -> patch(change, audience.bystanders(change, intent, siblings::contains)));
         if (patch.isEmpty()) {
           return Optional.empty();
         }
@@ -37,19 +53,18 @@ final class FixWriter {
       }
     }
     Fix fix = new Fix(intents.get(0).title(), risk, edits);
-    return fix.conflictsWith(fix.edits()) ? Optional.empty() : Optional.of(fix);
+    return Optional.of(fix).filter(any -> areApart(fix.edits()));
   }
 
-  /** What is added to the base configuration holds in its profiles too. */
-  private static boolean isInheritedFromBase(Change change, FixIntent owner, List<FixIntent> all) {
+  private static boolean adds(Change change, boolean toProfile) {
     return change instanceof Change.AddSetting added
-        && added.config().profile().isPresent()
-        && all.stream()
-            .filter(other -> other.clients().equals(owner.clients()))
-            .flatMap(other -> other.changes().stream())
-            .anyMatch(
-                other ->
-                    other instanceof Change.AddSetting base && base.config().profile().isEmpty());
+        && added.config().profile().isPresent() == toProfile;
+  }
+
+  /** Among sorted edits, any conflict shows between two in a row. */
+  private static boolean areApart(List<TextEdit> sorted) {
+    return IntStream.range(1, sorted.size())
+        .noneMatch(index -> sorted.get(index - 1).conflictsWith(sorted.get(index)));
   }
 
   /** A key that is missing because it is misspelled is not added a second time. */

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.rule.FixIntent;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.source.DeepStack;
 import dev.eoslint.analyzer.source.Deferred;
+import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +31,7 @@ public final class Fixes {
   private final Map<Place, List<FixIntent>> intents;
   private final Function<List<FixIntent>, Optional<Fix>> writer;
   private final Map<Place, Optional<Fix>> known = new HashMap<>();
+  private final Map<Place, Notice> faults = new HashMap<>();
 
   private Fixes(
       Map<Place, List<FixIntent>> intents, Function<List<FixIntent>, Optional<Fix>> writer) {
@@ -87,15 +89,28 @@ public final class Fixes {
       return Optional.empty();
     }
     synchronized (known) {
-      return known.computeIfAbsent(place, any -> DeepStack.call(() -> write(wanted)));
+      return known.computeIfAbsent(place, any -> DeepStack.call(() -> write(place, wanted)));
     }
   }
 
-  /** Every summary counts fixes, and the findings matter more than one fix that fails. */
-  private Optional<Fix> write(List<FixIntent> wanted) {
+  /** Returns a note on the bug of eoslint that has left a finding without its fix, if one has. */
+  public Optional<Notice> faultOf(Finding finding) {
+    if (of(finding).isPresent()) {
+      return Optional.empty();
+    }
+    synchronized (known) {
+      return Optional.ofNullable(faults.get(new Place(finding.rule(), finding.site())));
+    }
+  }
+
+  /** The analysis is complete without a fix, so a fault is only a note. */
+  private Optional<Fix> write(Place place, List<FixIntent> wanted) {
     try {
       return writer.apply(wanted);
     } catch (RuntimeException | StackOverflowError fault) {
+      String consequence = "The fix for %s could not be built".formatted(place.rule());
+      String message = Notice.ofFault(place.site(), consequence, fault).message();
+      faults.put(place, new Notice(Notice.Level.NOTE, place.site(), message));
       return Optional.empty();
     }
   }

@@ -160,7 +160,7 @@ final class JavaInsertion {
             .filter(call -> !JavaEntry.in(call).isEmpty())
             .map(Expression::site)
             .collect(Collectors.toSet());
-    return bystanders.reading(puts::contains);
+    return bystanders.reading(put.site().file(), puts::contains);
   }
 
   /** How the key is written, and the imports that this takes. */

@@ -15,17 +15,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Parses the files that fixes edit, each once. */
 final class ParsedFiles {
 
   private final SourceTree sources;
+  private final PropertyUses propertyUses;
   private final Map<String, Optional<JavaCode>> code = new HashMap<>();
   private final Map<String, Optional<ConfigText>> configs = new HashMap<>();
   private final Deferred<ConfigConstants> constants = new Deferred<>(ConfigConstants::load);
 
   ParsedFiles(SourceTree sources) {
     this.sources = sources;
+    this.propertyUses = new PropertyUses(sources);
   }
 
   /** Returns the Java file of {@code site}, if it is one and all of it parses. */
@@ -37,6 +40,16 @@ final class ParsedFiles {
                 .file(path)
                 .filter(file -> file.kind() == FileKind.JAVA)
                 .flatMap(file -> JavaCode.parse(sources.text(file))));
+  }
+
+  /** Returns the Java files that contain {@code word} and parse. */
+  Stream<JavaCode> javaContaining(String word) {
+    return sources.javaFilesContaining(word).stream()
+        .flatMap(file -> java(Site.startOf(file.path())).stream());
+  }
+
+  PropertyUses propertyUses() {
+    return propertyUses;
   }
 
   Optional<EditableText> text(String path) {

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.fix;
 
-import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.model.KeyNaming;
 import dev.eoslint.analyzer.model.Setting;
@@ -11,15 +10,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Chooses where a missing setting goes. */
 final class SettingAdditions {
-
-  /** The keys by which a document of Spring Boot holds only under a condition. */
-  private static final Pattern CONDITION =
-      Pattern.compile("spring\\.(?:profiles|config\\.activate\\.[\\w-]+)(?:\\[\\d+])?");
 
   private final ParsedFiles files;
   private final Bystanders bystanders;
@@ -59,18 +53,10 @@ final class SettingAdditions {
         .map(patch -> patch.withRisk(bystanders.readingProperty(naming, change.key())));
   }
 
-  private record Place(ConfigText file, ConfigDocument document) {
-
-    int commonNames(String property) {
-      return document.entries().stream()
-          .mapToInt(entry -> ConfigText.commonNames(entry.key(), property))
-          .max()
-          .orElse(0);
-    }
-  }
+  private record Place(ConfigText file, DocumentKeys document) {}
 
   private static Optional<Place> nearest(Stream<Place> places, String property) {
-    return places.max(Comparator.comparingInt(place -> place.commonNames(property)));
+    return places.max(Comparator.comparingInt(place -> place.document().commonNames(property)));
   }
 
   private Stream<Place> ofProfile(String mainFile, String profile) {
@@ -84,14 +70,7 @@ final class SettingAdditions {
   private Stream<Place> documents(String path, List<String> conditions) {
     return files.config(path).stream()
         .flatMap(file -> file.documents().stream().map(document -> new Place(file, document)))
-        .filter(place -> conditionsOf(place.document()).equals(conditions));
-  }
-
-  private static List<String> conditionsOf(ConfigDocument document) {
-    return document.entries().stream()
-        .filter(entry -> CONDITION.matcher(entry.key()).matches())
-        .map(entry -> entry.value().strip())
-        .toList();
+        .filter(place -> place.document().conditions().equals(conditions));
   }
 
   /**
@@ -135,6 +114,7 @@ final class SettingAdditions {
     String prefix = entry.key().substring(0, entry.key().length() - key.length());
     Optional<String> risk =
         bystanders.reading(
+            entry.site().file(),
             site -> file.entryAt(site).filter(other -> other.key().startsWith(prefix)).isPresent());
     return file.add(file.documentOf(entry), prefix + change.key(), change.key(), change.value())
         .map(patch -> patch.withRisk(risk));

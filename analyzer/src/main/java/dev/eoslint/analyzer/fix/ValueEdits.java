@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.model.Value;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 final class ValueEdits {
 
   private static final Pattern CONVERSION = Pattern.compile("valueOf|toString|parse|\\+");
+
+  private static final Pattern SOLE_PLACEHOLDER = Pattern.compile("[\"']?(\\$\\{.*})[\"']?");
 
   private static final Set<String> VALUE_WORDS =
       Set.of("on", "off", "yes", "no", "none", "zero", "one", "leader");
@@ -51,7 +54,7 @@ final class ValueEdits {
     }
     return origin.isInCode()
         ? inCode(setting, entry, origin, value)
-        : inFile(setting, origin, old, value);
+        : inFile(setting, entry, origin, value);
   }
 
   /** On its way the value may be held as a number, which a word cannot replace. */
@@ -62,7 +65,10 @@ final class ValueEdits {
         .isPresent();
   }
 
-  private Optional<Patch> inFile(Setting setting, Site origin, String old, String value) {
+  /** Edits the property, unless something else reads it too. Then Kafka's key gets the value. */
+  private Optional<Patch> inFile(
+      Setting setting, Optional<JavaEntry> inCode, Site origin, String value) {
+    String old = Origins.written(setting.value()).orElseThrow().literal();
     Optional<ConfigText> file = files.config(origin.file());
     Optional<ConfigEntry> entry = file.flatMap(config -> config.entryAt(origin));
     if (entry.isEmpty()) {
@@ -71,12 +77,59 @@ final class ValueEdits {
     EditableText text = file.get().text();
     Site site = entry.get().valueSite();
     boolean alias = text.at(site).startsWith("*") && WrittenValue.means(entry.get().value(), old);
-    return (alias
-            ? Optional.of(new TextEdit(site, value))
-            : WrittenValue.replace(text, site, old, value))
-        .map(edit -> file.get().patch(entry.get(), edit))
-        .map(patch -> patch.withRisk(bystanders.readingAt(entry.get().site())))
-        .map(patch -> patch.withRisk(file.get().otherReaderOf(entry.get(), setting)));
+    Optional<String> shared =
+        bystanders
+            .readingAt(entry.get().site())
+            .or(() -> new OtherUses(files, bystanders, setting).ofProperty(entry.get(), inCode));
+    Optional<Patch> inPlace =
+        (alias
+                ? Optional.of(new TextEdit(site, value))
+                : WrittenValue.replace(text, site, old, value))
+            .map(edit -> file.get().patch(entry.get(), edit).withRisk(shared));
+    boolean ownKey = entry.get().site().contains(Origins.entry(setting));
+    return ownKey || inPlace.filter(patch -> patch.risk().isEmpty()).isPresent()
+        ? inPlace
+        : ownValue(setting, inCode, value)
+            .filter(patch -> patch.risk().isEmpty())
+            .or(() -> inPlace);
+  }
+
+  /** Replaces the placeholder or variable under Kafka's key, if no profile depends on it. */
+  private Optional<Patch> ownValue(Setting setting, Optional<JavaEntry> inCode, String value) {
+    Site site = Origins.entry(setting);
+    boolean varies =
+        bystanders
+            .settingsAt(site, setting.key())
+            .map(Setting::value)
+            .anyMatch(
+                it -> !it.sameMeaning(setting.value()) && !it.text().equals(Optional.of(value)));
+    if (varies) {
+      return Optional.empty();
+    } else if (site.isInCode()) {
+      return inCode
+          .filter(any -> setting.value() instanceof Value.Known)
+          .flatMap(entry -> ownLiteral(entry, value));
+    }
+    // A variable of the environment still overrides it afterwards.
+    String text =
+        setting.value() instanceof Value.External external
+            ? "${%s:%s}".formatted(external.name(), value)
+            : value;
+    return files
+        .config(site.file())
+        .flatMap(file -> file.entryAt(site).flatMap(entry -> replacePlaceholder(file, entry, text)))
+        .map(patch -> patch.withRisk(bystanders.readingAt(site)));
+  }
+
+  private static Optional<Patch> replacePlaceholder(
+      ConfigText file, ConfigEntry entry, String text) {
+    Matcher sole = SOLE_PLACEHOLDER.matcher(file.text().at(entry.valueSite()));
+    int start = file.text().start(entry.valueSite());
+    return sole.matches()
+        ? Optional.of(
+            file.patch(
+                entry, file.text().replace(start + sole.start(1), start + sole.end(1), text)))
+        : Optional.empty();
   }
 
   /**
@@ -95,7 +148,8 @@ final class ValueEdits {
         literal(code.get(), origin, old, value)
             .map(edit -> Patch.of(edit).withRisk(bystanders.readingAt(origin)));
     if (!(setting.value() instanceof Value.Known)) {
-      return inPlace;
+      OtherUses others = new OtherUses(files, bystanders, setting);
+      return inPlace.map(patch -> patch.withRisk(others.ofLiteral(code.get(), origin, entry)));
     }
     Optional<Variable> holder =
         code.get()

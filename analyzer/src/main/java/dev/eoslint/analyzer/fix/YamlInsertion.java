@@ -4,12 +4,16 @@ import dev.eoslint.analyzer.config.YamlMapping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Adds a key to a YAML or JSON document, in the style of the keys around it. */
 final class YamlInsertion {
 
   private static final int USUAL_INDENT = 2;
+
+  private static final Pattern BLOCK_HEADER =
+      Pattern.compile("\\s[|>]([-+\\d]{0,2})[ \\t]*+(?:#.*)?$", Pattern.MULTILINE);
 
   /**
    * An insertion.
@@ -96,7 +100,24 @@ final class YamlInsertion {
               + names.get(depth)
               + (depth == names.size() - 1 ? ": " + value : ":"));
     }
-    return Optional.of(text.insertLinesAfter(neighbor.end(), lines));
+    return Optional.of(
+        takesNextLineBreak(neighbor)
+            ? text.insertLinesBefore(neighbor.start(), lines)
+            : text.insertLinesAfter(neighbor.end(), lines));
+  }
+
+  /**
+   * The line break that ends a block scalar is a part of its value, and so are the blank lines
+   * after it if its header has a plus sign (YAML 1.2, 8.1.1.2).
+   */
+  private boolean takesNextLineBreak(YamlMapping.Member member) {
+    boolean endsFile =
+        member.end() + text.restOfLine(member.end()).length() == text.content().length();
+    return BLOCK_HEADER
+        .matcher(text.content())
+        .region(member.start(), member.end())
+        .results()
+        .anyMatch(header -> endsFile || header.group(1).contains("+"));
   }
 
   /**

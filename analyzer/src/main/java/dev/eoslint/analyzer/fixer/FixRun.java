@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
+import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.path.AtomicFiles;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
@@ -63,9 +64,7 @@ final class FixRun {
     for (List<FixOutcome.Fixed> pass = nextPass(limit); !pass.isEmpty(); pass = nextPass(limit)) {
       Map<String, String> edited = edited(pass);
       LintResult after = check(edited, Progress.NONE);
-      Optional<String> objection =
-          Verification.objection(
-              result, pass.stream().map(FixOutcome.Fixed::finding).toList(), after);
+      Optional<String> objection = objection(pass, after);
       if (objection.isEmpty()) {
         fixed.addAll(pass);
         texts = edited;
@@ -77,6 +76,33 @@ final class FixRun {
         limit = pass.size() / 2;
       }
     }
+  }
+
+  private Optional<String> objection(List<FixOutcome.Fixed> pass, LintResult after) {
+    return Verification.objection(
+            result, pass.stream().map(FixOutcome.Fixed::finding).toList(), after)
+        .or(() -> changedNeighbor(pass).map("it would also change %s"::formatted));
+  }
+
+  /** An unsafe fix has said what else it changes. */
+  private Optional<String> changedNeighbor(List<FixOutcome.Fixed> pass) {
+    SourceTree sources = result.sources();
+    return pass.stream()
+        .map(FixOutcome.Fixed::fix)
+        .filter(Fix::isSafe)
+        .flatMap(fix -> fix.edits().stream())
+        .collect(
+            Collectors.groupingBy(edit -> edit.site().file(), TreeMap::new, Collectors.toList()))
+        .entrySet()
+        .stream()
+        .flatMap(
+            edits ->
+                sources
+                    .file(edits.getKey())
+                    .flatMap(
+                        file -> Neighbors.changedBy(edits.getValue(), file, sources.text(file)))
+                    .stream())
+        .findFirst();
   }
 
   private List<FixOutcome.Fixed> nextPass(int limit) {
@@ -194,6 +220,6 @@ final class FixRun {
         texts.entrySet().stream()
             .map(text -> snapshot(text.getKey()).changeTo(text.getKey(), text.getValue()))
             .toList();
-    return new FixOutcome(fixed, skipped, changes, failures, result);
+    return new FixOutcome(fixed, skipped, changes, failures, result.withFixesBuilt());
   }
 }

@@ -52,7 +52,8 @@ final class ConsumingAssembly {
         loop.keepsPositions(),
         loop.earlyCommits(),
         loop.skippedFailures(),
-        loop.handOvers());
+        loop.handOvers(),
+        loop.modeWithoutCommit());
   }
 
   private ConsumerCommit commit(CommitFact commit) {

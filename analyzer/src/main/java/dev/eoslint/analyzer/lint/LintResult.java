@@ -164,6 +164,28 @@ public record LintResult(
         fixes);
   }
 
+  /**
+   * Works out the fixes of all open findings now, and adds a note for each that eoslint fails on.
+   */
+  public LintResult withFixesBuilt() {
+    List<Notice> faults = findings.stream().flatMap(each -> fixes.faultOf(each).stream()).toList();
+    return faults.isEmpty()
+        ? this
+        : new LintResult(
+            root,
+            findings,
+            suppressed,
+            Stream.concat(notices.stream(), faults.stream()).distinct().sorted().toList(),
+            rules,
+            summary,
+            sources,
+            coverage,
+            docsUrl,
+            known,
+            guarantees,
+            fixes);
+  }
+
   /** Returns this result with other verdicts. */
   public LintResult withGuarantees(Guarantees others) {
     return new LintResult(

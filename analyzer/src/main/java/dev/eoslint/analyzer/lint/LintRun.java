@@ -56,6 +56,8 @@ final class LintRun {
 
   private final Set<Notice> notices = new TreeSet<>();
 
+  private Redaction redaction = new Redaction(SecretMask.NONE);
+
   LintRun(
       Map<String, Rule> rules,
       RuleCatalogue catalogue,
@@ -92,6 +94,7 @@ final class LintRun {
             settings,
             new ReadOptions(settings.kafkaVersion(), settings.runtime(), progress, cache));
     progress.checkCancelled();
+    redaction = new Redaction(SecretSearch.of(read.application(), sources));
     List<Finding> judged = judge(read.application());
     notices.addAll(sources.notices());
     notices.addAll(read.notices());
@@ -126,6 +129,11 @@ final class LintRun {
             divided.open().stream().filter(this::isEnabled).toList()));
   }
 
+  /** Returns the result of this run without the secrets that it has met. */
+  LintResult redacted(LintResult result) {
+    return redaction.of(result);
+  }
+
   /** The flows of all pipelines, and the verdicts of those that the run reports on. */
   private record Judged(List<Flow> flows, List<PipelineVerdict> reported) {}
 
@@ -152,7 +160,7 @@ final class LintRun {
               List<CoverageGap> gaps =
                   new CoverageSurvey(sources, file -> true).gaps(read.gaps(), all);
               return new Promises(
-                  new Verdicts(read.application(), gaps, Redaction::of),
+                  new Verdicts(read.application(), gaps, redaction::of),
                   comments,
                   settings.guarantees());
             });

@@ -76,7 +76,7 @@ public final class LintSession {
         () -> {
           current.sources().update(request.buffers(), takeChanged());
           Project project = current.projects().read(request.modules());
-          return Redaction.of(run.result(project, current.analysis(), progress));
+          return run.redacted(run.result(project, current.analysis(), progress));
         });
   }
 

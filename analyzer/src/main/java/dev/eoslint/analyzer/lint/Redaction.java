@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 /**
  * Removes credentials from the texts of a result.
  *
- * <p>Rules quote only the values that they judge, such as ids, topics and addresses. This catches
- * the credentials embedded in one: in a URL, or in an entry that a stray line continuation joined
- * to it.
+ * <p>Rules quote only the values that they judge, such as ids, topics and addresses. This masks the
+ * parts of them that came from a secret, and the credentials embedded in one: in a URL, or in an
+ * entry that a stray line continuation joined to it.
  */
 final class Redaction {
 
@@ -40,12 +40,16 @@ final class Redaction {
   private static final List<String> CLUES =
       List.of("@", "://", "passw", "pwd", "secret", "token", "api", "access", "jaas", "info");
 
-  private Redaction() {}
+  private final SecretMask secrets;
 
-  static LintResult of(LintResult result) {
+  Redaction(SecretMask secrets) {
+    this.secrets = secrets;
+  }
+
+  LintResult of(LintResult result) {
     return new LintResult(
         result.root(),
-        result.findings().stream().map(Redaction::of).toList(),
+        result.findings().stream().map(this::of).toList(),
         result.suppressed().stream()
             .map(each -> new SuppressedFinding(of(each.finding()), of(each.reason())))
             .toList(),
@@ -55,18 +59,18 @@ final class Redaction {
         result.rules(),
         result.summary(),
         result.sources(),
-        result.coverage().withGaps(result.coverage().gaps().stream().map(Redaction::of).toList()),
+        result.coverage().withGaps(result.coverage().gaps().stream().map(this::of).toList()),
         result.docsUrl(),
         result.known(),
         result.guarantees(),
         result.fixes());
   }
 
-  static String of(String text) {
-    if (!mayHoldCredentials(text)) {
-      return text;
+  String of(String text) {
+    String redacted = secrets.applyTo(text);
+    if (!mayHoldCredentials(redacted)) {
+      return redacted;
     }
-    String redacted = text;
     for (Pattern credential : CREDENTIALS) {
       redacted = credential.matcher(redacted).replaceAll("$1" + MASK);
     }
@@ -79,7 +83,7 @@ final class Redaction {
     return CLUES.stream().anyMatch(lower::contains);
   }
 
-  private static Finding of(Finding finding) {
+  private Finding of(Finding finding) {
     return new Finding(
         finding.rule(),
         finding.severity(),
@@ -90,15 +94,15 @@ final class Redaction {
         of(finding.path()),
         of(finding.why()),
         of(finding.fix()),
-        finding.counterexample().mapTexts(Redaction::of));
+        finding.counterexample().mapTexts(this::of));
   }
 
-  private static CoverageGap of(CoverageGap gap) {
+  private CoverageGap of(CoverageGap gap) {
     return new CoverageGap(
         gap.site(), gap.kind(), of(gap.reason()), of(gap.remedy()), gap.pipelines());
   }
 
-  private static List<RelatedSite> of(List<RelatedSite> places) {
+  private List<RelatedSite> of(List<RelatedSite> places) {
     return places.stream().map(place -> new RelatedSite(place.site(), of(place.label()))).toList();
   }
 }

@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param earlyCommits records that are processed after the commit of their offsets
  * @param skippedFailures records that failed and that a later commit passes
  * @param handOvers records that other threads process, which nothing in the loop waits for
+ * @param modeWithoutCommit the condition under which the loop processes records and commits nothing
+ *     itself, although it commits otherwise
  */
 public record ConsumerLoop(
     Consumer consumer,
@@ -23,7 +25,28 @@ public record ConsumerLoop(
     boolean keepsPositions,
     List<EarlyCommit> earlyCommits,
     List<SkippedFailure> skippedFailures,
-    List<HandOver> handOvers) {
+    List<HandOver> handOvers,
+    Optional<Site> modeWithoutCommit) {
+
+  /** Creates a loop that commits in the same way in all its modes. */
+  public ConsumerLoop(
+      Consumer consumer,
+      Site poll,
+      boolean transactional,
+      boolean keepsPositions,
+      List<EarlyCommit> earlyCommits,
+      List<SkippedFailure> skippedFailures,
+      List<HandOver> handOvers) {
+    this(
+        consumer,
+        poll,
+        transactional,
+        keepsPositions,
+        earlyCommits,
+        skippedFailures,
+        handOvers,
+        Optional.empty());
+  }
 
   /** Copies the lists. */
   public ConsumerLoop {

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.fixer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -15,6 +16,7 @@ import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.RuleSet;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,6 +82,24 @@ final class FixerTest {
     }
   }
 
+  /** Asks for a fix without a value. */
+  @RuleInfo(
+      name = "faulty",
+      title = "Faulty",
+      since = "1",
+      severity = Severity.WARNING,
+      confidence = Confidence.HIGH,
+      tags = {})
+  private static final class Faulty implements Rule {
+    @Override
+    public List<Problem> judge(KafkaApplication application) {
+      Producer producer = application.producers().get(0);
+      return List.of(
+          Problem.at(producer.creation(), "Faulty.")
+              .withIntent(FixIntent.set(producer, producer.configs().get(0), "acks", null)));
+    }
+  }
+
   @Test
   void rejectsOnlyTheFixesThatFailTheirVerification() throws Exception {
     Path first = write("a", "acks=1\nclient.id=all\n");
@@ -96,6 +116,33 @@ final class FixerTest {
         .allSatisfy(file -> assertThat(file).content().contains("acks=all"));
     assertThat(List.of(useless, harmful))
         .allSatisfy(file -> assertThat(file).content().contains("acks=1"));
+  }
+
+  @Test
+  void reportsAFaultWhileAFixIsBuilt() throws Exception {
+    write("a", "acks=1\nclient.id=all\n");
+    RuleSet rules =
+        new RuleSet(
+            List.of(new Faulty()),
+            List.of(RuleDescription.of(Faulty.class, "/")),
+            Set.of("faulty"));
+
+    LintResult result =
+        new Fixer(
+                new Linter(rules),
+                new LintRequest(root, List.of(root), LintSettings.defaults()),
+                new Fixer.Options(false, true, file -> true))
+            .preview(Progress.NONE)
+            .remaining();
+
+    assertThat(result.findings()).hasSize(1);
+    assertThat(result.incomplete()).isFalse();
+    assertThat(result.notices())
+        .singleElement()
+        .matches(Notice::isFault)
+        .extracting(Notice::message)
+        .asString()
+        .startsWith("The fix for faulty could not be built: java.lang.NullPointerException");
   }
 
   @Test

@@ -19,7 +19,7 @@ final class RedactionTest {
         "all ssl.key.password: x hunter2"
       })
   void masksCredentialsInAQuotedValue(String value) {
-    assertThat(Redaction.of("The value '" + value + "' is wrong."))
+    assertThat(new Redaction(SecretMask.NONE).of("The value '" + value + "' is wrong."))
         .doesNotContain("hunter2")
         .endsWith("' is wrong.");
   }
@@ -33,6 +33,6 @@ final class RedactionTest {
         "The prefix is 'tx-@project.artifactId@'."
       })
   void leavesOtherTextAlone(String text) {
-    assertThat(Redaction.of(text)).isEqualTo(text);
+    assertThat(new Redaction(SecretMask.NONE).of(text)).isEqualTo(text);
   }
 }

@@ -69,7 +69,7 @@ public final class DualWrite implements Rule {
           new HazardText(
                   Explanation.SEND + " runs after its row has been marked or deleted.",
                   "If the send fails or the process stops, the next run no longer finds the row.",
-                  "Wait for the send with get() first, and then update or delete the row.")
+                  "Update or delete the row only after the broker has confirmed the send.")
               .at(split, split.topic());
     };
   }

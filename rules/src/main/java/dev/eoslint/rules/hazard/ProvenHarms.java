@@ -17,7 +17,7 @@ public final class ProvenHarms {
   private static final String KEEP =
       "Let the exception propagate so that the record is retried, or send the record to a dead-letter topic and wait for that send.";
   private static final String WAIT =
-      "Wait for each send, with get() on its future or with producer.sync on its binding, and stop if it fails.";
+      "Wait for each send, with get() on its future, and stop if it fails.";
   private static final String FAILS = "the call that can fail";
 
   private ProvenHarms() {}
@@ -28,6 +28,7 @@ public final class ProvenHarms {
   public static List<Problem> addedTo(
       List<Problem> known, KafkaApplication application, Kind... kinds) {
     List<Problem> all = new ArrayList<>(known);
+    HarmAdvice advice = new HarmAdvice(application);
     application
         .hazards(ProvenHarm.class)
         .filter(harm -> Stream.of(kinds).anyMatch(harm.kind()::equals))
@@ -35,7 +36,10 @@ public final class ProvenHarms {
         .forEachOrdered(
             harm ->
                 all.add(
-                    problem(harm).withPath(harm.path()).withCounterexample(harm.counterexample())));
+                    advice
+                        .fit(problem(harm), harm)
+                        .withPath(harm.path())
+                        .withCounterexample(harm.counterexample())));
     return all;
   }
 
@@ -68,7 +72,7 @@ public final class ProvenHarms {
               harm,
               "Records wait in memory while their offsets are committed.",
               "A crash or a rebalance loses every record that is still in the buffer.",
-              "Write the buffer out before each commit, with auto-commit off or in the flush() of a sink task, or keep it in a store that survives a crash.",
+              "Write the buffer out before the offsets are committed, or keep it in a store that survives a crash.",
               "commits past the buffered records");
       case COMMIT_AFTER_FAILURE ->
           at(

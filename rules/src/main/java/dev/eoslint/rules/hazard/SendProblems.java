@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.TelemetryNames;
+import dev.eoslint.rules.setting.TwoClusters;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,14 +104,20 @@ public final class SendProblems {
 
   /** Returns the sends that miss their transaction for one of the {@code reasons}. */
   public static Stream<Problem> stray(KafkaApplication application, StraySend.Reason... reasons) {
+    TwoClusters clusters = new TwoClusters(application);
     return application
         .hazards(StraySend.class)
         .filter(send -> List.of(reasons).contains(send.reason()))
         .map(
             send ->
-                stray(send)
+                (isOfOtherProducer(send) ? clusters.ofSend(stray(send)) : stray(send))
                     .withSeverity(isTelemetry(send.topic()) ? Severity.INFO : Severity.WARNING)
                     .withPath(send.path()));
+  }
+
+  private static boolean isOfOtherProducer(StraySend send) {
+    return send.reason() != StraySend.Reason.OTHER_THREAD
+        && send.reason() != StraySend.Reason.AFTER_COMPLETION;
   }
 
   private static Problem stray(StraySend send) {

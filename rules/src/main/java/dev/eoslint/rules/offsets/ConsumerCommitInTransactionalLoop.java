@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.HazardText;
+import dev.eoslint.rules.setting.TwoClusters;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -62,15 +63,18 @@ public final class ConsumerCommitInTransactionalLoop implements Rule {
 
   private static Stream<Problem> problems(
       PollingFault.Kind kind, String message, String why, KafkaApplication application) {
+    TwoClusters clusters = new TwoClusters(application);
     return application.protocol().pollingFaults(kind).stream()
         .map(
             fault ->
-                Problem.at(fault.site(), message)
-                    .withWhy(why)
-                    .withFix(
-                        "Remove this commit, and commit offsets only with"
-                            + " sendOffsetsToTransaction(offsets, consumer.groupMetadata()).")
-                    .withRelated(fault.other(), "the transaction")
-                    .withPath(fault.path()));
+                clusters.ofOffsets(
+                    Problem.at(fault.site(), message)
+                        .withWhy(why)
+                        .withFix(
+                            "Remove this commit, and commit offsets only with"
+                                + " sendOffsetsToTransaction(offsets, consumer.groupMetadata()).")
+                        .withRelated(fault.other(), "the transaction")
+                        .withPath(fault.path()),
+                    fault.other()));
   }
 }

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.UnmanagedContainer;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.setting.TwoClusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,9 @@ final class ContainerOffsets {
       UnmanagedContainer container = pipeline.unmanaged().get();
       for (TransactionScope transaction : container.ownTransactions()) {
         if (transaction.offsetCommits().stream().allMatch(ContainerOffsets::isByConsumer)) {
-          problems.addAll(problems(transaction, container, pipeline));
+          boolean spans = TwoClusters.spans(pipeline, transaction);
+          problems(transaction, container, pipeline)
+              .forEach(problem -> problems.add(spans ? TwoClusters.ofOffsets(problem) : problem));
         }
       }
     }

@@ -16,6 +16,7 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.ProvenHarms;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.TwoClusters;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -51,7 +52,11 @@ public final class OffsetsNotInTransaction implements Rule {
           .filter(transaction -> !commitsOffsets(transaction))
           .filter(transaction -> !sendsOffsetsNearby(transaction, application))
           .filter(transaction -> usesGroup(pipeline.consumer()))
-          .map(transaction -> problem(pipeline, transaction))
+          .map(
+              transaction ->
+                  TwoClusters.spans(pipeline, transaction)
+                      ? TwoClusters.ofOffsets(problem(pipeline, transaction))
+                      : problem(pipeline, transaction))
           .ifPresent(problems::add);
       problems.addAll(ContainerOffsets.problems(pipeline));
     }

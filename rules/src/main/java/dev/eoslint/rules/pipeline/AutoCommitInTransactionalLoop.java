@@ -2,6 +2,7 @@ package dev.eoslint.rules.pipeline;
 
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.FixIntent;
@@ -12,6 +13,7 @@ import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.AutoCommit;
 import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.TwoClusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +47,7 @@ public final class AutoCommitInTransactionalLoop implements Rule {
       Severity severity = pipeline.transaction().isPresent() ? Severity.ERROR : Severity.WARNING;
       if (pipeline.consumer().framework().takesCheckpoints()) {
         AutoCommit.of(pipeline.consumer(), application)
-            .ifPresent(auto -> problems.add(ofJob(auto, pipeline, transaction.get())));
+            .ifPresent(auto -> problems.add(ofJob(auto, pipeline, transaction.get(), application)));
         continue;
       }
       for (ConfiguredClient client : ConfiguredClient.of(pipeline.consumer(), application)) {
@@ -53,18 +55,24 @@ public final class AutoCommitInTransactionalLoop implements Rule {
             .ifPresent(
                 auto ->
                     problems.add(
-                        problem(auto, pipeline, transaction.get()).withSeverity(severity)));
+                        problem(auto, pipeline, transaction.get(), application)
+                            .withSeverity(severity)));
         AutoCommit.unlessOverridden(client, pipeline.consumer())
             .ifPresent(
                 auto ->
                     problems.add(
-                        problem(auto, pipeline, transaction.get()).withSeverity(Severity.WARNING)));
+                        problem(auto, pipeline, transaction.get(), application)
+                            .withSeverity(Severity.WARNING)));
       }
     }
     return problems;
   }
 
-  private static Problem problem(AutoCommit auto, Pipeline pipeline, TransactionScope transaction) {
+  private static Problem problem(
+      AutoCommit auto,
+      Pipeline pipeline,
+      TransactionScope transaction,
+      KafkaApplication application) {
     Problem problem =
         Problem.at(
                 auto.site(),
@@ -75,6 +83,30 @@ public final class AutoCommitInTransactionalLoop implements Rule {
             .withFix(fix(auto, transaction))
             .withRelated(auto.consumer().creation(), "the consumer")
             .withRelated(transaction.begin(), transaction.kind().phrase());
+    // Offsets in a transaction on another cluster do not move the consumer's group.
+    if (!auto.consumer().framework().takesCheckpoints()
+        && pipeline.unmanaged().isEmpty()
+        && TwoClusters.spans(pipeline, transaction)) {
+      return TwoClusters.ofOffsets(problem);
+    }
+    Optional<Site> mode = AutoCommit.modeWithoutCommit(auto.consumer(), application);
+    if (mode.isPresent()) {
+      return problem
+          .withFix(
+              auto.disable()
+                  .text(
+                      " only in the transactional mode: the other mode has no commit but auto-commit."))
+          .withRelated(mode.get(), "chooses a mode that commits nothing itself");
+    }
+    Optional<Site> other = auto.loopWithoutCommit(application);
+    if (other.isPresent()) {
+      problem =
+          problem
+              .withFix(
+                  fix(auto, transaction).replaceFirst("\\.?$", ".")
+                      + " Leave it on for the other loop, which has no commit but auto-commit.")
+              .withRelated(other.get(), "polls with the same settings and commits nothing itself");
+    }
     return AutoCommit.isCommittedOtherwise(pipeline) && !auto.isByFramework()
         ? problem.withIntent(
             FixIntent.set(auto.consumer(), auto.config(), Keys.AUTO_COMMIT, "false")
@@ -83,8 +115,12 @@ public final class AutoCommitInTransactionalLoop implements Rule {
   }
 
   /** A job restores its positions from a checkpoint, and needs the group's only without one. */
-  private static Problem ofJob(AutoCommit auto, Pipeline pipeline, TransactionScope transaction) {
-    return problem(auto, pipeline, transaction)
+  private static Problem ofJob(
+      AutoCommit auto,
+      Pipeline pipeline,
+      TransactionScope transaction,
+      KafkaApplication application) {
+    return problem(auto, pipeline, transaction, application)
         .withWhy(
             "The group's offsets run ahead of the checkpoints, so a job that starts from them"
                 + " skips records whose output was never committed.")

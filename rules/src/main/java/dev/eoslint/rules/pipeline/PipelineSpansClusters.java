@@ -1,6 +1,5 @@
 package dev.eoslint.rules.pipeline;
 
-import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -15,6 +14,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.setting.Clusters;
 import dev.eoslint.rules.setting.ExactlyOnce;
 import dev.eoslint.rules.setting.Keys;
 import dev.eoslint.rules.setting.Profiles;
@@ -90,20 +90,13 @@ public final class PipelineSpansClusters implements Rule {
     for (ClientConfig input : consumer.configs()) {
       for (ClientConfig output : producer.configs()) {
         if (input.profile().equals(output.profile())) {
-          certain(consumer, input)
-              .flatMap(in -> certain(producer, output).flatMap(out -> pair(in, out)))
+          Clusters.servers(consumer, input)
+              .flatMap(in -> Clusters.servers(producer, output).flatMap(out -> pair(in, out)))
               .ifPresent(pairs::add);
         }
       }
     }
     return pairs;
-  }
-
-  private static Optional<Setting> certain(Client client, ClientConfig config) {
-    return config
-        .lastSetting(Keys.BOOTSTRAP_SERVERS)
-        .filter(setting -> !setting.conditional())
-        .filter(setting -> !client.leavesToProfiles(config, Keys.BOOTSTRAP_SERVERS));
   }
 
   /** A listener container with a transaction manager sends the offsets itself. */
@@ -160,7 +153,7 @@ public final class PipelineSpansClusters implements Rule {
       Optional<Setting> main =
           config.lastSetting(MAIN_CONSUMER_SERVERS).filter(setting -> !setting.conditional());
       if (main.isPresent() && ExactlyOnce.in(config, streams, application).isPresent()) {
-        certain(streams, config)
+        Clusters.servers(streams, config)
             .flatMap(servers -> pair(main.get(), servers))
             .map(pair -> problem(pair, config, streams))
             .ifPresent(problems::add);

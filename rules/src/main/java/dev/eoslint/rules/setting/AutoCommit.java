@@ -3,9 +3,11 @@ package dev.eoslint.rules.setting;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
+import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.Effective;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
+import dev.eoslint.analyzer.model.PlainConsuming;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
@@ -83,6 +85,9 @@ public record AutoCommit(Consumer consumer, ClientConfig config, Optional<Settin
   /** Returns whether anything but auto-commit is seen to commit the offsets of a consumer. */
   public static boolean isCommittedOtherwise(Client consumer, KafkaApplication application) {
     Site creation = consumer.creation();
+    if (modeWithoutCommit(consumer, application).isPresent()) {
+      return false;
+    }
     return consumer.configs().stream()
             .flatMap(config -> config.frameworkDefaults().stream())
             .anyMatch(own -> own.key().equals(Keys.AUTO_COMMIT) && own.value().equals("false"))
@@ -94,6 +99,29 @@ public record AutoCommit(Consumer consumer, ClientConfig config, Optional<Settin
         || application.plainConsuming().commits().stream()
             .flatMap(commit -> commit.consumer().stream())
             .anyMatch(own -> own.creation().equals(creation));
+  }
+
+  /** Returns the condition under which a loop of the consumer leaves its commits to auto-commit. */
+  public static Optional<Site> modeWithoutCommit(Client consumer, KafkaApplication application) {
+    return application.plainConsuming().loops().stream()
+        .filter(loop -> loop.modeWithoutCommit().isPresent())
+        .filter(loop -> loop.consumer().creation().equals(consumer.creation()))
+        .flatMap(loop -> loop.modeWithoutCommit().stream())
+        .findFirst();
+  }
+
+  /** Returns a poll loop without commits whose consumer has the same creation and settings. */
+  public Optional<Site> loopWithoutCommit(KafkaApplication application) {
+    PlainConsuming consuming = application.plainConsuming();
+    return consuming.loops().stream()
+        .filter(loop -> !loop.transactional() && !loop.keepsPositions())
+        .filter(loop -> loop.consumer().creation().equals(consumer.creation()))
+        .filter(loop -> loop.consumer().configs().contains(config))
+        .map(ConsumerLoop::poll)
+        .filter(
+            poll ->
+                consuming.commits().stream().noneMatch(it -> it.poll().equals(Optional.of(poll))))
+        .findFirst();
   }
 
   /** Returns whether a framework turns it on, and so relies on it. */

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.kafka.ConfigConstants;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.KeyNaming;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.StreamsApplication;
 import java.util.List;
@@ -16,8 +17,9 @@ import java.util.Optional;
  * @param syntax how the setting is written there
  * @param name the key as it is written there
  * @param value the new value
+ * @param missing whether the key is not written yet, so that no finding shows its file
  */
-public record SettingFix(String file, Syntax syntax, String name, String value) {
+public record SettingFix(String file, Syntax syntax, String name, String value, boolean missing) {
 
   private static final ConfigConstants CONSTANTS = ConfigConstants.load();
 
@@ -58,30 +60,37 @@ public record SettingFix(String file, Syntax syntax, String name, String value) 
     boolean frameworkKey =
         !setting.spelling().equals(setting.key()) && setting.spelling().contains(".");
     Syntax syntax = frameworkKey && Syntax.of(file) != Syntax.JAVA ? Syntax.of(file) : Syntax.VALUE;
-    return new SettingFix(file, syntax, setting.spelling(), value.toString());
+    return new SettingFix(file, syntax, setting.spelling(), value.toString(), false);
   }
 
   /** Returns the whole fix. A line that can be copied into a file has no final period. */
   public String text() {
-    return syntax == Syntax.YAML || syntax == Syntax.PROPERTIES ? "Set " + target() : text(".");
+    return text(isLine() ? "" : ".");
   }
 
   /** Returns the fix continued by {@code rest}, such as {@code ", or remove it."}. */
   public String text(String rest) {
-    return "Set " + target() + rest;
+    return (missing && isLine() ? "In %s, set ".formatted(fileName()) : "Set ") + target() + rest;
   }
 
   /** Returns the fix as a clause inside a sentence: {@code "set acks=all"}. */
   public String clause() {
-    return "set " + target();
+    return "set " + target() + (missing && isLine() ? " in " + fileName() : "");
+  }
+
+  private boolean isLine() {
+    return syntax == Syntax.YAML || syntax == Syntax.PROPERTIES;
+  }
+
+  private String fileName() {
+    return file.substring(file.lastIndexOf('/') + 1);
   }
 
   private String target() {
     return switch (syntax) {
       case PROPERTIES -> name + "=" + value;
       case YAML -> name + ": " + value;
-      case JAVA ->
-          "%s to \"%s\" in %s".formatted(name, value, file.substring(file.lastIndexOf('/') + 1));
+      case JAVA -> "%s to \"%s\" in %s".formatted(name, value, fileName());
       case VALUE -> name + " to " + value;
     };
   }
@@ -94,13 +103,28 @@ public record SettingFix(String file, Syntax syntax, String name, String value) 
 
   private static SettingFix add(Client client, ClientConfig config, String key, String value) {
     if (config.naming().isPresent()) {
-      String file = config.naming().get().file();
-      return new SettingFix(file, Syntax.of(file), config.naming().get().propertyFor(key), value);
+      String file = fileOfProfile(config).orElse(config.naming().get().file());
+      return new SettingFix(
+          file, Syntax.of(file), config.naming().get().propertyFor(key), value, true);
     }
     String file = clientFile(config).orElse(config.siteOfMissing(client.creation()).file());
     Syntax syntax = Syntax.of(file);
     return new SettingFix(
-        file, syntax, syntax == Syntax.JAVA ? javaKey(config.role(), key) : key, value);
+        file, syntax, syntax == Syntax.JAVA ? javaKey(config.role(), key) : key, value, true);
+  }
+
+  /** What only one profile needs belongs in that profile's file, if it has one. */
+  private static Optional<String> fileOfProfile(ClientConfig config) {
+    return config.settings().stream()
+        .map(setting -> setting.site().file())
+        .filter(file -> config.naming().flatMap(KeyNaming::anchor).isEmpty())
+        .filter(
+            file ->
+                config
+                    .profile()
+                    .filter(name -> file.contains("application-" + name + "."))
+                    .isPresent())
+        .findFirst();
   }
 
   /** Returns the properties file that holds the whole configuration under Kafka's own keys. */

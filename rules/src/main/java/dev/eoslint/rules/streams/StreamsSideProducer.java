@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.setting.TwoClusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,9 +37,12 @@ public final class StreamsSideProducer implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
+    TwoClusters clusters = new TwoClusters(application);
     for (TopologyStep step : application.streams().steps()) {
       Optional<Setting> exactlyOnce = Streams.exactlyOnceIn(step.module(), application);
-      step.sends().stream().map(send -> problem(send, step, exactlyOnce)).forEach(problems::add);
+      step.sends().stream()
+          .map(send -> clusters.ofSend(problem(send, step, exactlyOnce)))
+          .forEach(problems::add);
     }
     return problems;
   }

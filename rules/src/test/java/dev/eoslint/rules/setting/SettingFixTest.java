@@ -41,9 +41,10 @@ final class SettingFixTest {
     assertThat(addAcks("src/App.java", PRODUCER))
         .isEqualTo(
             "Set StreamsConfig.producerPrefix(ProducerConfig.ACKS_CONFIG) to \"all\" in App.java.");
-    assertThat(addAcks("streams.properties", PRODUCER)).isEqualTo("Set producer.acks=all");
+    assertThat(addAcks("streams.properties", PRODUCER))
+        .isEqualTo("In streams.properties, set producer.acks=all");
     assertThat(addAcks("src/App.java", PRODUCER.withNaming(quarkus)))
-        .isEqualTo("Set kafka-streams.producer.acks: all");
+        .isEqualTo("In application.yml, set kafka-streams.producer.acks: all");
   }
 
   private static String addAcks(String file, ClientConfig config) {

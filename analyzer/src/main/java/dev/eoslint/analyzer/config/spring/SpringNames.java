@@ -46,7 +46,7 @@ public final class SpringNames {
   }
 
   /** Returns one text for all spellings of a property name. */
-  static String uniform(String name) {
+  public static String uniform(String name) {
     String plain = FlatKeys.withoutBrackets(name);
     StringBuilder uniform = new StringBuilder(plain.length());
     for (int index = 0; index < plain.length(); index++) {

@@ -26,6 +26,8 @@ record LoopEvidence(FlowCode code, PollLoop loop, Search search, FactCollector f
         .flatMap(event -> event.as(Event.ClientCall.class).stream())
         .forEach(call -> flow.note(call.grounds()));
     flow.note(structure());
+    LoopModes.withoutCommit(code, loop)
+        .ifPresent(mode -> facts.loops().loop(loop.consumer(), poll).markModeWithoutCommit(mode));
     flow.state(
         Claim.Failure.REDELIVERED,
         poll,

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.facts.Wording.Mistake;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.DeliveryHazard.SplitWrite;
+import dev.eoslint.analyzer.model.Explanation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -104,6 +105,9 @@ record SenderFindings(FlowCode code, Search search, FactCollector facts) {
             mark.site(),
             true,
             send.frame().path(),
-            Producers.explain(send, Mistake.UNCONFIRMED_ROW));
+            Syntax.isAwaited(send.site(), send.frame())
+                ? Explanation.ofFix(
+                    "Settle the row only if the wait for the send returns normally, and not after it has failed or timed out.")
+                : Producers.explain(send, Mistake.UNCONFIRMED_ROW));
   }
 }

@@ -39,6 +39,17 @@ final class Syntax {
         .toList();
   }
 
+  /** Returns whether the chain of calls that starts with {@code call} waits for its result. */
+  static boolean isAwaited(Site call, Frame frame) {
+    return expressionsAround(call, frame).stream()
+        .anyMatch(
+            outer ->
+                outer instanceof Expression.Call wait
+                    && !wait.site().equals(call)
+                    && startTogether(wait.site(), call)
+                    && wait.name().matches("get|join|block|blockLast|await"));
+  }
+
   /** Returns the method of {@code type} that holds {@code site}, whether or not it is running. */
   static Optional<MethodSymbol> declaredAround(Site site, TypeSymbol type) {
     return type.declaration().methods().stream()

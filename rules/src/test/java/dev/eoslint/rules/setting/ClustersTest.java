@@ -1,9 +1,9 @@
-package dev.eoslint.rules.pipeline;
+package dev.eoslint.rules.setting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.model.Value;
-import dev.eoslint.rules.pipeline.Clusters.Relation;
+import dev.eoslint.rules.setting.Clusters.Relation;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

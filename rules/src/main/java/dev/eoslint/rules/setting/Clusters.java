@@ -1,5 +1,8 @@
-package dev.eoslint.rules.pipeline;
+package dev.eoslint.rules.setting;
 
+import dev.eoslint.analyzer.model.Client;
+import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,7 +18,7 @@ import java.util.TreeSet;
  * <p>A client needs to name only some brokers of its cluster, so that different lists can mean the
  * same cluster.
  */
-final class Clusters {
+public final class Clusters {
 
   private static final Set<String> LOOPBACK =
       Set.of("localhost", "127.0.0.1", "0.0.0.0", "host.docker.internal");
@@ -66,7 +69,7 @@ final class Clusters {
   private Clusters() {}
 
   /** What two values say of their clusters. */
-  enum Relation {
+  public enum Relation {
     /** They name hosts that have nothing in common. */
     DIFFERENT,
     /** They come from variables whose names speak of different things. */
@@ -75,7 +78,16 @@ final class Clusters {
     PERHAPS_SAME
   }
 
-  static Relation relation(Value left, Value right) {
+  /** Returns the servers that a client certainly has in one configuration. */
+  public static Optional<Setting> servers(Client client, ClientConfig config) {
+    return config
+        .lastSetting(Keys.BOOTSTRAP_SERVERS)
+        .filter(setting -> !setting.conditional())
+        .filter(setting -> !client.leavesToProfiles(config, Keys.BOOTSTRAP_SERVERS));
+  }
+
+  /** Compares two values of {@code bootstrap.servers}. */
+  public static Relation relation(Value left, Value right) {
     Optional<String> a = left.text();
     Optional<String> b = right.text();
     if (a.isPresent() && b.isPresent()) {

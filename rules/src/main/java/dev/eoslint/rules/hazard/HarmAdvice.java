@@ -1,0 +1,95 @@
+package dev.eoslint.rules.hazard;
+
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.Framework;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.rules.setting.AutoCommit;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Fits the advice for a proven harm to the framework and the settings of its place. */
+final class HarmAdvice {
+
+  private final KafkaApplication application;
+  private final Map<Site, Flow> flowByWork = new HashMap<>();
+  private final Map<Site, Framework> senderBySite = new HashMap<>();
+
+  HarmAdvice(KafkaApplication application) {
+    this.application = application;
+    for (Flow flow : application.flows()) {
+      flow.effects().forEach(side -> flowByWork.putIfAbsent(side.effect().site(), flow));
+      for (Flow.Output output : flow.outputs()) {
+        flowByWork.putIfAbsent(output.site(), flow);
+        output.producer().ifPresent(it -> senderBySite.putIfAbsent(output.site(), it.framework()));
+      }
+    }
+  }
+
+  Problem fit(Problem problem, ProvenHarm harm) {
+    Optional<Flow> flow = Optional.ofNullable(flowByWork.get(harm.work()));
+    Optional<String> advice =
+        switch (harm.kind()) {
+          case UNCONFIRMED_SEND, UNOBSERVED_SEND -> ofSend(harm);
+          case HAND_OFF, OUT_OF_ORDER ->
+              flow.filter(it -> it.origin().kind() != Flow.Kind.LOOP)
+                  .map(
+                      any ->
+                          "Do the work on the thread that gets the record, or wait for it there and let its failure propagate.");
+          case COMMIT_AFTER_FAILURE ->
+              flow.filter(this::hasNoAutoCommit)
+                  .map(
+                      any ->
+                          "Commit only after the records have been processed, not in cleanup code.");
+          case BUFFERED -> flow.flatMap(this::ofBuffer);
+          default -> Optional.empty();
+        };
+    return advice.map(problem::withFix).orElse(problem);
+  }
+
+  private Optional<String> ofSend(ProvenHarm harm) {
+    // The cause is not the send if the code waits for it and then catches its failure.
+    if (!harm.site().equals(harm.work())) {
+      return Optional.of(
+          "Let the failure of the send propagate, or store the record so that it is sent again.");
+    }
+    return Optional.ofNullable(senderBySite.get(harm.work())).flatMap(HarmAdvice::howToWait);
+  }
+
+  private static Optional<String> howToWait(Framework sender) {
+    return switch (sender) {
+      case SPRING_CLOUD_STREAM ->
+          Optional.of("Set producer.sync to true on the binding, and stop if the send throws.");
+      case REACTOR_KAFKA ->
+          Optional.of(
+              "Return the send as part of the chain, and let its error or the exception() of its result reach the caller.");
+      case SMALLRYE ->
+          Optional.of(
+              "Return the result of the send or wait for it, and let its failure reach the caller.");
+      default -> Optional.empty();
+    };
+  }
+
+  private Optional<String> ofBuffer(Flow flow) {
+    String write =
+        switch (flow.origin().kind()) {
+          case LOOP ->
+              hasNoAutoCommit(flow)
+                  ? "before each commit"
+                  : "before each commit, with auto-commit off";
+          default ->
+              flow.plugIn().isPresent()
+                  ? "in the flush() or preCommit() of the task"
+                  : "before the offsets are committed";
+        };
+    return Optional.of(
+        "Write the buffer out %s, or keep it in a store that survives a crash.".formatted(write));
+  }
+
+  private boolean hasNoAutoCommit(Flow flow) {
+    return flow.consumer().filter(consumer -> AutoCommit.isOff(consumer, application)).isPresent();
+  }
+}

@@ -1,0 +1,101 @@
+package dev.eoslint.rules.setting;
+
+import dev.eoslint.analyzer.model.Client;
+import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Pipeline;
+import dev.eoslint.analyzer.model.Producer;
+import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TransactionScope;
+import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.rule.Problem;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The advice for clients of different clusters, which cannot share a transaction. */
+public final class TwoClusters {
+
+  private static final String OFFSETS =
+      "The consumer and the producer use different clusters, and no transaction spans both. Commit"
+          + " the offsets through the consumer only after the transaction has committed, with"
+          + " auto-commit off, and deduplicate downstream.";
+
+  private static final String SEND =
+      "This producer uses another cluster, and no transaction spans both. Give the record an id"
+          + " that its consumers deduplicate on, or write it to the first cluster and mirror the"
+          + " topic.";
+
+  private final Set<Site> transactions = new HashSet<>();
+  private final Set<Site> sends = new HashSet<>();
+
+  /** Finds the transactions and sends that are on another cluster than their input. */
+  public TwoClusters(KafkaApplication application) {
+    for (Pipeline pipeline : application.pipelines()) {
+      Stream.concat(
+              pipeline.transaction().stream(),
+              pipeline.unmanaged().stream().flatMap(it -> it.ownTransactions().stream()))
+          .filter(transaction -> spans(pipeline, transaction))
+          .forEach(transaction -> transactions.add(transaction.begin()));
+    }
+    for (Flow flow : application.flows()) {
+      List<? extends Client> inputs =
+          flow.origin().kind() == Flow.Kind.TOPOLOGY
+              ? application.streams().applications().stream()
+                  .filter(streams -> streams.module().equals(flow.module()))
+                  .toList()
+              : flow.consumer().stream().toList();
+      for (Flow.Output output : flow.outputs()) {
+        Optional<Producer> producer = output.producer().filter(any -> !inputs.isEmpty());
+        if (producer.filter(it -> inputs.stream().allMatch(in -> areApart(in, it))).isPresent()) {
+          sends.add(output.site());
+        }
+      }
+    }
+  }
+
+  /** Returns whether a transaction is on another cluster than the offsets of its pipeline. */
+  public static boolean spans(Pipeline pipeline, TransactionScope transaction) {
+    return transaction.producer().filter(it -> areApart(pipeline.consumer(), it)).isPresent();
+  }
+
+  /**
+   * Returns {@code problem} without advice to send offsets, if its transaction cannot hold them.
+   */
+  public Problem ofOffsets(Problem problem, Site transaction) {
+    return transactions.contains(transaction) ? ofOffsets(problem) : problem;
+  }
+
+  /** Returns {@code problem} with advice that needs no offsets in the transaction. */
+  public static Problem ofOffsets(Problem problem) {
+    return problem.withFix(OFFSETS);
+  }
+
+  /** Returns the problem of a send without advice to join a transaction, if it cannot. */
+  public Problem ofSend(Problem problem) {
+    return sends.contains(problem.site()) ? problem.withFix(SEND) : problem;
+  }
+
+  private static boolean areApart(Client one, Client other) {
+    return one.configs().stream()
+        .anyMatch(
+            left ->
+                other.configs().stream()
+                    .filter(right -> right.profile().equals(left.profile()))
+                    .flatMap(right -> servers(other, right).stream())
+                    .flatMap(
+                        second ->
+                            servers(one, left)
+                                .map(first -> Clusters.relation(first, second))
+                                .stream())
+                    .anyMatch(relation -> relation != Clusters.Relation.PERHAPS_SAME));
+  }
+
+  private static Optional<Value> servers(Client client, ClientConfig config) {
+    return Clusters.servers(client, config).map(Setting::value);
+  }
+}
