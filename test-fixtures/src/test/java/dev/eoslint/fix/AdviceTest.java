@@ -148,6 +148,15 @@ final class AdviceTest {
   }
 
   @Test
+  void aRelayThatWaitsIsToldWhenToSettleItsRow() {
+    Path relay = Path.of("rules/unchecked-send/fires/relay-logs-and-deletes").toAbsolutePath();
+
+    assertThat(new FixProject(relay).adviceOf("unchecked-send"))
+        .contains("after this wait")
+        .doesNotContain("get()");
+  }
+
+  @Test
   void aMissingKeyOfOneProfileNamesThatProfilesFile() throws Exception {
     project
         .listener("")

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.fixer;
 
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigReaders;
+import dev.eoslint.analyzer.config.ValueStyle;
 import dev.eoslint.analyzer.fix.TextEdit;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
@@ -44,8 +45,23 @@ final class Neighbors {
         .flatMap(
             document ->
                 document.entries().stream()
-                    .map(entry -> new Stated(new Key(document.index(), entry.key()), entry)))
+                    .map(
+                        entry ->
+                            new Stated(
+                                new Key(document.index(), entry.key()),
+                                asSpringReads(entry, text))))
         .toList();
+  }
+
+  /**
+   * Our parser ends a block scalar at the end of the file with a line break; SnakeYAML does not.
+   */
+  private static ConfigEntry asSpringReads(ConfigEntry entry, SourceText text) {
+    boolean open =
+        entry.style() == ValueStyle.BLOCK
+            && entry.value().endsWith("\n")
+            && entry.valueSite().endLine() == text.lineOf(text.content().length());
+    return open ? entry.withValue(entry.value().substring(0, entry.value().length() - 1)) : entry;
   }
 
   /** A mapping without members counts as an entry until it gets one. */

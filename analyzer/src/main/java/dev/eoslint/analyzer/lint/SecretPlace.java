@@ -38,11 +38,14 @@ record SecretPlace(Kind kind, Site site, String name, String text) {
   static final Derivation<List<SecretPlace>> IN_FILE = (file, text, later) -> in(file, text);
 
   private static final String LITERAL = "\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"";
-  private static final Pattern STRING = Pattern.compile(LITERAL);
+
+  /** The origin of an injected value is its whole annotation. */
+  private static final Pattern STRING = Pattern.compile(LITERAL + "\\)?");
+
   private static final Pattern VARIABLE = Pattern.compile("\\b(\\w++)\\s*+=\\s*+" + LITERAL);
   private static final Pattern INJECTED =
       Pattern.compile(
-          "[@.](?:Value|ConfigProperty)\\([^\")]*+" + LITERAL + "[^)]*+\\)([\\w\\s]++)[;,)]");
+          "@[\\w.]*?(?:Value|ConfigProperty)\\([^\")]*+" + LITERAL + "[^)]*+\\)([\\w\\s]++)[;,)]");
   private static final Pattern LOOKUP =
       Pattern.compile("\\bget\\w*+\\(\\s*+\"([\\w.-]++)\"[^()]*+\\)");
   private static final Pattern REFERENCE =

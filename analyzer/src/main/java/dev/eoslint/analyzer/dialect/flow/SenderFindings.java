@@ -107,7 +107,7 @@ record SenderFindings(FlowCode code, Search search, FactCollector facts) {
             send.frame().path(),
             Syntax.isAwaited(send.site(), send.frame())
                 ? Explanation.ofFix(
-                    "Settle the row only if the wait for the send returns normally, and not after it has failed or timed out.")
+                    "Settle the row only after this wait has returned normally: in the same task, and not after a failure or a timeout.")
                 : Producers.explain(send, Mistake.UNCONFIRMED_ROW));
   }
 }
