@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.model.StreamsApplication;
 import dev.eoslint.analyzer.rule.Change;
 import dev.eoslint.analyzer.rule.FixIntent;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells who reads the settings of an application, and who of them asks for a change. */
@@ -46,9 +48,14 @@ final class Audience {
     this.application = application;
     this.readers = new Readers(application);
     for (FixIntent intent : intents) {
+      // One intent can have thousands of clients, and the same change for each.
+      Collection<Change> distinct =
+          intent.changes().stream()
+              .collect(Collectors.toMap(Audience::goal, change -> change, (first, next) -> first))
+              .values();
       for (Client client : intent.clients()) {
         int number = numbersOf(client).get(client instanceof StreamsApplication ? 1 : 0);
-        for (Change change : intent.changes()) {
+        for (Change change : distinct) {
           wishes
               .computeIfAbsent(
                   new Wish(number, goal(change), intent.entry()), any -> new ArrayList<>())

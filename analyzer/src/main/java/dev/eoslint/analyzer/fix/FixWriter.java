@@ -5,9 +5,11 @@ import dev.eoslint.analyzer.rule.Change;
 import dev.eoslint.analyzer.rule.FixIntent;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -37,13 +39,17 @@ final class FixWriter {
     Optional<String> risk = Optional.empty();
     for (FixIntent intent : intents) {
       risk = risk.or(intent::risk);
+      boolean addsToBase = withBase.contains(intent.clients());
+      Map<String, Optional<Patch>> renamings = new HashMap<>();
       for (Change change : intent.changes()) {
         // What is added to the base configuration holds in its profiles too.
-        if ((adds(change, true) && withBase.contains(intent.clients())) || !done.add(change)) {
+        if ((adds(change, true) && addsToBase) || !done.add(change)) {
           continue;
         }
         Optional<Patch> patch =
-            byRenaming(change, intent)
+            (change instanceof Change.AddSetting added
+                    ? renamings.computeIfAbsent(added.key(), key -> byRenaming(key, intent))
+                    : Optional.<Patch>empty())
                 .or(() -> patch(change, audience.bystanders(change, intent, siblings::contains)));
         if (patch.isEmpty()) {
           return Optional.empty();
@@ -68,13 +74,11 @@ final class FixWriter {
   }
 
   /** A key that is missing because it is misspelled is not added a second time. */
-  private Optional<Patch> byRenaming(Change change, FixIntent owner) {
-    return change instanceof Change.AddSetting added
-        ? audience
-            .renameTo(added.key(), owner)
-            .flatMap(rename -> write(List.of(rename)))
-            .map(fix -> new Patch(fix.edits(), fix.risk()))
-        : Optional.empty();
+  private Optional<Patch> byRenaming(String key, FixIntent owner) {
+    return audience
+        .renameTo(key, owner)
+        .flatMap(rename -> write(List.of(rename)))
+        .map(fix -> new Patch(fix.edits(), fix.risk()));
   }
 
   private Optional<Patch> patch(Change change, Bystanders bystanders) {
