@@ -94,6 +94,23 @@ final class AdviceTest {
   }
 
   @Test
+  void aSendToAnotherClusterIsNotMovedIntoTheTransaction() throws Exception {
+    String copies =
+        "var copies = new KafkaProducer<String, String>(Map.<String, Object>of(\"bootstrap.servers\", \"kafka:9093\"));\n";
+    project
+        .relay(COMPLETE + copies)
+        .replace(
+            RELAY,
+            OFFSETS,
+            "copies.send(new ProducerRecord<>(\"copies\", \"all\")).get();\n" + OFFSETS);
+    assertThat(project.adviceOf("foreign-producer-in-transaction"))
+        .contains("owns the transaction");
+
+    project.replace(RELAY, "kafka:9093", "archive:9092");
+    assertThat(project.adviceOf("foreign-producer-in-transaction")).contains("another cluster");
+  }
+
+  @Test
   void aSendToAnotherClusterIsNotMovedIntoTheTopology() throws Exception {
     String topology =
         """

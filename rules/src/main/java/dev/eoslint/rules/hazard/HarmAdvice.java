@@ -65,7 +65,7 @@ final class HarmAdvice {
           Optional.of("Set producer.sync to true on the binding, and stop if the send throws.");
       case REACTOR_KAFKA ->
           Optional.of(
-              "Return the send as part of the chain, and let its error or the exception() of its result reach the caller.");
+              "Let an error of the send, and the exception() of its result, reach the caller as an error of the chain.");
       case SMALLRYE ->
           Optional.of(
               "Return the result of the send or wait for it, and let its failure reach the caller.");

@@ -110,7 +110,9 @@ public final class SendProblems {
         .filter(send -> List.of(reasons).contains(send.reason()))
         .map(
             send ->
-                (isOfOtherProducer(send) ? clusters.ofSend(stray(send)) : stray(send))
+                (isOfOtherProducer(send)
+                        ? clusters.ofSend(stray(send), send.boundary())
+                        : stray(send))
                     .withSeverity(isTelemetry(send.topic()) ? Severity.INFO : Severity.WARNING)
                     .withPath(send.path()));
   }

@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.TelemetryNames;
 import dev.eoslint.rules.hazard.SendProblems;
+import dev.eoslint.rules.setting.TwoClusters;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,11 +34,12 @@ public final class ForeignProducerInTransaction implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
+    TwoClusters clusters = new TwoClusters(application);
     for (TransactionScope scope : application.transactions()) {
       scope.foreignSends().stream()
           .filter(send -> !isObservation(send))
           .filter(send -> !tellsOfAbort(send, scope))
-          .map(send -> problem(send, scope))
+          .map(send -> clusters.ofSend(problem(send, scope), scope.begin()))
           .forEach(problems::add);
     }
     SendProblems.stray(

@@ -11,8 +11,10 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Problem;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -32,6 +34,8 @@ public final class TwoClusters {
 
   private final Set<Site> transactions = new HashSet<>();
   private final Set<Site> sends = new HashSet<>();
+  private final Map<Site, Producer> producerBySend = new HashMap<>();
+  private final Map<Site, Producer> producerByBegin = new HashMap<>();
 
   /** Finds the transactions and sends that are on another cluster than their input. */
   public TwoClusters(KafkaApplication application) {
@@ -42,6 +46,9 @@ public final class TwoClusters {
           .filter(transaction -> spans(pipeline, transaction))
           .forEach(transaction -> transactions.add(transaction.begin()));
     }
+    for (TransactionScope scope : application.transactions()) {
+      scope.producer().ifPresent(producer -> producerByBegin.putIfAbsent(scope.begin(), producer));
+    }
     for (Flow flow : application.flows()) {
       List<? extends Client> inputs =
           flow.origin().kind() == Flow.Kind.TOPOLOGY
@@ -50,6 +57,7 @@ public final class TwoClusters {
                   .toList()
               : flow.consumer().stream().toList();
       for (Flow.Output output : flow.outputs()) {
+        output.producer().ifPresent(sender -> producerBySend.putIfAbsent(output.site(), sender));
         Optional<Producer> producer = output.producer().filter(any -> !inputs.isEmpty());
         if (producer.filter(it -> inputs.stream().allMatch(in -> areApart(in, it))).isPresent()) {
           sends.add(output.site());
@@ -78,6 +86,16 @@ public final class TwoClusters {
   /** Returns the problem of a send without advice to join a transaction, if it cannot. */
   public Problem ofSend(Problem problem) {
     return sends.contains(problem.site()) ? problem.withFix(SEND) : problem;
+  }
+
+  /** Returns the same for a send that misses the transaction which begins at {@code begin}. */
+  public Problem ofSend(Problem problem, Site begin) {
+    Producer sender = producerBySend.get(problem.site());
+    Producer transactional = producerByBegin.get(begin);
+    if (sender == null || transactional == null) {
+      return ofSend(problem);
+    }
+    return areApart(sender, transactional) ? problem.withFix(SEND) : problem;
   }
 
   private static boolean areApart(Client one, Client other) {

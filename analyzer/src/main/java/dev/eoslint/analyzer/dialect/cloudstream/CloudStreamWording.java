@@ -79,7 +79,7 @@ final class CloudStreamWording {
             .withMessage(
                 Explanation.SEND + " uses a non-transactional binding inside a Kafka transaction.")
         : Explanation.ofFix(
-            "Read and send through one binder: a Kafka transaction belongs to one producer.");
+            "If both binders use one cluster, read and send through one of them. No transaction spans two clusters, so otherwise deduplicate downstream.");
   }
 
   static Explanation anonymousGroup(BindingView input) {
