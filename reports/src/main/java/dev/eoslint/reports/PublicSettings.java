@@ -1,6 +1,6 @@
 package dev.eoslint.reports;
 
-import dev.eoslint.analyzer.config.SecretNames;
+import dev.eoslint.analyzer.source.SecretNames;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

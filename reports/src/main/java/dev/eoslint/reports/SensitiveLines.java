@@ -1,6 +1,6 @@
 package dev.eoslint.reports;
 
-import dev.eoslint.analyzer.config.SecretNames;
+import dev.eoslint.analyzer.source.SecretNames;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;

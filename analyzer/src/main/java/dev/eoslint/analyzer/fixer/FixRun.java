@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.check.Checker;
 import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.fix.Fix;
+import dev.eoslint.analyzer.fix.Neighbors;
 import dev.eoslint.analyzer.fix.TextEdit;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;

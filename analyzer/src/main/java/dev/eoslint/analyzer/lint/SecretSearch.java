@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.lint;
 
-import dev.eoslint.analyzer.config.SecretNames;
 import dev.eoslint.analyzer.lint.SecretPlace.Kind;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Client;
@@ -12,6 +11,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TopologyOutput;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.source.SecretNames;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -18,7 +18,8 @@ final class CloudStreamWording {
   private CloudStreamWording() {}
 
   static Wording ofListener(BindingView input) {
-    String deadLetters = "set %s to true.".formatted(input.kafkaKey("consumer.enable-dlq"));
+    String deadLetters =
+        "set %s to true in %s.".formatted(input.kafkaKey("consumer.enable-dlq"), input.fileName());
     String rethrow = "Rethrow the exception, and " + deadLetters;
     String withoutHandler = "Remove the error handler, and " + deadLetters;
     String stayOnThread =
@@ -38,7 +39,9 @@ final class CloudStreamWording {
 
   /** Returns the words for a binding that retries a failed record and then drops it. */
   static Explanation withoutDeadLetters(BindingView input) {
-    return Explanation.ofFix("Set %s to true.".formatted(input.kafkaKey("consumer.enable-dlq")))
+    return Explanation.ofFix(
+            "Set %s to true in %s."
+                .formatted(input.kafkaKey("consumer.enable-dlq"), input.fileName()))
         .withMessage(
             "Binding has no dead-letter topic and skips a record whose attempts are used up.");
   }
@@ -83,7 +86,7 @@ final class CloudStreamWording {
   }
 
   static Explanation anonymousGroup(BindingView input) {
-    return Explanation.ofFix("Set %s.".formatted(input.commonKey("group")))
+    return Explanation.ofFix("Set %s in %s.".formatted(input.commonKey("group"), input.fileName()))
         .withMessage(
             "Binding '%s' has no group, so it joins a new one at each start."
                 .formatted(input.name()));

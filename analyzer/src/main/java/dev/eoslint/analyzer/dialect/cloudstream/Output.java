@@ -43,7 +43,7 @@ record Output(Binding binding, Value topic, Optional<ClientFact> producer, Mode 
 
   /** Returns the sentence that makes its sends wait for the broker. */
   String syncFix() {
-    return "Set %s to true, so that the send waits for the broker and throws if it fails."
-        .formatted(binding.first().kafkaKey(SYNC));
+    return "Set %s to true in %s, so that the send waits for the broker and throws if it fails."
+        .formatted(binding.first().kafkaKey(SYNC), binding.first().fileName());
   }
 }

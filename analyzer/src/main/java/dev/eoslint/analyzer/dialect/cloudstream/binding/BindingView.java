@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.cloudstream.binding;
 
 import dev.eoslint.analyzer.config.spring.SpringProperties;
 import dev.eoslint.analyzer.config.spring.SpringProperty;
+import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Value;
 import java.util.List;
@@ -38,6 +39,12 @@ public record BindingView(
     return binder
         .find(KAFKA + ".bindings." + name + "." + option)
         .or(() -> binder.find(KAFKA + ".default." + option));
+  }
+
+  /** Returns the name of the file that a missing property belongs in. */
+  public String fileName() {
+    String file = BootSettings.mainFile(application);
+    return file.substring(file.lastIndexOf('/') + 1);
   }
 
   public String commonKey(String option) {

@@ -1,8 +1,7 @@
-package dev.eoslint.analyzer.fixer;
+package dev.eoslint.analyzer.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.fix.TextEdit;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceRequest;
 import dev.eoslint.analyzer.source.SourceText;

@@ -1,9 +1,8 @@
-package dev.eoslint.analyzer.fixer;
+package dev.eoslint.analyzer.fix;
 
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.config.ValueStyle;
-import dev.eoslint.analyzer.fix.TextEdit;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.List;
@@ -12,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Compares all keys of a configuration file before and after some edits. */
-final class Neighbors {
+public final class Neighbors {
 
   private record Key(int document, String name) {}
 
@@ -21,7 +20,8 @@ final class Neighbors {
   private Neighbors() {}
 
   /** Returns a key that no edit is meant for, and that is gone or has another value afterwards. */
-  static Optional<String> changedBy(List<TextEdit> edits, SourceFile file, SourceText before) {
+  public static Optional<String> changedBy(
+      List<TextEdit> edits, SourceFile file, SourceText before) {
     SourceText edited = new SourceText(before.path(), TextEdit.apply(before, edits));
     Map<Key, String> after =
         byKey(file, edited).stream()

@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.config;
+package dev.eoslint.analyzer.source;
 
 import java.util.List;
 import java.util.Locale;
