@@ -29,7 +29,7 @@ final class BaselineCommand implements Command {
               "Writes '.eoslint-baseline.jsonl' in the root; commit that file. Entries outside the"
                   + " PATHs, and those of rules that do not run, are kept."),
           List.of(
-              new Usage.OptionSection("Options", List.of(Usage.HELP, PRUNE)),
+              new Usage.OptionSection("Options", List.of(Usage.HELP, PRUNE, RunDetails.VERBOSE)),
               SettingsOptions.ANALYSIS_SECTION));
 
   private final Supplier<Linter> linter;
@@ -54,6 +54,7 @@ final class BaselineCommand implements Command {
       Checker checker = new Checker(linter.get(), request).withProgress(progress);
       update = arguments.has(PRUNE) ? checker.pruneBaseline() : checker.acceptFindings();
     }
+    new RunDetails(arguments, surroundings).ofVersions(update.result());
     for (Notice failure : update.result().failures()) {
       print(failure.site() + ": incomplete: " + failure.message());
     }
@@ -62,6 +63,8 @@ final class BaselineCommand implements Command {
   }
 
   private void print(String line) throws IOException {
-    surroundings.err().write((Printable.lines(line) + "\n").getBytes(StandardCharsets.UTF_8));
+    surroundings
+        .forProse(surroundings.err())
+        .write((Printable.lines(line) + "\n").getBytes(StandardCharsets.UTF_8));
   }
 }

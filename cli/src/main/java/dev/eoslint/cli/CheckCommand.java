@@ -43,8 +43,18 @@ final class CheckCommand implements Command {
           "Report only the findings that the merge base of HEAD and this Git revision does not"
               + " have.");
 
-  private static final Option NO_BASELINE =
+  static final Option NO_BASELINE =
       Usage.flag("no-baseline", "Also report the findings that the baseline accepts.");
+
+  private static final Option QUIET =
+      new Option(
+          "q",
+          "quiet",
+          false,
+          "Print only the findings and what else fails the run: no notes, progress or summary.");
+
+  private static final Option STATISTICS =
+      Usage.flag("statistics", "Print the number of findings per rule instead of the findings.");
 
   private static final Usage USAGE =
       new Usage(
@@ -53,8 +63,8 @@ final class CheckCommand implements Command {
           List.of(
               "Lints the sources and configuration in each PATH.",
               "Options override the settings file."
-                  + " The settings file is '.eoslint.yml' or 'eoslint.yml' in the root: the nearest"
-                  + " folder from the PATHs upwards that holds one of them, '.git' or '.mvn'."),
+                  + " That is the nearest '.eoslint.yml' or 'eoslint.yml' from the PATHs up to the root:"
+                  + " the repository or project around them, which --verbose prints."),
           List.of(
               new Usage.TermSection(
                   "Parameters",
@@ -64,7 +74,16 @@ final class CheckCommand implements Command {
                           "Folders or files to report on. Default: the current folder."))),
               new Usage.OptionSection(
                   "Options",
-                  List.of(CHANGED_SINCE, COLOR, FORMAT, Usage.HELP, NO_BASELINE, SHOW_GAPS)),
+                  List.of(
+                      CHANGED_SINCE,
+                      COLOR,
+                      FORMAT,
+                      Usage.HELP,
+                      NO_BASELINE,
+                      QUIET,
+                      SHOW_GAPS,
+                      STATISTICS,
+                      RunDetails.VERBOSE)),
               SettingsOptions.SECTION,
               ExitCode.section()));
 
@@ -96,18 +115,28 @@ final class CheckCommand implements Command {
             "--color", arguments.value(COLOR).orElse("auto"), ColorChoice.words(), ColorChoice::of);
     Comparison comparison =
         new Comparison(!arguments.has(NO_BASELINE), arguments.value(CHANGED_SINCE));
+    boolean quiet = arguments.has(QUIET);
+    if (quiet && arguments.has(RunDetails.VERBOSE)) {
+      throw USAGE.refusal("--quiet and --verbose exclude each other.");
+    }
     LintRequest request = new RequestReader(linter, surroundings).read(arguments);
     LintSettings settings = request.settings();
     LintResult result;
-    try (ProgressLine progress = ProgressLine.start(surroundings)) {
+    try (ProgressLine progress =
+        ProgressLine.start(quiet ? surroundings.withoutTerminal() : surroundings)) {
       result = new Checker(linter.get(), request).withProgress(progress).run(comparison);
     }
+    new RunDetails(arguments, surroundings).ofVersions(result);
     ReportWriter writer =
         new ReportWriter(
             surroundings,
             colors.style(surroundings),
             Duration.ofNanos(System.nanoTime() - start),
-            arguments.has(SHOW_GAPS),
+            new ReportWriter.View(
+                arguments.has(SHOW_GAPS),
+                quiet,
+                arguments.has(RunDetails.VERBOSE),
+                arguments.has(STATISTICS)),
             settings);
     List<ReportNotWritable> failures = writer.write(result, choices);
     return exitCode(result, settings, failures);

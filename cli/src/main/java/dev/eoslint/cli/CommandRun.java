@@ -31,7 +31,8 @@ final class CommandRun {
 
   CommandRun(Surroundings surroundings) {
     this.surroundings = surroundings;
-    this.err = new PrintWriter(surroundings.err(), true, StandardCharsets.UTF_8);
+    this.err =
+        new PrintWriter(surroundings.forProse(surroundings.err()), true, StandardCharsets.UTF_8);
   }
 
   /**
@@ -71,7 +72,9 @@ final class CommandRun {
     boolean named = COMMANDS.contains(first);
     Command command = command(named ? first : DEFAULT_COMMAND, linter);
     Arguments arguments = Arguments.read(command.usage(), line.subList(named ? 1 : 0, line.size()));
-    return arguments.has(Usage.HELP) ? print(HelpText.of(command.usage())) : command.run(arguments);
+    return arguments.has(Usage.HELP)
+        ? print(HelpText.of(command.usage(), surroundings.columns()))
+        : command.run(arguments);
   }
 
   private Command command(String name, Supplier<Linter> linter) {
@@ -94,7 +97,7 @@ final class CommandRun {
         ProgramUsage.of(COMMANDS.stream().map(name -> command(name, linter).usage()).toList());
     return print(
         Arguments.read(program, line).has(Usage.HELP)
-            ? HelpText.of(program)
+            ? HelpText.of(program, surroundings.columns())
             : "eoslint " + ToolVersion.number() + "\n");
   }
 

@@ -47,7 +47,7 @@ final class ExplainCommand implements Command {
       throw new UsageException(catalogue.unknown(name) + " 'eoslint rules' lists all rules.");
     }
     String text = new RuleExplanation(rule.get(), catalogue.onByDefault().contains(name)).text();
-    surroundings.out().write(text.getBytes(StandardCharsets.UTF_8));
+    surroundings.forProse(surroundings.out()).write(text.getBytes(StandardCharsets.UTF_8));
     return ExitCode.CLEAN;
   }
 }

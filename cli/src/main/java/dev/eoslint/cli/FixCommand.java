@@ -43,7 +43,8 @@ final class FixCommand implements Command {
               "Applies the safe automatic fixes, and reports the findings that remain.",
               "Only files in the PATHs are changed. The exit code is that of 'check' on the fixed files, or 3 if a file could not be written. With --diff it is 1 if there are changes, else 0."),
           List.of(
-              new Usage.OptionSection("Options", List.of(DIFF, Usage.HELP, NO_BASELINE, UNSAFE)),
+              new Usage.OptionSection(
+                  "Options", List.of(DIFF, Usage.HELP, NO_BASELINE, UNSAFE, RunDetails.VERBOSE)),
               SettingsOptions.SECTION));
 
   private final Supplier<Linter> linter;
@@ -74,9 +75,11 @@ final class FixCommand implements Command {
     try (ProgressLine progress = ProgressLine.start(surroundings)) {
       outcome = writes ? fixer.fix(progress) : fixer.preview(progress);
     }
+    new RunDetails(arguments, surroundings).ofVersions(outcome.remaining());
     ExitCode exitCode =
         writes
-            ? reportRemaining(outcome.remaining(), request.settings(), start)
+            ? reportRemaining(
+                outcome.remaining(), request.settings(), start, arguments.has(RunDetails.VERBOSE))
             : printDiff(outcome);
     FixLines lines = new FixLines(outcome, writes, surroundings.workingFolder());
     for (String line : Stream.concat(lines.fixed().stream(), lines.notFixed().stream()).toList()) {
@@ -89,13 +92,14 @@ final class FixCommand implements Command {
     return outcome.failures().isEmpty() ? exitCode : ExitCode.FAULT;
   }
 
-  private ExitCode reportRemaining(LintResult result, LintSettings settings, long start)
-      throws IOException {
+  private ExitCode reportRemaining(
+      LintResult result, LintSettings settings, long start, boolean verbose) throws IOException {
     new ReportWriter(
             surroundings,
             ColorChoice.AUTO.style(surroundings),
             Duration.ofNanos(System.nanoTime() - start),
-            /* listGaps= */ false,
+            new ReportWriter.View(
+                /* listGaps= */ false, /* quiet= */ false, verbose, /* statistics= */ false),
             settings)
         .write(result, List.of(new FormatChoice<>(ReportFormat.TEXT, Optional.empty())));
     return CheckCommand.exitCode(result, settings, List.of());
@@ -116,6 +120,6 @@ final class FixCommand implements Command {
   }
 
   private void tell(String line) throws IOException {
-    surroundings.err().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+    surroundings.forProse(surroundings.err()).write((line + "\n").getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.cli;
 
 import java.util.List;
+import java.util.OptionalInt;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.help.TextHelpAppendable;
 
@@ -12,10 +13,14 @@ final class HelpText {
 
   private final StringBuilder text = new StringBuilder();
 
-  private HelpText() {}
+  private final int width;
 
-  static String of(Usage usage) {
-    HelpText help = new HelpText();
+  private HelpText(int width) {
+    this.width = width;
+  }
+
+  static String of(Usage usage, OptionalInt columns) {
+    HelpText help = new HelpText(Math.min(columns.orElse(WIDTH), WIDTH));
     help.wrap("Usage: ", usage.call() + " " + usage.synopsis());
     usage.paragraphs().forEach(help::paragraph);
     usage.sections().forEach(help::section);
@@ -49,7 +54,7 @@ final class HelpText {
   private void wrap(String head, String words) {
     String indent = head;
     for (String rest = words; !rest.isEmpty(); indent = " ".repeat(head.length())) {
-      int end = TextHelpAppendable.indexOfWrap(rest, WIDTH - head.length(), 0);
+      int end = TextHelpAppendable.indexOfWrap(rest, width - head.length(), 0);
       text.append(indent).append(rest, 0, end).append('\n');
       rest = rest.substring(end).strip();
     }

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.path.FileNames;
@@ -14,6 +15,7 @@ import dev.eoslint.reports.CommittedMap;
 import dev.eoslint.reports.MapFormat;
 import dev.eoslint.reports.MapSummary;
 import dev.eoslint.reports.Printable;
+import dev.eoslint.reports.Report;
 import dev.eoslint.reports.ReportOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +53,8 @@ record MapCommand(Supplier<Linter> linter, Surroundings surroundings) implements
                   + " one offline page that also shows evidence and findings."),
           List.of(
               new Usage.OptionSection(
-                  "Options", List.of(CHECK, FORMAT, Usage.HELP, CheckCommand.SHOW_GAPS)),
+                  "Options",
+                  List.of(CHECK, FORMAT, Usage.HELP, CheckCommand.SHOW_GAPS, RunDetails.VERBOSE)),
               SettingsOptions.ANALYSIS_SECTION,
               ExitCode.section(
                   "The map was written, or is up to date.",
@@ -77,17 +80,20 @@ record MapCommand(Supplier<Linter> linter, Surroundings surroundings) implements
     if (check && (choices.size() > 1 || choices.get(0).format() != MapFormat.MARKDOWN)) {
       throw USAGE.refusal("--check compares one map in Markdown: --format markdown=FILE.");
     }
-    LintRequest request = new RequestReader(linter, surroundings).read(arguments);
+    LintRequest read = new RequestReader(linter, surroundings).read(arguments);
+    // The map of a service is the same whether or not it keeps a settings file or a baseline.
+    LintRequest request = read.withHome(ProjectFolders.of(read.inputs()).service());
     LintResult result;
     try (ProgressLine progress = ProgressLine.start(surroundings)) {
       result = new Checker(linter.get(), request).withProgress(progress).run(Comparison.BASELINE);
     }
+    new RunDetails(arguments, surroundings).ofVersions(result);
     for (Notice failure : result.failures()) {
       print(failure.site() + ": incomplete: " + failure.message());
     }
     ExitCode exitCode =
         check
-            ? check(result, choices.get(0).file())
+            ? check(result, request.home(), choices.get(0).file())
             : write(result, choices, request.settings(), arguments.has(CheckCommand.SHOW_GAPS));
     return result.incomplete() ? ExitCode.FAULT : exitCode;
   }
@@ -107,7 +113,12 @@ record MapCommand(Supplier<Linter> linter, Surroundings surroundings) implements
             listGaps);
     boolean failed = false;
     for (FormatChoice<MapFormat> choice : choices) {
-      failed |= choice.write(choice.format().report(options), result, surroundings).isPresent();
+      Report report = choice.format().report(options);
+      if (choice.format() == MapFormat.TEXT && choice.file().isEmpty()) {
+        report.write(result, surroundings.forProse(surroundings.out()));
+      } else {
+        failed |= choice.write(report, result, surroundings).isPresent();
+      }
     }
     // The text ends with the summary itself.
     if (!choices.contains(new FormatChoice<>(MapFormat.TEXT, Optional.empty()))) {
@@ -116,8 +127,8 @@ record MapCommand(Supplier<Linter> linter, Surroundings surroundings) implements
     return failed ? ExitCode.FAULT : ExitCode.CLEAN;
   }
 
-  private ExitCode check(LintResult result, Optional<Path> named) throws IOException {
-    Path file = named.orElse(FileNames.resolve(result.root(), MapFormat.MARKDOWN.fileName()));
+  private ExitCode check(LintResult result, Path home, Optional<Path> named) throws IOException {
+    Path file = named.orElse(FileNames.resolve(home, MapFormat.MARKDOWN.fileName()));
     Path folder = surroundings.workingFolder();
     String shown = FileNames.toString(file.startsWith(folder) ? folder.relativize(file) : file);
     Optional<String> staleness = CommittedMap.staleness(file, result);
@@ -133,6 +144,8 @@ record MapCommand(Supplier<Linter> linter, Surroundings surroundings) implements
   }
 
   private void print(String lines) throws IOException {
-    surroundings.err().write((Printable.lines(lines) + "\n").getBytes(StandardCharsets.UTF_8));
+    surroundings
+        .forProse(surroundings.err())
+        .write((Printable.lines(lines) + "\n").getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -7,6 +7,7 @@ import dev.eoslint.reports.ConsoleStyle;
 import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
+import dev.eoslint.reports.StatisticsReport;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -20,26 +21,28 @@ final class ReportWriter {
   private final Surroundings surroundings;
   private final ConsoleStyle style;
   private final Duration elapsed;
-  private final boolean listGaps;
+  private final View view;
   private final ReportOptions options;
+
+  /** What the console shows; each is an option of {@link CheckCommand}. */
+  record View(boolean listGaps, boolean quiet, boolean verbose, boolean statistics) {}
 
   /**
    * Creates a writer.
    *
    * @param style how text on standard output looks
    * @param elapsed how long the run took
-   * @param listGaps whether the console lists each coverage gap
    */
   ReportWriter(
       Surroundings surroundings,
       ConsoleStyle style,
       Duration elapsed,
-      boolean listGaps,
+      View view,
       LintSettings settings) {
     this.surroundings = surroundings;
     this.style = style;
     this.elapsed = elapsed;
-    this.listGaps = listGaps;
+    this.view = view;
     this.options =
         new ReportOptions(
             ToolVersion.number(),
@@ -73,15 +76,34 @@ final class ReportWriter {
     if (standardOutput.isPresent() && !textOnOutput) {
       standardOutput.get().report(options).write(result, surroundings.out());
     }
-    console().write(result, textOnOutput ? surroundings.out() : OutputStream.nullOutputStream());
+    if (view.statistics()) {
+      new StatisticsReport()
+          .write(
+              result,
+              textOnOutput || standardOutput.isEmpty() ? surroundings.out() : surroundings.err());
+    }
+    console()
+        .write(
+            result,
+            textOnOutput && !view.statistics()
+                ? surroundings.forProse(surroundings.out())
+                : OutputStream.nullOutputStream());
     return failures;
   }
 
   private ConsoleReport console() {
     ConsoleReport report =
         new ConsoleReport(
-            style, surroundings.workingFolder(), surroundings.err(), Optional.of(elapsed));
-    if (listGaps) {
+            style,
+            surroundings.workingFolder(),
+            surroundings.forProse(surroundings.err()),
+            Optional.of(elapsed));
+    if (view.quiet()) {
+      report = report.quiet();
+    } else if (view.verbose()) {
+      report = report.verbose();
+    }
+    if (view.listGaps()) {
       return report.withGapList();
     }
     return options.failOnGaps() ? report.withFailingGapList() : report;

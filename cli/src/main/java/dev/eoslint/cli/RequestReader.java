@@ -4,7 +4,8 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.NearestName;
-import dev.eoslint.analyzer.lint.ProjectRoot;
+import dev.eoslint.analyzer.lint.ProjectFolders;
+import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.lint.SettingsFile;
 import java.io.IOException;
@@ -27,13 +28,20 @@ final class RequestReader {
     this.surroundings = surroundings;
   }
 
-  LintRequest read(Arguments arguments) throws UsageException, SettingsException {
+  LintRequest read(Arguments arguments) throws UsageException, SettingsException, IOException {
     List<Path> inputs = inputs(arguments.parameters());
-    Path root = root(inputs);
+    ProjectFolders folders = folders(inputs);
     SettingsOptions options = new SettingsOptions(arguments);
+    Optional<Path> file = settingsFile(options.configFile(), folders);
+    new RunDetails(arguments, surroundings).ofSetup(folders, file);
+    RuleCatalogue catalogue = linter.get().catalogue();
+    LintSettings inFile =
+        file.isPresent()
+            ? folders.fromRoot(SettingsFile.read(file.get(), catalogue), file.get())
+            : LintSettings.defaults();
     LintSettings settings =
-        options.over(settingsFile(options.configFile(), root), linter.get().catalogue());
-    return new LintRequest(root, inputs, settings);
+        options.over(inFile, catalogue).withExcludes(folders.inService(options.excludes()));
+    return folders.request(inputs, settings, List.of());
   }
 
   private List<Path> inputs(List<String> paths) throws UsageException {
@@ -66,23 +74,23 @@ final class RequestReader {
         .orElse("");
   }
 
-  private static Path root(List<Path> inputs) throws UsageException {
+  private static ProjectFolders folders(List<Path> inputs) throws UsageException {
     try {
-      return ProjectRoot.of(inputs);
+      return ProjectFolders.of(inputs);
     } catch (IllegalArgumentException differentDrives) {
       throw new UsageException(String.valueOf(differentDrives.getMessage()));
     }
   }
 
-  private LintSettings settingsFile(Optional<String> named, Path root)
-      throws UsageException, SettingsException {
+  private Optional<Path> settingsFile(Optional<String> named, ProjectFolders folders)
+      throws UsageException {
     if (named.isEmpty()) {
-      return SettingsFile.readIn(root, linter.get().catalogue());
+      return folders.settingsFile();
     }
     Path file = input(named.get());
     if (!Files.isRegularFile(file)) {
       throw new UsageException("The settings file '%s' is not a file.".formatted(named.get()));
     }
-    return SettingsFile.read(file, linter.get().catalogue());
+    return Optional.of(file);
   }
 }

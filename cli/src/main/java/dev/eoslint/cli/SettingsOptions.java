@@ -84,6 +84,10 @@ final class SettingsOptions {
     this.arguments = arguments;
   }
 
+  List<String> excludes() {
+    return arguments.values(EXCLUDE);
+  }
+
   /** Returns the settings file that the user names. */
   Optional<String> configFile() throws UsageException {
     return arguments.value(CONFIG);
@@ -95,7 +99,7 @@ final class SettingsOptions {
    * @throws UsageException when an option has an unknown value or names an unknown rule
    */
   LintSettings over(LintSettings settings, RuleCatalogue catalogue) throws UsageException {
-    LintSettings all = settings.withExcludes(arguments.values(EXCLUDE));
+    LintSettings all = settings.withExcludes(excludes());
     if (arguments.has(INCLUDE_TESTS)) {
       all = all.withIncludeTests(true);
     }

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSession;
 import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.lint.SettingsFile;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.WatchedPaths;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class Project {
 
   private final Linter linter;
+  private final ProjectFolders folders;
   private final Path root;
   private final LintSession session;
   private ProjectSettings settings = ProjectSettings.DEFAULTS;
@@ -37,9 +39,10 @@ final class Project {
   private boolean diskChanged;
   private @Nullable Analysis latest;
 
-  Project(Linter linter, Path root) {
+  Project(Linter linter, ProjectFolders folders) {
     this.linter = linter;
-    this.root = root;
+    this.folders = folders;
+    this.root = folders.root();
     this.session = linter.openSession();
   }
 
@@ -89,7 +92,7 @@ final class Project {
 
   private Analysis analyze(
       ProjectScope scope, Map<Path, Revision> open, BooleanSupplier cancelled) {
-    settings = settings.reload(root, open, linter.catalogue());
+    settings = settings.reload(folders, open, linter.catalogue());
     Map<Path, Revision> revisions = new HashMap<>();
     open.forEach(
         (file, revision) ->
@@ -107,7 +110,8 @@ final class Project {
       Map<Path, String> buffers,
       BooleanSupplier cancelled,
       Consumer<Notice> errors) {
-    LintRequest request = new LintRequest(root, scope.inputs(), settings.values());
+    LintRequest request =
+        new LintRequest(root, scope.inputs(), settings.values()).withHome(scope.home());
     Function<LintRequest, LintResult> lint =
         each -> session.lint(each.withBuffers(buffers), cancelled);
     try {
@@ -128,7 +132,8 @@ final class Project {
   }
 
   private boolean isSettingsFile(Path file) {
-    return root.equals(file.getParent()) && SettingsFile.NAMES.contains(FileNames.name(file));
+    return folders.upwards().contains(file.getParent())
+        && SettingsFile.NAMES.contains(FileNames.name(file));
   }
 
   /** A build writes thousands of files, and editors report a moved folder without its files. */

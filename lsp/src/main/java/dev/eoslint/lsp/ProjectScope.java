@@ -1,11 +1,12 @@
 package dev.eoslint.lsp;
 
-import dev.eoslint.analyzer.lint.ProjectRoot;
+import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.lint.SettingsFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,40 +17,53 @@ import java.util.stream.Stream;
 /**
  * What one run covers.
  *
- * @param root the folder of the settings file and the baseline
+ * @param root the folder that the analysis sees
+ * @param home the folder from which the settings file and the baseline are looked for upwards
  * @param inputs the folders and files to report on
  */
-record ProjectScope(Path root, List<Path> inputs) {
+record ProjectScope(Path root, Path home, List<Path> inputs) {
 
   private static final List<String> BUILD_FILES =
       List.of(
           "pom.xml", "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts");
+
+  ProjectScope(Path root, List<Path> inputs) {
+    this(root, root, inputs);
+  }
 
   /**
    * Covers each workspace folder as {@code eoslint check} would there, and each open file outside
    * them alone. Without any folder, an open file brings its whole project.
    */
   static List<ProjectScope> of(Collection<Path> folders, Collection<Path> openFiles) {
-    Map<Path, Set<Path>> inputsByRoot = new TreeMap<>();
+    Map<ProjectFolders, Set<Path>> inputsByHome =
+        new TreeMap<>(Comparator.comparing(ProjectFolders::service));
     List<Path> inputs = new ArrayList<>(folders.stream().filter(Files::isDirectory).toList());
     openFiles.stream()
         .filter(file -> folders.stream().noneMatch(file::startsWith))
         .forEach(inputs::add);
     for (Path input : inputs) {
-      Path root = ProjectRoot.of(List.of(input));
-      inputsByRoot
-          .computeIfAbsent(root, first -> new TreeSet<>())
-          .add(folders.isEmpty() && isProject(root) ? root : input);
+      ProjectFolders found = ProjectFolders.of(List.of(input));
+      inputsByHome
+          .computeIfAbsent(new ProjectFolders(found.root(), found.home()), first -> new TreeSet<>())
+          .add(folders.isEmpty() && isProject(found.service()) ? found.service() : input);
     }
-    return inputsByRoot.entrySet().stream()
-        .filter(entry -> Files.isDirectory(entry.getKey()))
-        .map(entry -> new ProjectScope(entry.getKey(), List.copyOf(entry.getValue())))
+    return inputsByHome.entrySet().stream()
+        .filter(entry -> Files.isDirectory(entry.getKey().service()))
+        .map(
+            entry ->
+                new ProjectScope(
+                    entry.getKey().root(), entry.getKey().service(), List.copyOf(entry.getValue())))
         .toList();
+  }
+
+  ProjectFolders folders() {
+    return new ProjectFolders(root, home);
   }
 
   /** Returns whether the run reads more than loose files, whose root may be a home folder. */
   boolean coversAProject() {
-    return isProject(root) || inputs.stream().anyMatch(Files::isDirectory);
+    return isProject(root) || !root.equals(home) || inputs.stream().anyMatch(Files::isDirectory);
   }
 
   /** Returns how deep the innermost input around {@code file} lies; -1 if there is none. */

@@ -1,6 +1,7 @@
 package dev.eoslint.lsp;
 
 import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.lint.SettingsFile;
@@ -21,11 +22,12 @@ record ProjectSettings(LintSettings values, List<Notice> errors) {
 
   static final ProjectSettings DEFAULTS = new ProjectSettings(LintSettings.defaults(), List.of());
 
-  /** Reads the settings file in {@code root} again, from the editor if it is open there. */
-  ProjectSettings reload(Path root, Map<Path, Revision> open, RuleCatalogue catalogue) {
+  /** Reads the nearest settings file again, from the editor if it is open there. */
+  ProjectSettings reload(
+      ProjectFolders folders, Map<Path, Revision> open, RuleCatalogue catalogue) {
     Optional<Path> file =
-        SettingsFile.NAMES.stream()
-            .map(root::resolve)
+        folders.upwards().stream()
+            .flatMap(folder -> SettingsFile.NAMES.stream().map(folder::resolve))
             .filter(each -> open.containsKey(each) || Files.isRegularFile(each))
             .findFirst();
     if (file.isEmpty()) {
@@ -33,11 +35,11 @@ record ProjectSettings(LintSettings values, List<Notice> errors) {
     }
     Revision buffer = open.get(file.get());
     try {
-      return new ProjectSettings(
+      LintSettings read =
           buffer == null
               ? SettingsFile.read(file.get(), catalogue)
-              : SettingsFile.read(buffer.text(), catalogue),
-          List.of());
+              : SettingsFile.read(buffer.text(), catalogue);
+      return new ProjectSettings(folders.fromRoot(read, file.get()), List.of());
     } catch (SettingsException wrong) {
       return new ProjectSettings(values, wrong.problems());
     }

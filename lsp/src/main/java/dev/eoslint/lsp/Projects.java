@@ -2,7 +2,9 @@ package dev.eoslint.lsp;
 
 import dev.eoslint.analyzer.fix.TextEdit;
 import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.lint.ProjectFolders;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +21,9 @@ final class Projects {
 
   private final Linter linter;
   private final Consumer<Throwable> faults;
-  private final Map<Path, Project> byRoot = new TreeMap<>();
+  private final Map<ProjectFolders, Project> byFolders =
+      new TreeMap<>(
+          Comparator.comparing(ProjectFolders::service).thenComparing(ProjectFolders::root));
   private final Map<Path, DiskState> polled = new HashMap<>();
 
   /** Takes {@code faults} to tell of a run that fails. Its project keeps the last analysis. */
@@ -35,11 +39,12 @@ final class Projects {
    */
   Analyses update(Snapshot snapshot, BooleanSupplier cancelled) {
     List<ProjectScope> scopes = ProjectScope.of(snapshot.folders(), snapshot.open().keySet());
-    byRoot.keySet().retainAll(scopes.stream().map(ProjectScope::root).toList());
-    byRoot.values().forEach(project -> snapshot.changedOnDisk().forEach(project::changedOnDisk));
+    byFolders.keySet().retainAll(scopes.stream().map(ProjectScope::folders).toList());
+    byFolders.values().forEach(project -> snapshot.changedOnDisk().forEach(project::changedOnDisk));
     choosePolled(scopes, snapshot);
     for (ProjectScope scope : scopes) {
-      Project project = byRoot.computeIfAbsent(scope.root(), root -> new Project(linter, root));
+      Project project =
+          byFolders.computeIfAbsent(scope.folders(), folders -> new Project(linter, folders));
       try {
         project.update(scope, snapshot.open(), cancelled);
       } catch (CancellationException superseded) {
@@ -49,11 +54,12 @@ final class Projects {
         faults.accept(fault);
       }
     }
-    return new Analyses(byRoot.values().stream().flatMap(each -> each.latest().stream()).toList());
+    return new Analyses(
+        byFolders.values().stream().flatMap(each -> each.latest().stream()).toList());
   }
 
   Optional<TextEdit> fixAll(Analysis analysis, Path file) {
-    return Optional.ofNullable(byRoot.get(analysis.scope().root()))
+    return Optional.ofNullable(byFolders.get(analysis.scope().folders()))
         .flatMap(project -> project.fixAll(analysis, file));
   }
 

@@ -9,7 +9,7 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
-import dev.eoslint.analyzer.lint.ProjectRoot;
+import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.lint.SettingsFile;
 import dev.eoslint.analyzer.source.Progress;
@@ -61,8 +61,20 @@ final class Analyzer {
    * @throws MojoExecutionException when the settings are wrong or eoslint fails
    */
   BuildAnalysis analyze(AnalysisOptions options) throws MojoExecutionException {
+    return analyze(request(options), options);
+  }
+
+  /**
+   * Like {@link #analyze(AnalysisOptions)}, with the ids and paths that the map of this build has,
+   * whichever files it keeps.
+   */
+  BuildAnalysis map(AnalysisOptions options) throws MojoExecutionException {
+    return analyze(request(options).withHome(folders().service()), options);
+  }
+
+  private BuildAnalysis analyze(LintRequest request, AnalysisOptions options)
+      throws MojoExecutionException {
     long start = System.nanoTime();
-    LintRequest request = request(options);
     LintResult result =
         run(request, each -> checker(each).run(options.comparison()), Function.identity());
     return new BuildAnalysis(
@@ -124,11 +136,13 @@ final class Analyzer {
       throw new MojoExecutionException(
           Printable.lines(unknown.get()) + " 'mvn eoslint:rules' lists all rules.");
     }
-    Path root = root();
-    LintSettings settings = options.over(settingsFile(options.config(), root));
-    return new LintRequest(
-        root,
-        List.of(root),
+    ProjectFolders folders = folders();
+    LintSettings settings =
+        options
+            .over(settingsFile(options.config(), folders))
+            .withExcludes(folders.inService(options.excludes()));
+    return folders.request(
+        List.of(folders.service()),
         options.rules().over(settings, linter.catalogue()),
         reactor.resolved());
   }
@@ -142,12 +156,13 @@ final class Analyzer {
   }
 
   private LintRequest ofModules(LintRequest whole) {
-    return new LintRequest(whole.root(), reactor.folders(), whole.settings(), whole.modules());
+    return new LintRequest(whole.root(), reactor.folders(), whole.settings(), whole.modules())
+        .withHome(whole.home());
   }
 
-  private Path root() throws MojoExecutionException {
+  private ProjectFolders folders() throws MojoExecutionException {
     try {
-      return ProjectRoot.of(reactor.folders(), reactor.parentFolders());
+      return ProjectFolders.of(reactor.folders(), reactor.parentFolders());
     } catch (IllegalArgumentException differentDrives) {
       throw new MojoExecutionException(
           "The modules of the build have no common folder. " + differentDrives.getMessage(),
@@ -161,12 +176,14 @@ final class Analyzer {
         .anyMatch(file -> reactor.folders().stream().anyMatch(file.location()::startsWith));
   }
 
-  private LintSettings settingsFile(Optional<String> config, Path root)
+  private LintSettings settingsFile(Optional<String> config, ProjectFolders folders)
       throws MojoExecutionException {
     try {
-      return config.isPresent()
-          ? SettingsFile.read(existing(config.get(), root), linter.catalogue())
-          : SettingsFile.readIn(root, linter.catalogue());
+      if (config.isEmpty()) {
+        return folders.settings(linter.catalogue());
+      }
+      Path file = existing(config.get(), folders);
+      return folders.fromRoot(SettingsFile.read(file, linter.catalogue()), file);
     } catch (SettingsException wrong) {
       throw new MojoExecutionException(
           "The settings of eoslint are wrong: "
@@ -176,14 +193,17 @@ final class Analyzer {
   }
 
   /** A path in a parent POM is meant from the root, also when Maven starts in a child. */
-  private Path existing(String config, Path root) throws MojoExecutionException {
+  private Path existing(String config, ProjectFolders folders) throws MojoExecutionException {
     Path fromStart = FilePath.of("config", config, startFolder);
-    Path fromRoot = FilePath.of("config", config, root);
+    Path fromRoot = FilePath.of("config", config, folders.root());
     if (Files.isRegularFile(fromStart)) {
       return fromStart;
     }
-    if (Files.isRegularFile(fromRoot)) {
-      return fromRoot;
+    for (Path folder : folders.upwards()) {
+      Path file = FilePath.of("config", config, folder);
+      if (Files.isRegularFile(file)) {
+        return file;
+      }
     }
     throw new MojoExecutionException(
         ("There is no settings file '%s', which the parameter 'config' (property"

@@ -33,6 +33,11 @@ final class Build {
     return execution.getVersion();
   }
 
+  /** Returns whether the user called the goal itself, rather than a phase. */
+  boolean isCalledByName() {
+    return execution.getSource() == MojoExecution.Source.CLI;
+  }
+
   /** Returns the folder of the project that the user started Maven on. */
   Path startFolder() {
     return Path.of(session.getExecutionRootDirectory()).toAbsolutePath().normalize();
@@ -56,9 +61,7 @@ final class Build {
   Reactor reactor() throws IOException {
     GoalBinding binding =
         new GoalBinding(
-            execution.getPlugin().getKey(),
-            execution.getSource() == MojoExecution.Source.CLI,
-            session.getUserProperties());
+            execution.getPlugin().getKey(), isCalledByName(), session.getUserProperties());
     List<BuildModule> modules = new ArrayList<>();
     for (MavenProject project : session.getProjects()) {
       modules.add(module(project, binding.roleOf(project)));

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +22,8 @@ final class BuildAnalysis {
   private final LintSettings settings;
   private final Duration elapsed;
   private final Set<Path> writtenReports = ConcurrentHashMap.newKeySet();
+  private final Set<String> logged = new HashSet<>();
+  private boolean allLogged;
 
   /**
    * Creates an analysis.
@@ -72,6 +75,26 @@ final class BuildAnalysis {
    */
   boolean lacksReport(Path file) {
     return writtenReports.add(file) || !Files.exists(file);
+  }
+
+  /** Returns whether a module has to log what it reports: not when another has done so for it. */
+  synchronized boolean takeTurn(String moduleId) {
+    logged.add(moduleId);
+    return !allLogged;
+  }
+
+  /** Returns what the modules report that have not had their turn. */
+  synchronized LintResult waiting() {
+    return only(
+        reporter ->
+            !allLogged && reporter.filter(module -> !logged.contains(module.id())).isPresent());
+  }
+
+  /** Returns {@link #waiting}, for a caller that logs it for them. */
+  synchronized LintResult takeAllTurns() {
+    LintResult rest = waiting();
+    allLogged = true;
+    return rest;
   }
 
   private LintResult only(Predicate<Optional<BuildModule>> reporters) {

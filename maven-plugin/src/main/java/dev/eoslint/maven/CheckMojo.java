@@ -30,8 +30,8 @@ import org.sonatype.plexus.build.incremental.BuildContext;
  * the modules of the build make up, and fails the build.
  *
  * <p>The application is everything below the root of the project: the nearest folder, from the
- * common folder of the modules upwards, that holds <code>.eoslint.yml</code>, <code>eoslint.yml
- * </code>, <code>.git</code> or <code>.mvn</code>, or else the folder of the outermost local parent
+ * common folder of the modules upwards, that holds a settings file, <code>.git</code> or <code>.mvn
+ * </code> and is no service of a larger project, or else the folder of the outermost local parent
  * POM. It is analysed once, by the first module that runs the goal, from the sources as they lie on
  * disk; nothing needs to be compiled and no jar is downloaded. So a producer in one module and its
  * consumer in another are seen together, also when Maven builds modules in parallel or only some of
@@ -44,9 +44,10 @@ import org.sonatype.plexus.build.incremental.BuildContext;
  * modules. All of them belong to the application all the same.
  *
  * <p>The reports hold the findings of all modules. They are written before the first module can
- * fail. Modules may differ in <code>skip</code>, <code>failOn</code>, <code>failOnGaps</code>,
- * <code>failOnIncomplete</code> and in where reports go; what concerns the analysis must be the
- * same for all of them and belongs in the parent POM or in the settings file.
+ * fail. Called by name, a module that fails also logs the findings of the modules after it. Modules
+ * may differ in <code>skip</code>, <code>failOn</code>, <code>failOnGaps</code>, <code>
+ * failOnIncomplete</code> and in where reports go; what concerns the analysis must be the same for
+ * all of them and belongs in the parent POM or in the settings file.
  */
 @Mojo(name = "check", defaultPhase = LifecyclePhase.VERIFY, threadSafe = true)
 public final class CheckMojo extends AnalysisMojo {
@@ -178,15 +179,27 @@ public final class CheckMojo extends AnalysisMojo {
             new FileOutputStream(FileDescriptor.out));
     LintResult module = analysis.reportedBy(project.getId());
     ModuleLog log = new ModuleLog(getLog());
-    log.write(module);
+    if (analysis.takeTurn(project.getId())) {
+      log.write(module);
+    }
     if (shared.fresh()) {
       log.close(
           analysis.reported(),
           analysis.elapsed(),
           unwritten.isEmpty() ? Optional.of(targets.sarif()) : Optional.empty());
     }
-    new ModuleVerdict(module, level, failOnIncomplete, gapsFail)
-        .pronounce(unwritten, targets.sarif());
+    try {
+      new ModuleVerdict(module, level, failOnIncomplete, gapsFail)
+          .pronounce(unwritten, targets.sarif());
+    } catch (MojoExecutionException | MojoFailureException failure) {
+      // Maven skips the modules that follow a failure.
+      if (build.isCalledByName()) {
+        log.writeLater(analysis.takeAllTurns());
+      } else {
+        log.countLater(analysis.waiting());
+      }
+      throw failure;
+    }
   }
 
   /** In an IDE, the goal neither writes reports nor fails on findings. */

@@ -78,9 +78,9 @@ public final class MapMojo extends AnalysisMojo {
       getLog().info("eoslint is skipped.");
       return;
     }
-    BuildAnalysis analysis = Analyzer.of(build).analyze(options(Comparison.BASELINE));
+    BuildAnalysis analysis = Analyzer.of(build).map(options(Comparison.BASELINE));
     LintResult result = analysis.whole();
-    Map<Path, MapFormat> files = files(result.root());
+    Map<Path, MapFormat> files = files(FileNames.resolve(result.root(), result.summary().home()));
     MavenConsoleLines lines = new MavenConsoleLines(result);
     result.failures().forEach(failure -> getLog().warn(lines.of(failure)));
     ReportOptions options =

@@ -49,6 +49,26 @@ final class ModuleLog {
     }
   }
 
+  /** Writes what the modules report that Maven may not get to. */
+  void writeLater(LintResult later) {
+    if (!later.findings().isEmpty()
+        || later.incomplete()
+        || !later.coverage().failingGaps().isEmpty()) {
+      log.info("In later modules:");
+    }
+    write(later);
+  }
+
+  /** Says how many findings the modules have that Maven may not get to. */
+  void countLater(LintResult later) {
+    int count = later.findings().size();
+    if (count > 0) {
+      log.info(
+          "Later modules have %s more finding%s. To list all: mvn eoslint:check"
+              .formatted(count, count == 1 ? "" : "s"));
+    }
+  }
+
   /**
    * Closes the run.
    *
@@ -59,7 +79,7 @@ final class ModuleLog {
   void close(LintResult build, Duration elapsed, Optional<Path> report) {
     MavenConsoleLines lines = new MavenConsoleLines(build);
     List<Notice> stale = build.known().staleEntries();
-    stale.forEach(entry -> log.warn(lines.of(entry)));
+    lines.staleEntries().forEach(log::warn);
     if (!stale.isEmpty()) {
       log.info("To remove stale baseline entries: mvn eoslint:baseline -Deoslint.baseline.prune");
     }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -29,6 +30,13 @@ public final class ConsoleReport implements Report {
   private final OutputStream diagnostics;
   private final Optional<Duration> elapsed;
   private final Predicate<CoverageGap> listed;
+  private final Detail detail;
+
+  private enum Detail {
+    QUIET,
+    NORMAL,
+    VERBOSE
+  }
 
   /**
    * Creates the report.
@@ -43,7 +51,7 @@ public final class ConsoleReport implements Report {
       Path workingFolder,
       OutputStream diagnostics,
       Optional<Duration> elapsed) {
-    this(style, workingFolder, diagnostics, elapsed, gap -> false);
+    this(style, workingFolder, diagnostics, elapsed, gap -> false, Detail.NORMAL);
   }
 
   private ConsoleReport(
@@ -51,7 +59,9 @@ public final class ConsoleReport implements Report {
       Path workingFolder,
       OutputStream diagnostics,
       Optional<Duration> elapsed,
-      Predicate<CoverageGap> listed) {
+      Predicate<CoverageGap> listed,
+      Detail detail) {
+    this.detail = detail;
     this.style = style;
     this.workingFolder = workingFolder.toAbsolutePath().normalize();
     this.diagnostics = diagnostics;
@@ -61,13 +71,23 @@ public final class ConsoleReport implements Report {
 
   /** Returns a report that lists each coverage gap instead of a few for each cause. */
   public ConsoleReport withGapList() {
-    return new ConsoleReport(style, workingFolder, diagnostics, elapsed, gap -> true);
+    return new ConsoleReport(style, workingFolder, diagnostics, elapsed, gap -> true, detail);
   }
 
   /** Returns a report that lists each coverage gap that is not advisory. */
   public ConsoleReport withFailingGapList() {
     return new ConsoleReport(
-        style, workingFolder, diagnostics, elapsed, gap -> !gap.kind().isAdvisory());
+        style, workingFolder, diagnostics, elapsed, gap -> !gap.kind().isAdvisory(), detail);
+  }
+
+  /** Returns a report whose second stream gets only the listed gaps and what was not analyzed. */
+  public ConsoleReport quiet() {
+    return new ConsoleReport(style, workingFolder, diagnostics, elapsed, listed, Detail.QUIET);
+  }
+
+  /** Returns a report that lists each stale baseline entry instead of a few. */
+  public ConsoleReport verbose() {
+    return new ConsoleReport(style, workingFolder, diagnostics, elapsed, listed, Detail.VERBOSE);
   }
 
   @Override
@@ -99,17 +119,43 @@ public final class ConsoleReport implements Report {
         findings.write(style == ConsoleStyle.PLAIN ? line(finding) : block(finding));
       }
       findings.flush();
-      for (Notice notice : result.notices()) {
-        rest.write(line(notice));
+      if (detail == Detail.QUIET) {
+        printFailures();
+        rest.flush();
+        return;
       }
-      if (!result.known().staleEntries().isEmpty()) {
-        rest.write("To remove stale baseline entries: eoslint baseline --prune\n");
-      }
+      printNotices();
       printGaps(result.coverage().gaps());
       rest.write(
           SummaryLine.ofFixes(result, Commands.COMMAND_LINE).map(line -> line + "\n").orElse(""));
       rest.write(SummaryLine.of(result, elapsed, Commands.COMMAND_LINE) + "\n");
       rest.flush();
+    }
+
+    /** Even a quiet run says what makes it fail. */
+    private void printFailures() throws IOException {
+      for (Notice failure : result.failures()) {
+        rest.write(line(failure));
+      }
+      for (CoverageGap gap : result.coverage().gaps().stream().filter(listed).toList()) {
+        rest.write(line(gap));
+      }
+    }
+
+    private void printNotices() throws IOException {
+      StaleEntries stale = new StaleEntries(result);
+      Set<Notice> omitted = detail == Detail.VERBOSE ? Set.of() : Set.copyOf(stale.omitted());
+      for (Notice notice : result.notices()) {
+        if (!omitted.contains(notice)) {
+          rest.write(line(notice));
+        }
+      }
+      if (!omitted.isEmpty()) {
+        rest.write(stale.countOfOmitted().orElseThrow() + " To list all, run with --verbose.\n");
+      }
+      if (!stale.all().isEmpty()) {
+        rest.write("To remove stale baseline entries: eoslint baseline --prune\n");
+      }
     }
 
     private void printGaps(List<CoverageGap> gaps) throws IOException {

@@ -2,6 +2,7 @@ package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.FreeText;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.List;
@@ -43,7 +44,9 @@ record Excerpt(int firstLine, List<String> lines) {
     if (site.startLine() > text.lineCount()) {
       return new Excerpt(site.startLine(), List.of());
     }
-    return text.path().endsWith(".java") ? ofJava(text, site, quoted) : ofData(text, site, quoted);
+    return FileKind.JAVA.isOf(text.path())
+        ? ofJava(text, site, quoted)
+        : ofData(text, site, quoted);
   }
 
   int lastLine() {

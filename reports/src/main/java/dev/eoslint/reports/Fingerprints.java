@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.LintSummary;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
 import dev.eoslint.analyzer.rule.Finding;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +44,7 @@ final class Fingerprints {
         .sorted()
         .forEach(
             finding -> {
-              String identity = identity(finding, sources);
+              String identity = identity(finding, sources, result.summary());
               int occurrence = occurrences.merge(identity, 1, Integer::sum);
               all.fingerprints.put(finding, hash(identity + "\n" + occurrence));
             });
@@ -59,14 +60,17 @@ final class Fingerprints {
     return fingerprint;
   }
 
-  private static String identity(Finding finding, Sources sources) {
+  private static String identity(Finding finding, Sources sources, LintSummary run) {
     String line =
         sources
             .text(finding.site().file())
             .map(text -> text.line(finding.site().startLine()))
             .orElse("");
     return String.join(
-        "\n", finding.rule(), finding.site().file(), WHITE_SPACE.matcher(line).replaceAll(""));
+        "\n",
+        finding.rule(),
+        run.fromHome(finding.site().file()),
+        WHITE_SPACE.matcher(line).replaceAll(""));
   }
 
   static String hash(String text) {

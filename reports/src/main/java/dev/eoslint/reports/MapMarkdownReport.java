@@ -5,6 +5,7 @@ import static dev.eoslint.reports.MarkdownText.prose;
 import static java.util.stream.Collectors.joining;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.LintSummary;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.guarantee.Advice;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
@@ -48,7 +49,7 @@ record MapMarkdownReport(int format) implements Report {
             .append("\n# Delivery guarantees\n\n")
             .append(MapSummary.ofVerdicts(map))
             .append('\n');
-    Diagram.allOf(map).forEach(diagram -> page.append(section(diagram, map)));
+    Diagram.allOf(map).forEach(diagram -> page.append(section(diagram, map, result.summary())));
     page.append(shared("Assumptions", map, MapMarkdownReport::assumptions))
         .append(shared("Advice", map, pipeline -> pipeline.advice().stream().map(Advice::text)))
         .append(format == FIRST_FORMAT ? filesNotChecked(result) : notChecked(result));
@@ -56,7 +57,7 @@ record MapMarkdownReport(int format) implements Report {
     out.flush();
   }
 
-  private static String section(Diagram diagram, GuaranteeMap map) {
+  private static String section(Diagram diagram, GuaranteeMap map, LintSummary run) {
     List<PipelineVerdict> pipelines = diagram.pipelines();
     String others =
         pipelines.size() == 1
@@ -78,7 +79,7 @@ record MapMarkdownReport(int format) implements Report {
             map.routes().stream()
                 .filter(route -> ids.contains(route.pipelines().get(0)))
                 .map(route -> row(route, map)))
-        + pipelines.stream().map(MapMarkdownReport::notes).collect(joining());
+        + pipelines.stream().map(pipeline -> notes(pipeline, run)).collect(joining());
   }
 
   private static Stream<List<String>> rows(PipelineVerdict pipeline) {
@@ -116,7 +117,7 @@ record MapMarkdownReport(int format) implements Report {
         .collect(joining(" | ", "| ", " |\n"));
   }
 
-  private static String notes(PipelineVerdict pipeline) {
+  private static String notes(PipelineVerdict pipeline, LintSummary run) {
     Grounds grounds = pipeline.verdict().grounds();
     String notes =
         Stream.of(
@@ -128,7 +129,8 @@ record MapMarkdownReport(int format) implements Report {
             .collect(joining());
     return notes.isEmpty()
         ? ""
-        : "\n%s in %s:\n\n%s".formatted(code(pipeline.name()), code(pipeline.site().file()), notes);
+        : "\n%s in %s:\n\n%s"
+            .formatted(code(pipeline.name()), code(run.fromHome(pipeline.site().file())), notes);
   }
 
   /** Sorted by text, so that moving code does not reorder them. */
@@ -173,7 +175,11 @@ record MapMarkdownReport(int format) implements Report {
                         + prose(cause.remedy())
                         + "\n"
                         + cause.gaps().stream()
-                            .map(gap -> "  - " + code(gap.site().file()) + "\n")
+                            .map(
+                                gap ->
+                                    "  - "
+                                        + code(result.summary().fromHome(gap.site().file()))
+                                        + "\n")
                             .distinct()
                             .collect(joining()))
             .collect(joining());
@@ -187,7 +193,13 @@ record MapMarkdownReport(int format) implements Report {
   private static String filesNotChecked(LintResult result) {
     String gaps =
         result.coverage().failingGaps().stream()
-            .map(gap -> "- " + code(gap.site().file()) + ": " + Wording.of(gap.kind()) + "\n")
+            .map(
+                gap ->
+                    "- "
+                        + code(result.summary().fromHome(gap.site().file()))
+                        + ": "
+                        + Wording.of(gap.kind())
+                        + "\n")
             .distinct()
             .sorted()
             .collect(joining());

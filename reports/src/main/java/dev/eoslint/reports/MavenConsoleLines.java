@@ -62,6 +62,14 @@ public final class MavenConsoleLines {
     return lines;
   }
 
+  /** Returns the first few stale baseline entries, and a line that counts the others. */
+  public List<String> staleEntries() {
+    StaleEntries stale = new StaleEntries(result);
+    List<String> lines = new ArrayList<>(stale.shown().stream().map(this::of).toList());
+    stale.countOfOmitted().ifPresent(count -> lines.add(count + " The debug log (-X) lists all."));
+    return lines;
+  }
+
   /** Returns {@code /absolute/path:[line,column] message}. */
   public String of(Notice notice) {
     return position(notice.site()) + " " + Printable.oneLine(notice.message());

@@ -11,14 +11,14 @@ public final class BaselineException extends Exception {
   private final Notice problem;
 
   /** Reports a problem of the file as a whole. */
-  BaselineException(String file, String message) {
+  BaselineException(String file, String inRoot, String message) {
     super(file + ": " + message);
-    this.problem = noticeAt(1, message);
+    this.problem = noticeAt(inRoot, 1, message);
   }
 
-  BaselineException(String file, int line, String message) {
+  BaselineException(String file, String inRoot, int line, String message) {
     super(file + ":" + line + ": " + message);
-    this.problem = noticeAt(line, message);
+    this.problem = noticeAt(inRoot, line, message);
   }
 
   /** Returns what is wrong, at a site relative to the root of the project. */
@@ -26,8 +26,7 @@ public final class BaselineException extends Exception {
     return problem;
   }
 
-  private static Notice noticeAt(int line, String message) {
-    return new Notice(
-        Notice.Level.INCOMPLETE, new Site(BaselineFile.NAME, line, 1, line, 1), message);
+  private static Notice noticeAt(String inRoot, int line, String message) {
+    return new Notice(Notice.Level.INCOMPLETE, new Site(inRoot, line, 1, line, 1), message);
   }
 }

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import dev.eoslint.analyzer.lint.ProjectFolders;
+import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.source.ignore.TreePath;
 import dev.eoslint.analyzer.source.path.AtomicFiles;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
@@ -32,7 +35,7 @@ import java.util.stream.Stream;
 public final class BaselineFile {
 
   /** The name of the file in the root. */
-  public static final String NAME = ".eoslint-baseline.jsonl";
+  public static final String NAME = ProjectFolders.BASELINE;
 
   private static final int VERSION = 1;
   private static final String VERSION_FIELD = "eoslintBaseline";
@@ -44,10 +47,25 @@ public final class BaselineFile {
       " Restore the file, or delete it and create a new baseline.";
 
   private final Path path;
+  private final String folder;
 
   /** Refers to the baseline of a project, which need not exist. */
   public BaselineFile(Path root) {
-    this.path = root.resolve(NAME);
+    this(root, root);
+  }
+
+  /**
+   * Refers to the baseline in a folder of the root. The paths in the file are relative to that
+   * folder, and those of the keys that it gives and takes to the root.
+   */
+  public BaselineFile(Path root, Path folder) {
+    this.path = folder.resolve(NAME);
+    this.folder = TreePath.of(root, folder).toString();
+  }
+
+  /** Returns the path of the file from the root. */
+  public String pathInRoot() {
+    return Folders.child(folder, NAME);
   }
 
   /** Returns the absolute path of the file. */
@@ -78,19 +96,35 @@ public final class BaselineFile {
     return Collections.unmodifiableMap(entries);
   }
 
-  /** Replaces the file atomically. */
+  /**
+   * Replaces the file atomically and keeps its line endings, unless it has these entries already.
+   */
   public void write(List<FindingKey> entries) throws BaselineException {
+    List<FindingKey> sorted = entries.stream().sorted().toList();
+    String before = Files.isRegularFile(path) ? text().content() : "";
+    if (holds(sorted)) {
+      return;
+    }
+    String lineEnd = before.contains("\r\n") ? "\r\n" : "\n";
     byte[] content =
-        entries.stream()
-            .sorted()
-            .map(BaselineFile::line)
+        sorted.stream()
+            .map(key -> line(key.withFile(Folders.inside(folder, key.file()))))
             .collect(Collectors.joining("", HEADER + "\n", ""))
+            .replace("\n", lineEnd)
             .getBytes(StandardCharsets.UTF_8);
     requireSizeWithinLimit(content.length);
     try {
       AtomicFiles.write(path, out -> out.write(content));
     } catch (IOException failure) {
       throw error("The baseline cannot be written: " + AtomicFiles.reason(failure) + ".");
+    }
+  }
+
+  private boolean holds(List<FindingKey> entries) {
+    try {
+      return Files.exists(path) && List.copyOf(read().values()).equals(entries);
+    } catch (BaselineException damaged) {
+      return false;
     }
   }
 
@@ -186,14 +220,14 @@ public final class BaselineFile {
         .anyMatch(name -> name.isEmpty() || name.equals(".."))) {
       throw error(line, "The file of a baseline entry must be a relative path inside the project.");
     }
-    return key;
+    return key.withFile(Folders.child(folder, key.file()));
   }
 
   private BaselineException error(int line, String message) {
-    return new BaselineException(FileNames.toString(path), line, message);
+    return new BaselineException(FileNames.toString(path), pathInRoot(), line, message);
   }
 
   private BaselineException error(String message) {
-    return new BaselineException(FileNames.toString(path), message);
+    return new BaselineException(FileNames.toString(path), pathInRoot(), message);
   }
 }

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.path.AtomicFiles;
 import dev.eoslint.analyzer.source.path.FileNames;
@@ -54,7 +55,8 @@ public final class Checker {
     this.reported = reported;
     this.progress = progress;
     this.lint = lint;
-    this.baseline = new BaselineFile(request.root());
+    this.baseline =
+        new BaselineFile(request.root().normalize(), request.folders().baselineFolder());
   }
 
   /**
@@ -128,9 +130,14 @@ public final class Checker {
         new KnownFindings(
             result.findings().stream().filter(match::accepts).toList(),
             earlier.preexisting().stream().filter(Predicate.not(match::accepts)).sorted().toList(),
-            match.staleEntries());
+            match.staleEntries(baseline.pathInRoot(), this::isShown));
+    List<Notice> notes =
+        Stream.concat(
+                earlier.notes().stream(),
+                match.replacedEntries(baseline.pathInRoot(), this::isShown).stream())
+            .toList();
     return result
-        .withKnown(known, earlier.notes())
+        .withKnown(known, notes)
         .withGuarantees(result.guarantees().since(earlier.verdicts()))
         .withMinimumConfidence(request.settings().minimumConfidence());
   }
@@ -146,11 +153,12 @@ public final class Checker {
               .filter(finding -> toAdd.test(finding) && !match.accepts(finding))
               .map(keys::get)
               .toList();
-      List<FindingKey> updated =
-          Stream.concat(match.remainingEntries().stream(), added.stream()).toList();
+      List<FindingKey> kept =
+          match.remainingEntries(finding -> isShown(finding) && !toAdd.test(finding));
+      List<FindingKey> updated = Stream.concat(kept.stream(), added.stream()).toList();
       baseline.write(updated);
       return new BaselineUpdate(
-          baseline.path(), updated.size(), added.size(), match.staleEntries().size(), result);
+          baseline.path(), updated.size(), added.size(), entries.size() - kept.size(), result);
     } catch (BaselineException unusable) {
       throw new CheckException(unusable);
     }
@@ -163,7 +171,8 @@ public final class Checker {
         request.inputs(),
         request.settings().withMinimumConfidence(Confidence.LOW),
         request.modules(),
-        request.buffers());
+        request.buffers(),
+        request.home());
   }
 
   /** Shown findings come first, so that a hidden one does not use up their entry. */

@@ -3,9 +3,9 @@ package dev.eoslint.analyzer.check;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.lint.SettingsException;
-import dev.eoslint.analyzer.lint.SettingsFile;
 import dev.eoslint.analyzer.project.BuildFiles;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.ResolvedModule;
@@ -41,7 +41,8 @@ final class EarlierRequest {
   }
 
   LintRequest create(Map<String, String> renames, RuleCatalogue catalogue) {
-    return new LintRequest(copy, inputs(renames), settings(catalogue), modules());
+    return new LintRequest(copy, inputs(renames), settings(catalogue), modules())
+        .withHome(inCopy(request.home()));
   }
 
   /**
@@ -52,12 +53,12 @@ final class EarlierRequest {
   private LintSettings settings(RuleCatalogue catalogue) {
     LintSettings settings = request.settings();
     try {
-      LintSettings inRoot = SettingsFile.readIn(request.root(), catalogue);
+      LintSettings inRoot = request.folders().settings(catalogue);
       if (!inRoot.runtime().equals(settings.runtime())
           || !inRoot.guarantees().equals(settings.guarantees())) {
         return settings;
       }
-      LintSettings earlier = SettingsFile.readIn(copy, catalogue);
+      LintSettings earlier = new ProjectFolders(copy, inCopy(request.home())).settings(catalogue);
       return settings.withRuntime(earlier.runtime()).withGuarantees(earlier.guarantees());
     } catch (SettingsException invalid) {
       // Failing would block the very change that repairs the file.

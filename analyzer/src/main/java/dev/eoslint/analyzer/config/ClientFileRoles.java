@@ -19,7 +19,7 @@ public final class ClientFileRoles {
       Pattern.compile(
           "(?:application|bootstrap|microprofile-config|micronaut|quarkus|gradle|gradle-wrapper"
               + "|log4j2?|logback|logging|messages|maven-wrapper|sonar-project|junit-platform)"
-              + "(?:[-_.].*)?\\.(?:properties|ya?ml|json)");
+              + "(?:[-_.].*)?\\.(?i:properties|ya?ml|json)");
   private static final List<String> FRAMEWORK_PREFIXES =
       List.of("spring.", "quarkus.", "micronaut.", "mp.messaging.", "camel.", "log4j.", "%");
   private static final List<String> CONNECTOR_KEYS =

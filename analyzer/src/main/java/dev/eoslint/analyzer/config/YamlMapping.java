@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.config;
 
+import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ public record YamlMapping(List<Member> members, boolean flow, boolean anchored) 
   /** Returns the root of the document that holds {@code offset}; empty if it is no plain YAML. */
   public static Optional<YamlMapping> rootAt(SourceText text, int offset) {
     String content =
-        text.path().endsWith(".json") ? text.content().replace('\t', ' ') : text.content();
+        FileKind.JSON.isOf(text.path()) ? text.content().replace('\t', ' ') : text.content();
     if (TemplateText.of(content).isTemplate()) {
       return Optional.empty();
     }

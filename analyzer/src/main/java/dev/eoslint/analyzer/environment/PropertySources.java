@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -97,7 +98,7 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
   private static Stream<Optional<String>> names(Map<String, Expression> members) {
     // Without a factory, Spring reads every file as properties.
     Predicate<String> readable =
-        name -> name.endsWith(".properties") || members.containsKey("factory");
+        name -> FileKind.PROPERTIES.isOf(name) || members.containsKey("factory");
     return Optional.ofNullable(members.get("value")).stream()
         .flatMap(
             value ->

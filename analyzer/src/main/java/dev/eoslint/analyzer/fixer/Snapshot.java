@@ -38,9 +38,7 @@ final class Snapshot {
         content
             .utf16()
             .orElse(decoded.guessed() ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8);
-    this.mark =
-        Arrays.copyOf(
-            bytes, content.utf16().isPresent() ? FileBytes.UTF_16_MARK : content.utf8Mark());
+    this.mark = Arrays.copyOf(bytes, content.mark());
   }
 
   /**

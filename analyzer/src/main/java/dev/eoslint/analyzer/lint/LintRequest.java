@@ -17,13 +17,26 @@ import java.util.stream.Collectors;
  * @param modules what the running build tool knows about the modules; empty to rely on build files
  * @param buffers texts that replace the content of files, by absolute path. A file need not exist
  *     if its folder does
+ * @param home the folder in {@code root} that fingerprints and pipeline ids are relative to, and
+ *     from which the baseline is looked for upwards
  */
 public record LintRequest(
     Path root,
     List<Path> inputs,
     LintSettings settings,
     List<ResolvedModule> modules,
-    Map<Path, String> buffers) {
+    Map<Path, String> buffers,
+    Path home) {
+
+  /** Creates a request whose home is its root. */
+  public LintRequest(
+      Path root,
+      List<Path> inputs,
+      LintSettings settings,
+      List<ResolvedModule> modules,
+      Map<Path, String> buffers) {
+    this(root, inputs, settings, modules, buffers, root);
+  }
 
   /** Creates a request for the files as they are on disk. */
   public LintRequest(
@@ -49,6 +62,16 @@ public record LintRequest(
 
   /** Returns this request with other {@link #buffers}. */
   public LintRequest withBuffers(Map<Path, String> texts) {
-    return new LintRequest(root, inputs, settings, modules, texts);
+    return new LintRequest(root, inputs, settings, modules, texts, home);
+  }
+
+  /** Returns this request with another {@link #home}. */
+  public LintRequest withHome(Path folder) {
+    return new LintRequest(root, inputs, settings, modules, buffers, folder);
+  }
+
+  /** Returns where the settings file and the baseline are looked for. */
+  public ProjectFolders folders() {
+    return new ProjectFolders(root.normalize(), home.normalize());
   }
 }

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.lint.suppression.SuppressionReader;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.project.Project;
@@ -18,6 +19,7 @@ import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -152,9 +154,14 @@ final class LintRun {
               List<CoverageGap> gaps =
                   new CoverageSurvey(sources, file -> true).gaps(read.gaps(), all);
               return new Promises(
-                  new Verdicts(read.application(), gaps, Redaction::of),
+                  new Verdicts(
+                      read.application(),
+                      gaps,
+                      Redaction::of,
+                      folder -> Folders.inside(selection.home(), folder)),
                   comments,
-                  settings.guarantees());
+                  settings.guarantees(),
+                  selection.home());
             });
     boolean any = !comments.isEmpty() || !settings.guarantees().isEmpty();
     judged.addAll(
@@ -162,8 +169,7 @@ final class LintRun {
     judged.addAll(
         judge(
             UnmatchedGuarantee.class,
-            () ->
-                any ? UnmatchedGuarantee.in(promises.get(), selection.isEverything()) : List.of()));
+            () -> any ? UnmatchedGuarantee.in(promises.get(), selection::coversAllOf) : List.of()));
     return promises;
   }
 
@@ -255,15 +261,31 @@ final class LintRun {
         && finding.confidence().isAtLeast(settings.minimumConfidence());
   }
 
-  private static LintSummary summary(
-      List<SourceFile> files, ReadApplication read, Coverage coverage) {
+  private LintSummary summary(List<SourceFile> files, ReadApplication read, Coverage coverage) {
     int javaFiles = count(files, FileKind.JAVA);
     int otherSources = count(files, FileKind.OTHER_JVM_SOURCE);
     return new LintSummary(
         javaFiles,
         files.size() - javaFiles - otherSources,
         read.analyzedFiles(),
-        read.usesKafka() || coverage.hasUnsupportedCode());
+        read.usesKafka() || coverage.hasUnsupportedCode(),
+        selection.home(),
+        versionsOf(read.application().versions()));
+  }
+
+  private Map<String, String> versionsOf(KafkaVersions versions) {
+    Map<String, String> byFolder = new HashMap<>();
+    String otherwise =
+        settings
+            .kafkaVersion()
+            .map(Object::toString)
+            .orElse("unknown, assumed to be " + versions.assumed());
+    versions
+        .ofModules()
+        .forEach(
+            (module, version) ->
+                byFolder.put(module.root(), version.map(Object::toString).orElse(otherwise)));
+    return byFolder;
   }
 
   private static int count(List<SourceFile> files, FileKind kind) {

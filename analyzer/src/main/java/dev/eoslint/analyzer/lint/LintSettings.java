@@ -123,6 +123,14 @@ public record LintSettings(
     return with(copy -> copy.excludes.addAll(more));
   }
 
+  LintSettings withOnlyExcludes(Collection<String> others) {
+    return with(
+        copy -> {
+          copy.excludes.clear();
+          copy.excludes.addAll(others);
+        });
+  }
+
   /** Returns these settings with or without test sources. */
   public LintSettings withIncludeTests(boolean include) {
     return with(copy -> copy.includeTests = include);

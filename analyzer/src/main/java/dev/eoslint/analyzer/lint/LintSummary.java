@@ -1,5 +1,10 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.source.Folders;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
 /**
  * What a run looked at.
  *
@@ -7,6 +12,30 @@ package dev.eoslint.analyzer.lint;
  * @param configurationFiles configuration and deployment files in the scope of the run
  * @param analyzedFiles files of both kinds that were parsed because they can matter
  * @param usesKafka whether anything in the tree uses Kafka
+ * @param home the path of {@link LintRequest#home} from the root; empty for the root
+ * @param kafkaVersions the version of the Kafka clients that the build files or the settings give
+ *     each module, by its folder; {@code unknown} with the assumed one where they give none
  */
 public record LintSummary(
-    int javaFiles, int configurationFiles, int analyzedFiles, boolean usesKafka) {}
+    int javaFiles,
+    int configurationFiles,
+    int analyzedFiles,
+    boolean usesKafka,
+    String home,
+    Map<String, String> kafkaVersions) {
+
+  /** Copies the versions. */
+  public LintSummary {
+    kafkaVersions = Collections.unmodifiableMap(new TreeMap<>(kafkaVersions));
+  }
+
+  /** Creates the summary of a run whose home is its root, without versions. */
+  public LintSummary(int javaFiles, int configurationFiles, int analyzedFiles, boolean usesKafka) {
+    this(javaFiles, configurationFiles, analyzedFiles, usesKafka, "", Map.of());
+  }
+
+  /** Returns the path of a file as fingerprints and the committed map have it. */
+  public String fromHome(String file) {
+    return Folders.inside(home, file);
+  }
+}

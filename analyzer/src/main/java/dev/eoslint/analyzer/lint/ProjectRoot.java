@@ -11,20 +11,37 @@ import java.util.stream.Stream;
 public final class ProjectRoot {
 
   private static final String REPOSITORY = ".git";
+  private static final String WRAPPER = ".mvn";
   private static final List<String> MARKS =
-      Stream.concat(SettingsFile.NAMES.stream(), Stream.of(REPOSITORY, ".mvn")).toList();
+      Stream.concat(SettingsFile.NAMES.stream(), Stream.of(REPOSITORY)).toList();
 
   private ProjectRoot() {}
 
   /**
-   * Returns the nearest folder, from the common folder of the inputs upwards, that holds a settings
-   * file, {@code .git} or {@code .mvn}; without any, the outermost build that the common folder is
-   * part of, or else that folder itself.
+   * Returns the folder whose settings file and baseline apply to the inputs: the {@linkplain
+   * ProjectFolders#home home} of {@link ProjectFolders#of(List)}.
    *
-   * @param inputs absolute, normalised folders or single files that exist, at least one
+   * @param inputs absolute, normalized folders or single files that exist, at least one
    * @throws IllegalArgumentException when there is no input or the inputs lie on different drives
    */
   public static Path of(List<Path> inputs) {
+    return of(inputs, List.of());
+  }
+
+  /**
+   * Like {@link #of(List)}, but an unmarked root is widened to contain the folders of parent
+   * projects.
+   */
+  public static Path of(List<Path> inputs, List<Path> parents) {
+    return ProjectFolders.of(inputs, parents).home();
+  }
+
+  /**
+   * Returns the nearest folder, from the common folder of the inputs upwards, that holds a settings
+   * file, {@code .git} or {@code .mvn}; without any, the outermost build that the common folder is
+   * part of, or else that folder itself, widened to contain {@code parents}.
+   */
+  static Path nearest(List<Path> inputs, List<Path> parents) {
     Path common =
         inputs.stream()
             .map(ProjectRoot::folder)
@@ -33,17 +50,32 @@ public final class ProjectRoot {
     return upwardsFrom(common)
         .filter(ProjectRoot::isMarked)
         .findFirst()
-        .or(() -> EnclosingProject.of(common))
-        .orElse(common);
+        .orElseGet(
+            () ->
+                parents.stream()
+                    .reduce(EnclosingProject.of(common).orElse(common), ProjectRoot::commonFolder));
   }
 
   /**
-   * Like {@link #of(List)}, but an unmarked root is widened to contain the folders of parent
-   * projects.
+   * Returns the project that the marked {@code folder} is a service of, or else that folder.
+   * Project generators give each service a {@code .mvn}, so that marks no boundary within a
+   * repository.
    */
-  public static Path of(List<Path> inputs, List<Path> parents) {
-    Path root = of(inputs);
-    return isMarked(root) ? root : parents.stream().reduce(root, ProjectRoot::commonFolder);
+  static Path around(Path folder) {
+    if (!isMarked(folder) || Files.exists(folder.resolve(REPOSITORY))) {
+      return folder;
+    }
+    Optional<Path> outer = upwardsFrom(folder).skip(1).filter(ProjectRoot::isMarked).findFirst();
+    if (EnclosingProject.isPart(folder)) {
+      return around(outer.or(() -> EnclosingProject.of(folder)).orElse(folder));
+    }
+    boolean hasWrapper =
+        Files.exists(folder.resolve(WRAPPER)) && Files.exists(folder.resolve("pom.xml"));
+    return outer
+        .filter(above -> hasWrapper && isMarkedOnPurpose(above))
+        .filter(above -> !EnclosingProject.within(above, folder).equals(folder))
+        .map(ProjectRoot::around)
+        .orElse(folder);
   }
 
   /**
@@ -56,7 +88,7 @@ public final class ProjectRoot {
     return upwardsFrom(folder).filter(each -> Files.exists(each.resolve(REPOSITORY))).findFirst();
   }
 
-  private static Stream<Path> upwardsFrom(Path folder) {
+  static Stream<Path> upwardsFrom(Path folder) {
     return Stream.iterate(Optional.of(folder), Optional::isPresent, ProjectRoot::parent)
         .flatMap(Optional::stream);
   }
@@ -81,6 +113,10 @@ public final class ProjectRoot {
   }
 
   private static boolean isMarked(Path folder) {
+    return isMarkedOnPurpose(folder) || Files.exists(folder.resolve(WRAPPER));
+  }
+
+  private static boolean isMarkedOnPurpose(Path folder) {
     return MARKS.stream().anyMatch(mark -> Files.exists(folder.resolve(mark)));
   }
 }

@@ -23,7 +23,11 @@ final class Promises {
   private final List<PromiseComment> idleComments = new ArrayList<>();
   private final List<GuaranteeSetting> idleSettings = new ArrayList<>();
 
-  Promises(Verdicts verdicts, List<PromiseComment> comments, List<GuaranteeSetting> settings) {
+  Promises(
+      Verdicts verdicts,
+      List<PromiseComment> comments,
+      List<GuaranteeSetting> settings,
+      String home) {
     this.verdicts = verdicts;
     Map<String, List<NamedPipeline>> byFile =
         verdicts.pipelines().stream()
@@ -49,14 +53,23 @@ final class Promises {
     }
     for (GuaranteeSetting setting : settings) {
       List<NamedPipeline> meant =
-          verdicts.pipelines().stream()
-              .filter(pipeline -> setting.matchesAny(names(pipeline)))
-              .toList();
+          verdicts.pipelines().stream().filter(pipeline -> means(setting, pipeline, home)).toList();
       meant.forEach(pipeline -> add(pipeline, setting.promise()));
       if (meant.isEmpty()) {
         idleSettings.add(setting);
       }
     }
+  }
+
+  /** The file of a service speaks only of that service. One above it has ids from the root. */
+  private static boolean means(GuaranteeSetting setting, NamedPipeline pipeline, String home) {
+    String module = pipeline.first().module().root();
+    if (home.isEmpty() || !(module + "/").startsWith(home + "/")) {
+      return !setting.promise().site().file().startsWith(home + "/")
+          && setting.matchesAny(names(pipeline));
+    }
+    return setting.matchesAny(names(pipeline))
+        || setting.matchesAny(List.of(home + (module.equals(home) ? ":" : "/") + pipeline.id()));
   }
 
   /** Returns the words that one can promise. */

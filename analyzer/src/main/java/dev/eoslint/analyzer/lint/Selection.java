@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.EnclosingProject;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.ignore.TreePath;
@@ -32,7 +33,17 @@ final class Selection {
         .toList();
   }
 
-  boolean isEverything() {
+  /** Returns the path of the request's home; empty for the root. */
+  String home() {
+    return TreePath.of(request.root().normalize(), request.home().normalize()).toString();
+  }
+
+  /** Returns whether the run knows every pipeline that a setting at {@code site} can mean. */
+  boolean coversAllOf(Site site) {
+    return isEverything() || (contains(home()) && site.file().startsWith(home() + "/"));
+  }
+
+  private boolean isEverything() {
     return paths.contains("");
   }
 

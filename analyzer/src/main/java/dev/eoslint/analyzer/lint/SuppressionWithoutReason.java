@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds suppression comments that do not say why. */
@@ -18,12 +19,18 @@ import java.util.stream.Collectors;
     tags = {"suppressions"})
 final class SuppressionWithoutReason {
 
+  /** A bare reminder, or the words that the editor inserts or that {@code explain} shows. */
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile(
+          "(?iU)\\W*+(?:(?:TODO|FIXME|TBD|XXX)\\W*+)?(?:(?:say why this is safe|why it is right here)\\W*+)?");
+
   private SuppressionWithoutReason() {}
 
   static List<Problem> in(Suppressions suppressions) {
     return suppressions.all().stream()
         .filter(suppression -> suppression.form() == Suppression.Form.COMMENT)
-        .filter(suppression -> suppression.reason().isEmpty() && !suppression.rules().isEmpty())
+        .filter(suppression -> !suppression.rules().isEmpty())
+        .filter(suppression -> PLACEHOLDER.matcher(suppression.reason()).matches())
         .map(SuppressionWithoutReason::problem)
         .toList();
   }
@@ -35,6 +42,9 @@ final class SuppressionWithoutReason {
             .collect(Collectors.joining(", "));
     return Problem.at(suppression.site(), "The suppression of %s gives no reason.".formatted(rules))
         .withWhy("Later readers cannot tell whether it still applies.")
-        .withFix("Add the reason after the closing bracket.");
+        .withFix(
+            suppression.reason().isEmpty()
+                ? "Add the reason after the closing bracket."
+                : "Replace the placeholder after the closing bracket with the reason.");
   }
 }

@@ -1,10 +1,12 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds promises that nothing is held to. */
@@ -26,13 +28,13 @@ final class UnmatchedGuarantee {
   /**
    * Returns the problems.
    *
-   * @param wholeProject whether the run knows every pipeline that the settings can mean
+   * @param covered whether the run knows every pipeline that the setting at a site can mean
    */
-  static List<Problem> in(Promises promises, boolean wholeProject) {
+  static List<Problem> in(Promises promises, Predicate<Site> covered) {
     return Stream.concat(
             promises.idleComments().stream().map(UnmatchedGuarantee::problem),
             promises.idleSettings().stream()
-                .filter(setting -> wholeProject)
+                .filter(setting -> covered.test(setting.promise().site()))
                 .map(setting -> problem(setting, promises)))
         .map(problem -> problem.withWhy(WHY))
         .toList();

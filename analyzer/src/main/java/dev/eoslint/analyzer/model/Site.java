@@ -66,7 +66,13 @@ public record Site(String file, int startLine, int startColumn, int endLine, int
 
   /** Returns whether this is in source code, as opposed to a configuration or build file. */
   public boolean isInCode() {
-    return file.endsWith(".java");
+    return hasExtension(".java");
+  }
+
+  /** Returns whether the name of the file ends in {@code extension}, in any letter case. */
+  public boolean hasExtension(String extension) {
+    return file.regionMatches(
+        true, file.length() - extension.length(), extension, 0, extension.length());
   }
 
   /** Orders by path, then by position. */

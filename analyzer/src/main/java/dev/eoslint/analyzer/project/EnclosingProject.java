@@ -54,6 +54,11 @@ public final class EnclosingProject {
     return outermostBuild(input, folder -> true);
   }
 
+  /** Returns whether {@code folder} is a part of a build or of a deployment above it. */
+  public static boolean isPart(Path folder) {
+    return (isModule(folder) || holdsModules(folder)) && !of(folder).equals(Optional.of(folder));
+  }
+
   private static Optional<Path> outermostBuild(Path input, Predicate<Path> allowed) {
     Optional<Path> module =
         isModule(input) || holdsModules(input)

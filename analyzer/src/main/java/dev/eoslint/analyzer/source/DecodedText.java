@@ -18,20 +18,15 @@ public record DecodedText(String content, boolean guessed) {
 
   private static final char REPLACEMENT = '\uFFFD';
 
-  /** Decodes UTF-16 with a byte order mark, and UTF-8 with or without. */
+  /** Decodes UTF-8 and UTF-16, with or without a byte order mark. */
   public static DecodedText of(FileBytes file) {
+    int start = file.mark();
+    int length = file.length() - start;
     Optional<Charset> utf16 = file.utf16();
     if (utf16.isPresent()) {
-      return new DecodedText(
-          new String(
-              file.bytes(),
-              FileBytes.UTF_16_MARK,
-              file.length() - FileBytes.UTF_16_MARK,
-              utf16.get()),
-          false);
+      return new DecodedText(new String(file.bytes(), start, length, utf16.get()), false);
     }
-    int start = file.utf8Mark();
-    int length = file.length() - start;
+
     String content = new String(file.bytes(), start, length, StandardCharsets.UTF_8);
     if (content.indexOf(REPLACEMENT) < 0 || isUtf8(file.bytes(), start, length)) {
       return new DecodedText(content, false);

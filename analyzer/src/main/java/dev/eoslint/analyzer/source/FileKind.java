@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source;
 
+import java.util.Locale;
 import java.util.Optional;
 
 /** What language a file is written in, told by its name alone. */
@@ -30,10 +31,11 @@ public enum FileKind {
   /**
    * Returns the kind of a file.
    *
-   * @param fileName a name with or without folders; letter case counts
+   * @param path a name with or without folders; the letter case of its extension does not count
    * @return empty when the file is of no kind that is read; {@code X.java.tmpl} is not Java
    */
-  public static Optional<FileKind> of(String fileName) {
+  public static Optional<FileKind> of(String path) {
+    String fileName = withLowerCaseExtension(path);
     int dot = fileName.lastIndexOf('.');
     return switch (dot < 0 ? "" : fileName.substring(dot + 1)) {
       case "java" -> Optional.of(JAVA);
@@ -51,6 +53,22 @@ public enum FileKind {
       case "toml" -> gradle(fileName, ".versions.toml");
       default -> Optional.empty();
     };
+  }
+
+  /** Returns a path as it is compared with known names: {@code app.YML} becomes {@code app.yml}. */
+  public static String withLowerCaseExtension(String path) {
+    int dot = path.lastIndexOf('.');
+    if (dot <= path.lastIndexOf('/')) {
+      return path;
+    }
+    String extension = path.substring(dot);
+    String lower = extension.toLowerCase(Locale.ROOT);
+    return lower.equals(extension) ? path : path.substring(0, dot) + lower;
+  }
+
+  /** Returns whether {@code path} names a file of this kind. */
+  public boolean isOf(String path) {
+    return of(path).equals(Optional.of(this));
   }
 
   /** Returns whether Spring Boot finds the names of configuration classes in a file. */

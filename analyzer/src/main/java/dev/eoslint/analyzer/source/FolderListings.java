@@ -120,9 +120,11 @@ final class FolderListings {
     }
   }
 
-  private static boolean liesInTests(TreePath path) {
+  private boolean liesInTests(TreePath path) {
     for (int index = 1; index < path.length() - 1; index++) {
-      if (ProjectLayout.isTestFolder(path.name(index - 1), path.name(index), false)) {
+      if (ProjectLayout.isTestFolder(path.name(index - 1), path.name(index), false)
+          && !ProjectLayout.isModuleInSourceFolder(
+              FileNames.resolve(request.root(), path.start(index).toString()), path.name(index))) {
         return true;
       }
     }

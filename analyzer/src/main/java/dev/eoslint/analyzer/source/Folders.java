@@ -35,6 +35,16 @@ public final class Folders {
     return folders;
   }
 
+  /**
+   * Returns {@code path} as seen from {@code folder} if it lies in or at it, and else unchanged.
+   */
+  public static String inside(String folder, String path) {
+    if (path.equals(folder)) {
+      return "";
+    }
+    return path.startsWith(folder + "/") ? path.substring(folder.length() + 1) : path;
+  }
+
   /** Returns the relative path from {@code folder} to {@code target}. */
   public static String relative(String folder, String target) {
     return "./" + "../".repeat(upwardsFrom(folder).size() - 1) + target;

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -80,7 +81,8 @@ final class ProjectLayout {
       return Scope.SKIPPED;
     }
     if (isTestFolder(
-        parent.name(), name, name.startsWith("test") && siblings.contains(SOURCE_FOLDER))) {
+            parent.name(), name, name.startsWith("test") && siblings.contains(SOURCE_FOLDER))
+        && !isModuleInSourceFolder(parent.location(), name)) {
       return Scope.TESTS;
     }
     boolean standard =
@@ -135,15 +137,30 @@ final class ProjectLayout {
    */
   static boolean isTestFolder(String parent, String folder, boolean besideSources) {
     if (parent.equals(SOURCE_FOLDER)) {
-      return WORD_BOUNDARY
-          .splitAsStream(folder)
-          .anyMatch(word -> TEST_WORDS.contains(word.toLowerCase(Locale.ROOT)));
+      return WORD_BOUNDARY.splitAsStream(folder).anyMatch(ProjectLayout::isTestWord);
     }
     return besideSources && (folder.equals("test") || folder.equals("tests"));
   }
 
+  private static boolean isTestWord(String word) {
+    return TEST_WORDS.contains(word.toLowerCase(Locale.ROOT));
+  }
+
+  /**
+   * Returns whether the entry {@code name} of {@code parent} is a module rather than a source set.
+   * Some repositories keep their modules in {@code src}, which then has no main sources itself.
+   */
+  static boolean isModuleInSourceFolder(Path parent, String name) {
+    Path folder = FileNames.resolve(parent, name);
+    return !isTestWord(name)
+        && !Files.isDirectory(parent.resolve("main"))
+        && (Files.isDirectory(folder.resolve("src/main"))
+            || BUILD_FILES.stream().map(folder::resolve).anyMatch(Files::exists));
+  }
+
   /** Returns whether a file is a test class by the conventions of build tools for its name. */
-  static boolean isTestFile(String file) {
+  static boolean isTestFile(String name) {
+    String file = FileKind.withLowerCaseExtension(name);
     return file.endsWith("Test.java")
         || file.endsWith("Tests.java")
         || file.endsWith("TestCase.java")

@@ -13,9 +13,9 @@ import java.nio.file.Path;
  */
 public record SourceFile(String path, Path location, FileKind kind, boolean test, boolean matters) {
 
-  /** Returns the file name without folders. */
+  /** Returns the file name without folders, and with its extension in lower case. */
   public String name() {
-    return path.substring(path.lastIndexOf('/') + 1);
+    return FileKind.withLowerCaseExtension(path.substring(path.lastIndexOf('/') + 1));
   }
 
   /** Returns the folder with forward slashes, empty for the root. */

@@ -151,7 +151,7 @@ public final class SourceTree {
   /**
    * Returns the text of a file. It is kept while somebody uses it and read again afterwards.
    *
-   * <p>Text is UTF-8, or UTF-16 when a byte order mark says so. Other bytes are read as ISO-8859-1,
+   * <p>Text is UTF-8, or UTF-16 when its first bytes say so. Other bytes are read as ISO-8859-1,
    * with a notice if the file matters. A file that cannot be read any more is empty text and a
    * notice.
    */

@@ -46,7 +46,8 @@ public record NamedPipeline(String id, List<Flow> flows) {
   }
 
   /** An id depends on no other pipelines than those that share its module, class and method. */
-  static List<NamedPipeline> of(List<Flow> flows, UnaryOperator<String> mask) {
+  static List<NamedPipeline> of(
+      List<Flow> flows, UnaryOperator<String> mask, UnaryOperator<String> folder) {
     Map<String, List<List<Flow>>> byName = new TreeMap<>();
     for (List<Flow> atPlace :
         grouped(flows.stream().filter(flow -> !isHelper(flow)).toList(), Place::of)) {
@@ -56,7 +57,7 @@ public record NamedPipeline(String id, List<Flow> flows) {
               .filter(flow -> flow.consumer().isPresent() || !seenWithConsumer)
               .toList();
       for (List<Flow> same : grouped(best, NamedPipeline::topics)) {
-        byName.computeIfAbsent(baseId(same.get(0)), id -> new ArrayList<>()).add(same);
+        byName.computeIfAbsent(baseId(same.get(0), folder), id -> new ArrayList<>()).add(same);
       }
     }
     Map<String, NamedPipeline> byId = new TreeMap<>();
@@ -90,8 +91,8 @@ public record NamedPipeline(String id, List<Flow> flows) {
         .values();
   }
 
-  private static String baseId(Flow flow) {
-    String root = flow.module().root();
+  private static String baseId(Flow flow, UnaryOperator<String> folder) {
+    String root = folder.apply(flow.module().root());
     return (root.isEmpty() ? "" : root + ":") + flow.origin().qualifiedName();
   }
 

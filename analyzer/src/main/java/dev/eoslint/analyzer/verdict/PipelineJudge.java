@@ -46,7 +46,7 @@ final class PipelineJudge {
     this.mask = mask;
   }
 
-  PipelineVerdict judge(List<Promise> promises) {
+  PipelineVerdict judge(List<Promise> promises, UnaryOperator<String> folder) {
     Grounds rest = Grounds.all(pipeline.flows().stream().map(this::collect));
     List<OutputVerdict> sent =
         outputs.entrySet().stream().map(entry -> output(entry.getKey(), entry.getValue())).toList();
@@ -63,7 +63,7 @@ final class PipelineJudge {
         mask.apply(flow.origin().name()),
         flow.origin().kind(),
         flow.origin().framework(),
-        flow.module().root(),
+        folder.apply(flow.module().root()),
         flow.entry(),
         Topics.of(flow.inputs()).stream().map(this::masked).toList(),
         sent,

@@ -14,6 +14,7 @@ public final class Verdicts {
   private final List<NamedPipeline> pipelines;
   private final Surroundings surroundings;
   private final UnaryOperator<String> mask;
+  private final UnaryOperator<String> folder;
 
   /**
    * Prepares the verdicts.
@@ -23,7 +24,17 @@ public final class Verdicts {
    */
   public Verdicts(
       KafkaApplication application, List<CoverageGap> gaps, UnaryOperator<String> mask) {
-    this.pipelines = NamedPipeline.of(application.flows(), mask);
+    this(application, gaps, mask, UnaryOperator.identity());
+  }
+
+  /** Prepares verdicts whose ids call the folder of a module what {@code folder} makes of it. */
+  public Verdicts(
+      KafkaApplication application,
+      List<CoverageGap> gaps,
+      UnaryOperator<String> mask,
+      UnaryOperator<String> folder) {
+    this.pipelines = NamedPipeline.of(application.flows(), mask, folder);
+    this.folder = folder;
     this.surroundings = new Surroundings(application, gaps);
     this.mask = mask;
   }
@@ -35,7 +46,7 @@ public final class Verdicts {
 
   /** Returns the verdict of one pipeline. */
   public PipelineVerdict judge(NamedPipeline pipeline, List<Promise> promises) {
-    return new PipelineJudge(pipeline, surroundings, mask).judge(promises);
+    return new PipelineJudge(pipeline, surroundings, mask).judge(promises, folder);
   }
 
   /** Returns the map of these pipelines, with the routes among them. */

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.StreamsApplication;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -34,10 +35,11 @@ public record SettingFix(String file, Syntax syntax, String name, String value) 
 
     /** Returns the syntax of a new setting in {@code file}. */
     public static Syntax of(String file) {
-      if (file.endsWith(".java")) {
+      String name = file.toLowerCase(Locale.ROOT);
+      if (name.endsWith(".java")) {
         return JAVA;
       }
-      return file.endsWith(".yml") || file.endsWith(".yaml") ? YAML : PROPERTIES;
+      return name.endsWith(".yml") || name.endsWith(".yaml") ? YAML : PROPERTIES;
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.config.microprofile;
 
+import dev.eoslint.analyzer.source.FileKind;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +26,7 @@ record ConfigSourceFile(int ordinal, Optional<String> profile) {
 
   /** Returns what a path says; empty if such a file is not read. */
   static Optional<ConfigSourceFile> of(String path) {
-    Matcher name = NAME.matcher(path);
+    Matcher name = NAME.matcher(FileKind.withLowerCaseExtension(path));
     if (!name.matches()) {
       return Optional.empty();
     }

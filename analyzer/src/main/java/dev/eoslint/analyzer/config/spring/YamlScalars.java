@@ -24,7 +24,7 @@ final class YamlScalars {
 
   /** Returns the text that Spring Boot sees for a value of a file. */
   static String text(ConfigEntry entry) {
-    boolean yaml = !entry.keySite().file().endsWith(".properties");
+    boolean yaml = !entry.keySite().hasExtension(".properties");
     return yaml && entry.style() == ValueStyle.PLAIN ? plainText(entry.value()) : entry.value();
   }
 

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.IgnoredSetting;
 import dev.eoslint.analyzer.model.KeyNaming;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.FileKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -173,7 +174,7 @@ final class ConnectClients {
   private static KeyNaming naming(Connector connector, String prefix) {
     String file = connector.site().file();
     ConnectConfig config = connector.properties();
-    if (file.endsWith(".properties")) {
+    if (FileKind.PROPERTIES.isOf(file)) {
       return new KeyNaming(file, config.prefix() + prefix, Map.of());
     }
     // Without an entry of its own to follow, the anchor is the file, which takes no edit.

@@ -79,7 +79,7 @@ public final class HelmReader {
         name = chartName(file, files).orElse(name);
       } else if (path.startsWith("templates/")) {
         templates.add(file);
-      } else if (path.equals("values.yaml") || path.equals("values.yml")) {
+      } else if (path.matches("values\\.(?i:ya?ml)")) {
         values = Optional.of(file);
       } else if (isOverride(path)) {
         overrides.add(file);

@@ -11,9 +11,6 @@ public final class FileBytes {
   /** No content. */
   public static final FileBytes EMPTY = new FileBytes(new byte[0], 0);
 
-  /** The length of a byte order mark of UTF-16. */
-  public static final int UTF_16_MARK = 2;
-
   /** How many bytes to search for a zero byte, which shows that a file is not text. */
   private static final int BINARY_PROBE = 1024;
 
@@ -36,7 +33,7 @@ public final class FileBytes {
     return length;
   }
 
-  /** Returns whether this is not text; text in UTF-16 counts as text when its mark says so. */
+  /** Returns whether this is not text; UTF-16 is. */
   public boolean binary() {
     if (utf16().isPresent()) {
       return length >= 4 && bytes[2] == 0 && bytes[3] == 0;
@@ -53,27 +50,48 @@ public final class FileBytes {
 
   /** Returns the same text without byte order mark and with one byte for each ASCII character. */
   public FileBytes withAsciiBytes() {
+    int mark = mark();
     Optional<Charset> utf16 = utf16();
     if (utf16.isPresent()) {
-      String text = new String(bytes, UTF_16_MARK, length - UTF_16_MARK, utf16.get());
+      String text = new String(bytes, mark, length - mark, utf16.get());
       byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
       return new FileBytes(encoded, encoded.length);
     }
-    int mark = utf8Mark();
+
     return mark == 0 ? this : new FileBytes(Arrays.copyOfRange(bytes, mark, length), length - mark);
   }
 
-  /** Returns the length of a byte order mark of UTF-8 at the start, 0 without. */
-  public int utf8Mark() {
+  /** Returns the length of the byte order mark at the start, 0 without. */
+  public int mark() {
+    if (startsWith(0xFE, 0xFF) || startsWith(0xFF, 0xFE)) {
+      return 2;
+    }
     return startsWith(0xEF, 0xBB, 0xBF) ? 3 : 0;
   }
 
-  /** Returns the encoding that a byte order mark of UTF-16 tells. */
+  /**
+   * Returns the encoding if it is UTF-16. Without a byte order mark, the zero byte of the first
+   * character tells: every format that is read starts with ASCII.
+   */
   public Optional<Charset> utf16() {
-    if (startsWith(0xFE, 0xFF)) {
+    if (startsWith(0xFE, 0xFF) || startsAsUtf16(0, 1)) {
       return Optional.of(StandardCharsets.UTF_16BE);
     }
-    return startsWith(0xFF, 0xFE) ? Optional.of(StandardCharsets.UTF_16LE) : Optional.empty();
+    return startsWith(0xFF, 0xFE) || startsAsUtf16(1, 0)
+        ? Optional.of(StandardCharsets.UTF_16LE)
+        : Optional.empty();
+  }
+
+  /** Takes the positions of the high and the low byte within a character. */
+  private boolean startsAsUtf16(int high, int low) {
+    return length >= 4
+        && bytes[high] == 0
+        && isAsciiText(bytes[low])
+        && (bytes[2 + high] != 0 || isAsciiText(bytes[2 + low]) || bytes[2 + low] < 0);
+  }
+
+  private static boolean isAsciiText(byte character) {
+    return character >= ' ' || character == '\t' || character == '\n' || character == '\r';
   }
 
   private boolean startsWith(int... expected) {

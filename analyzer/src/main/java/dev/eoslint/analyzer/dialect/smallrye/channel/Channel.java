@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.KeyNaming;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.source.FileKind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -113,6 +114,6 @@ public final class Channel {
             .map(ConfigProperty::spelling)
             .findFirst()
             .orElse(naming.propertyFor(attribute));
-    return key + (naming.file().endsWith(".properties") ? "=" : ": ") + value;
+    return key + (FileKind.PROPERTIES.isOf(naming.file()) ? "=" : ": ") + value;
   }
 }

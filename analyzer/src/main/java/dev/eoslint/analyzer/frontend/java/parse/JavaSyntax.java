@@ -144,7 +144,8 @@ final class JavaSyntax {
     for (var type : unit.getTypes()) {
       if (type instanceof ClassOrInterfaceDeclaration implicit && implicit.isCompact()) {
         // JEP 512: the class of a compact source file is named after it and imports java.base.
-        implicit.setName(path.substring(path.lastIndexOf('/') + 1).replace(".java", ""));
+        implicit.setName(
+            path.substring(path.lastIndexOf('/') + 1).replaceFirst("(?i)\\.java$", ""));
         imports.addAll(ModuleImports.of("java.base"));
       }
     }

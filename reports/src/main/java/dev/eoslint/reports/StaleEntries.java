@@ -1,0 +1,33 @@
+package dev.eoslint.reports;
+
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.source.Notice;
+import java.util.List;
+import java.util.Optional;
+
+/** The notes on stale baseline entries, of which a log shows a few so that they bury no finding. */
+record StaleEntries(List<Notice> all) {
+
+  private static final int SHOWN = 5;
+
+  StaleEntries(LintResult result) {
+    this(result.known().staleEntries());
+  }
+
+  List<Notice> shown() {
+    return all.subList(0, Math.min(all.size(), SHOWN));
+  }
+
+  List<Notice> omitted() {
+    return all.subList(shown().size(), all.size());
+  }
+
+  /** Returns a sentence; empty if all are shown. */
+  Optional<String> countOfOmitted() {
+    int count = omitted().size();
+    return count == 0
+        ? Optional.empty()
+        : Optional.of(
+            "Not shown: " + count + " more stale baseline " + (count == 1 ? "entry." : "entries."));
+  }
+}
