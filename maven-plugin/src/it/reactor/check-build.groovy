@@ -19,6 +19,7 @@ assert rules('parallel.sarif') == ['transactional-topic-read-uncommitted', 'hard
 def first = log('first.log')
 assert first =~ readerLine
 assert !first.contains(writer)
+assert first.contains('Later modules have 1 more finding.')
 assert rules('first.sarif') == rules('parallel.sarif')
 
 // The finding depends on the module that is not built.
@@ -31,3 +32,7 @@ def child = log('child.log')
 assert child =~ writerLine
 assert !child.contains(reader)
 assert rules('reservation/target/eoslint/eoslint.sarif') == ['hardcoded-transactional-id']
+
+def named = log('named.log')
+assert named =~ readerLine
+assert named =~ writerLine

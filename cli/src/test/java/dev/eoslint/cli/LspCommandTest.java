@@ -73,4 +73,21 @@ final class LspCommandTest {
         .contains("\"id\":3,\"result\":null");
     assertThat(outcome.exitCode()).isZero();
   }
+
+  @Test
+  void answersTheRequestAfterALongMessageThatItGivesUpOn() {
+    String deep = "[".repeat(20_000) + "]".repeat(20_000);
+    Outcome outcome =
+        serve(
+            INITIALIZE,
+            "'id':7,'method':'textDocument/hover','params':" + deep,
+            HOVER,
+            "'method':?," + " ".repeat(20_000),
+            SHUTDOWN);
+
+    assertThat(outcome.out())
+        .contains("\"id\":7,\"error\":{\"code\":-32700")
+        .contains("\"id\":3,\"result\":null");
+    assertThat(outcome.exitCode()).isZero();
+  }
 }

@@ -29,6 +29,10 @@ record ScratchProject(Path root) {
     return project;
   }
 
+  static Linter linter() {
+    return LINTER;
+  }
+
   static String relay(String transactionalId) {
     return """
     import java.util.Properties;

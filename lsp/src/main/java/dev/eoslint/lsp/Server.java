@@ -25,7 +25,7 @@ public final class Server {
         Executors.newSingleThreadExecutor(task -> TaskThread.daemon("eoslint-reader", task));
     try (Endpoints endpoints = new Endpoints(linter, version)) {
       Launcher<LanguageClient> launcher =
-          new Launcher.Builder<LanguageClient>()
+          new WholeMessages()
               .setLocalService(endpoints)
               .setRemoteInterface(LanguageClient.class)
               .setInput(in)

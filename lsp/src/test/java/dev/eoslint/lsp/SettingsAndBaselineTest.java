@@ -22,6 +22,7 @@ import org.eclipse.lsp4j.Diagnostic;
 import org.eclipse.lsp4j.DiagnosticSeverity;
 import org.eclipse.lsp4j.FileChangeType;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class SettingsAndBaselineTest extends EditorTestBase {
 
@@ -102,5 +103,23 @@ final class SettingsAndBaselineTest extends EditorTestBase {
 
   private Path baseline() {
     return new BaselineFile(project.root()).path();
+  }
+
+  @Test
+  void serviceWithAWrapperGetsTheFilesAboveItAndThenItsOwn(@TempDir Path repository)
+      throws IOException {
+    SampleProject service = SampleProject.in(repository.resolve("relay"));
+    Files.createDirectory(service.root().resolve(".mvn"));
+    SampleProject.write(repository.resolve(".eoslint.yml"), OFF.replace("off", "warning"));
+    try (TestEditor inService = TestEditor.on(service.root())) {
+      assertThat(inService.settled().diagnostics(service.consumer()))
+          .extracting(Diagnostic::getSeverity)
+          .containsExactly(DiagnosticSeverity.Warning);
+
+      SampleProject.write(
+          service.settings(), "overrides: [{paths: [src], rules: {" + AUTO_COMMIT + ": off}}]");
+      inService.report(service.settings(), FileChangeType.Created);
+      assertThat(inService.settled().diagnostics(service.consumer())).isEmpty();
+    }
   }
 }

@@ -71,6 +71,17 @@ final class AnalyzerTest {
   }
 
   @Test
+  void serviceWithAWrapperGetsTheSettingsAboveItAndThenItsOwn() throws Exception {
+    write("pricing/.mvn/maven.config", "");
+    write(".eoslint.yml", "instances: {pricing: 2}\n");
+    assertThat(rulesFound(analyze("pricing", Optional.empty())))
+        .containsExactly("fixed-transactional-id-with-replicas");
+
+    write("pricing/.eoslint.yml", "exclude: [src/main/java/Writer.java]\n");
+    assertThat(rulesFound(analyze("pricing", Optional.empty()))).isEmpty();
+  }
+
+  @Test
   void tellsWhereItLookedForTheSettingsFile() {
     assertThatExceptionOfType(MojoExecutionException.class)
         .isThrownBy(() -> analyze("pricing", Optional.of("lint.yml")))

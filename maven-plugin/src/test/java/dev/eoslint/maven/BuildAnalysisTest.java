@@ -77,4 +77,32 @@ final class BuildAnalysisTest {
     Files.delete(report);
     assertThat(analysis.lacksReport(report)).isTrue();
   }
+
+  @Test
+  void failingModuleLogsForThoseAfterItOnce() {
+    RecordingLog log = new RecordingLog();
+    assertThat(analysis.takeTurn("orders")).isTrue();
+
+    new ModuleLog(log).writeLater(analysis.takeAllTurns());
+
+    assertThat(String.join("\n", log.lines()))
+        .contains("In later modules:", "B.java")
+        .doesNotContain("A.java", "C.java");
+    assertThat(analysis.takeTurn("billing")).isFalse();
+    assertThat(analysis.takeAllTurns().findings()).isEmpty();
+  }
+
+  @Test
+  void countingTheLaterFindingsLeavesThemToTheirModules() {
+    RecordingLog log = new RecordingLog();
+    assertThat(analysis.takeTurn("orders")).isTrue();
+
+    new ModuleLog(log).countLater(analysis.waiting());
+
+    assertThat(log.lines())
+        .singleElement()
+        .asString()
+        .contains("Later modules have 1 more finding.");
+    assertThat(analysis.takeTurn("billing")).isTrue();
+  }
 }

@@ -1,0 +1,92 @@
+package dev.eoslint.cli;
+
+import static dev.eoslint.cli.ScratchProject.BASELINE;
+import static dev.eoslint.cli.ScratchProject.HARDCODED;
+import static dev.eoslint.cli.ScratchProject.MANIFEST;
+import static dev.eoslint.cli.ScratchProject.RELAY;
+import static dev.eoslint.cli.ScratchProject.REPLICAS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** However a file is saved, named or placed, it gives the same findings. */
+final class SavedFilesTest {
+
+  private static final String CONFIG = "orders/src/main/resources/application.properties";
+
+  private ScratchProject project;
+
+  @BeforeEach
+  void createProject(@TempDir Path folder) throws IOException {
+    project = ScratchProject.create(folder);
+    project.deploy(3);
+    project.write(CONFIG, "#\u4e2d\nspring.kafka.producer.acks=0\n");
+    project.write("orders/pom.xml", "<project><artifactId>orders</artifactId></project>");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+  void utf16NeedsNoByteOrderMark(String encoding) throws IOException {
+    project.write(".eoslint.yml", "failOn: never\n");
+    List<String> expected = project.findings();
+    assertThat(expected).contains(RELAY + " " + REPLICAS, CONFIG + " acks-not-all");
+    assertThat(project.run("baseline").exitCode()).isZero();
+    for (String file :
+        List.of(RELAY, MANIFEST, CONFIG, "orders/pom.xml", ".eoslint.yml", BASELINE)) {
+      Files.writeString(
+          project.root().resolve(file), project.read(file), Charset.forName(encoding));
+    }
+
+    assertThat(project.findings("--no-baseline")).isEqualTo(expected);
+    assertThat(project.run("--no-baseline").exitCode()).isZero();
+    assertThat(project.findings()).isEmpty();
+  }
+
+  @Test
+  void fixKeepsUtf16WithoutAMark() throws IOException {
+    Path file = project.root().resolve(CONFIG);
+    Files.writeString(file, project.read(CONFIG), StandardCharsets.UTF_16LE);
+
+    assertThat(project.run("fix", "--unsafe", "--select", "acks-not-all").exitCode()).isZero();
+    assertThat(Files.readString(file, StandardCharsets.UTF_16LE))
+        .isEqualTo("#\u4e2d\nspring.kafka.producer.acks=all\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {RELAY, MANIFEST, CONFIG})
+  void extensionMayBeInCapitals(String file) throws IOException {
+    String expected = project.run().out();
+    int dot = file.lastIndexOf('.');
+    String renamed = file.substring(0, dot) + file.substring(dot).toUpperCase(Locale.ROOT);
+    String content = project.read(file);
+    Files.delete(project.root().resolve(file));
+    project.write(renamed, content);
+
+    assertThat(project.run().out()).isEqualToIgnoringCase(expected);
+  }
+
+  @Test
+  void moduleBelowSrcIsNoSourceSet() throws IOException {
+    String file = "src/load-test-driver/src/main/java/Relay.java";
+    project.write(file, ScratchProject.relay("driver-tx"));
+    project.write("src/load-test/java/Relay.java", ScratchProject.relay("load-tx"));
+    project.write("src/it/pom.xml", "<project/>");
+    project.write("src/it/src/main/java/Relay.java", ScratchProject.relay("it-tx"));
+
+    assertThat(project.findings())
+        .filteredOn(line -> line.startsWith("src/"))
+        .containsExactly(file + " " + HARDCODED);
+    assertThat(project.findings(file)).containsExactly(file + " " + HARDCODED);
+  }
+}
