@@ -30,7 +30,7 @@ record RunDetails(Arguments arguments, Surroundings surroundings) {
     print("Version", "eoslint " + ToolVersion.number() + " on Java " + Runtime.version());
     print("Root", FileNames.toString(folders.root()));
     print("Settings", settingsFile.map(FileNames::toString).orElse("none"));
-    Path baseline = folders.baselineFolder().resolve(ProjectFolders.BASELINE);
+    Path baseline = ProjectFolders.baselineIn(folders.baselineFolder());
     String state = arguments.has(CheckCommand.NO_BASELINE) ? " (ignored: --no-baseline)" : "";
     print("Baseline", Files.exists(baseline) ? FileNames.toString(baseline) + state : "none");
   }

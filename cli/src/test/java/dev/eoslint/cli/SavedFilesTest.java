@@ -77,6 +77,50 @@ final class SavedFilesTest {
   }
 
   @Test
+  void settingsBaselineAndBuildFilesMayBeInCapitalsToo() throws IOException {
+    project.write(
+        "stock/build.GRADLE",
+        "dependencies { implementation 'org.apache.kafka:kafka-clients:3.6.2' }");
+    project.write("stock/src/main/java/Relay.java", ScratchProject.relay("stock-tx"));
+    Files.delete(project.root().resolve(".eoslint.yml"));
+    project.write(".eoslint.YML", "failOn: never\n");
+    assertThat(project.run().exitCode()).isZero();
+    assertThat(project.run("-v").err()).contains("3.6.2 in stock");
+
+    assertThat(project.run("baseline").exitCode()).isZero();
+    Files.move(project.root().resolve(BASELINE), project.root().resolve(".eoslint-baseline.JSONL"));
+    assertThat(project.findings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"deployment", "Deployment.", "\uFF24eployment"})
+  void misspelledKindIsAGap(String kind) throws IOException {
+    project.replace(MANIFEST, "Deployment", kind);
+    assertThat(project.run().err()).contains("Kubernetes has no kind '" + kind + "'");
+
+    project.replace(MANIFEST, kind, "DeploymentReport");
+    assertThat(project.run().err()).doesNotContain("Gap:");
+  }
+
+  @Test
+  void noBreakSpaceInATemplateIsAGap() throws IOException {
+    project.replace(MANIFEST, "replicas: 3", "replicas: {{ .Values.count }}");
+    assertThat(project.run().err()).doesNotContain("Gap:");
+
+    project.replace(MANIFEST, "apiVersion: ", "apiVersion:\u00A0");
+    assertThat(project.run().err()).contains("A no-break space follows 'apiVersion:'");
+  }
+
+  @Test
+  void nulInAScriptHidesNoTable() throws IOException {
+    project.write(
+        "job.sql",
+        "-- a \0 b\nCREATE TABLE t (a INT) WITH ('connector' = 'kafka', 'topic' = 't');");
+
+    assertThat(project.run("job.sql").err()).contains("Analyzed 1 file");
+  }
+
+  @Test
   void moduleBelowSrcIsNoSourceSet() throws IOException {
     String file = "src/load-test-driver/src/main/java/Relay.java";
     project.write(file, ScratchProject.relay("driver-tx"));

@@ -60,7 +60,9 @@ final class ServiceFolderTest {
 
   @Test
   void buildThatListsTheServiceNeedsNoRepository() throws IOException {
-    project.write("pom.xml", "<project><modules><module>orders</module></modules></project>");
+    project.write(
+        "pom.xml",
+        "<project><artifactId>shop</artifactId><modules><module>orders</module></modules></project>");
     project.deploy(3);
 
     assertThat(project.findings("orders")).containsExactly(RELAY + " " + REPLICAS);
@@ -69,7 +71,7 @@ final class ServiceFolderTest {
   @Test
   void sampleThatTheBuildDoesNotListStaysAlone() throws IOException {
     joinRepository();
-    project.write("pom.xml", "<project/>");
+    project.write("pom.xml", "<project><artifactId>shop</artifactId></project>");
     project.deploy(3);
 
     assertThat(project.findings("orders")).containsExactly(RELAY + " " + HARDCODED);
@@ -152,6 +154,21 @@ final class ServiceFolderTest {
   }
 
   @Test
+  void changedSinceComparesWithTheServicesEarlierSettings()
+      throws IOException, InterruptedException {
+    project.write("orders/.eoslint.yml", "instances: 1");
+    project.git("init", "-q");
+    project.commit();
+    assertThat(project.findings("--changed-since", "HEAD", "orders")).isEmpty();
+
+    project.write("orders/.eoslint.yml", "instances: 2");
+    assertThat(project.findings("--changed-since", "HEAD", "orders"))
+        .containsExactly(RELAY + " " + REPLICAS);
+    project.commit();
+    assertThat(project.findings("--changed-since", "HEAD", "orders")).isEmpty();
+  }
+
+  @Test
   void excludeOptionMatchesFromTheServiceToo() throws IOException {
     joinRepository();
 
@@ -185,7 +202,7 @@ final class ServiceFolderTest {
 
   private String fingerprints() {
     return project
-        .run("--format", "gitlab", "orders")
+        .run("--format", "json", "orders")
         .out()
         .lines()
         .filter(line -> line.contains("\"fingerprint\""))

@@ -62,7 +62,7 @@ final class Diagnostics {
   Map<Path, List<Diagnostic>> ofSetup() {
     Map<Path, List<Diagnostic>> byFile = new HashMap<>();
     for (Notice error : analysis.setupErrors()) {
-      boolean baseline = error.site().file().endsWith(BaselineFile.NAME);
+      boolean baseline = BaselineFile.isNamed(error.site().file());
       String consequence =
           baseline
               ? "Until this is corrected, the findings that the baseline accepts are shown too."

@@ -39,7 +39,7 @@ final class DiskState {
 
   /** Returns whether a run, its settings or its baseline may come from a file of this name. */
   static boolean bearsOnRuns(Path file) {
-    return WatchedPaths.mayBeRead(file) || file.endsWith(BaselineFile.NAME);
+    return WatchedPaths.mayBeRead(file) || BaselineFile.isNamed(FileNames.name(file));
   }
 
   /** Returns the files that were created, changed or deleted. */

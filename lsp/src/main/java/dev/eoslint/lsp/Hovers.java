@@ -55,7 +55,8 @@ final class Hovers {
         .at(file)
         .map(document -> document.buffer().line(position.getLine() + 1))
         .filter(
-            line -> line.contains("eoslint:") || SettingsFile.NAMES.contains(FileNames.name(file)))
+            line ->
+                line.contains("eoslint:") || SettingsFile.SPELLINGS.contains(FileNames.name(file)))
         .flatMap(
             line ->
                 WORD.matcher(line)

@@ -133,7 +133,7 @@ final class Project {
 
   private boolean isSettingsFile(Path file) {
     return folders.upwards().contains(file.getParent())
-        && SettingsFile.NAMES.contains(FileNames.name(file));
+        && SettingsFile.SPELLINGS.contains(FileNames.name(file));
   }
 
   /** A build writes thousands of files, and editors report a moved folder without its files. */

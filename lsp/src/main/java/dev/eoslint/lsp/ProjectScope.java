@@ -72,7 +72,7 @@ record ProjectScope(Path root, Path home, List<Path> inputs) {
   }
 
   private static boolean isProject(Path root) {
-    return Stream.concat(BUILD_FILES.stream(), SettingsFile.NAMES.stream())
+    return Stream.concat(BUILD_FILES.stream(), SettingsFile.SPELLINGS.stream())
         .map(root::resolve)
         .anyMatch(Files::exists);
   }

@@ -27,7 +27,7 @@ record ProjectSettings(LintSettings values, List<Notice> errors) {
       ProjectFolders folders, Map<Path, Revision> open, RuleCatalogue catalogue) {
     Optional<Path> file =
         folders.upwards().stream()
-            .flatMap(folder -> SettingsFile.NAMES.stream().map(folder::resolve))
+            .flatMap(folder -> SettingsFile.SPELLINGS.stream().map(folder::resolve))
             .filter(each -> open.containsKey(each) || Files.isRegularFile(each))
             .findFirst();
     if (file.isEmpty()) {

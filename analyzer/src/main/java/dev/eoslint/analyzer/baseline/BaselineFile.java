@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.eoslint.analyzer.lint.ProjectFolders;
+import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -59,13 +60,18 @@ public final class BaselineFile {
    * folder, and those of the keys that it gives and takes to the root.
    */
   public BaselineFile(Path root, Path folder) {
-    this.path = folder.resolve(NAME);
+    this.path = ProjectFolders.baselineIn(folder);
     this.folder = TreePath.of(root, folder).toString();
+  }
+
+  /** Returns whether a file of this path would be a baseline. */
+  public static boolean isNamed(String file) {
+    return FileKind.withLowerCaseExtension(Folders.name(file)).equals(NAME);
   }
 
   /** Returns the path of the file from the root. */
   public String pathInRoot() {
-    return Folders.child(folder, NAME);
+    return Folders.child(folder, FileNames.name(path));
   }
 
   /** Returns the absolute path of the file. */

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.environment;
 
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.ModuleFiles;
+import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,7 +58,12 @@ final class ClassPathResources {
   static Optional<SourceFile> named(String name, AnalysisUnit unit, ModuleFiles files) {
     return files
         .of(unit.classPath())
-        .filter(file -> !file.test() && resourceName(file).filter(name::equals).isPresent())
+        .filter(
+            file ->
+                !file.test()
+                    && resourceName(file)
+                        .filter(FileKind.withLowerCaseExtension(name)::equals)
+                        .isPresent())
         .findFirst();
   }
 
@@ -65,6 +71,7 @@ final class ClassPathResources {
     int folder = file.path().lastIndexOf(FOLDER);
     return folder < 0
         ? Optional.empty()
-        : Optional.of(file.path().substring(folder + FOLDER.length()));
+        : Optional.of(
+            FileKind.withLowerCaseExtension(file.path().substring(folder + FOLDER.length())));
   }
 }

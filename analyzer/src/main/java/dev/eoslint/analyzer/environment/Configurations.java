@@ -216,7 +216,10 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
           moduleFiles
               .of(scope)
               .filter(file -> file.kind() == FileKind.PROPERTIES)
-              .filter(file -> file.path().equals(name) || file.path().endsWith("/" + name))
+              .filter(
+                  file ->
+                      FileKind.withLowerCaseExtension("/" + file.path())
+                          .endsWith(FileKind.withLowerCaseExtension("/" + name)))
               .toList();
       if (!found.isEmpty()) {
         return found;

@@ -13,7 +13,7 @@ public final class ProjectRoot {
   private static final String REPOSITORY = ".git";
   private static final String WRAPPER = ".mvn";
   private static final List<String> MARKS =
-      Stream.concat(SettingsFile.NAMES.stream(), Stream.of(REPOSITORY)).toList();
+      Stream.concat(SettingsFile.SPELLINGS.stream(), Stream.of(REPOSITORY)).toList();
 
   private ProjectRoot() {}
 

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.Promise;
+import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.ignore.TreePath;
 import dev.eoslint.analyzer.source.path.FileNames;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The file in which a project says how it wants to be linted. */
 public final class SettingsFile {
@@ -23,11 +25,15 @@ public final class SettingsFile {
   public static final List<String> NAMES =
       List.of(".eoslint.yml", "eoslint.yml", ".eoslint.yaml", "eoslint.yaml");
 
+  /** The {@link #NAMES}, and then the same with their extensions in capitals. */
+  public static final List<String> SPELLINGS =
+      Stream.concat(NAMES.stream(), NAMES.stream().map(FileKind::withUpperCaseExtension)).toList();
+
   private SettingsFile() {}
 
   /** Returns the settings file in {@code root}. */
   public static Optional<Path> find(Path root) {
-    return NAMES.stream().map(root::resolve).filter(Files::isRegularFile).findFirst();
+    return SPELLINGS.stream().map(root::resolve).filter(Files::isRegularFile).findFirst();
   }
 
   /**

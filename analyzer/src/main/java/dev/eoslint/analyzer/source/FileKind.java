@@ -66,6 +66,14 @@ public enum FileKind {
     return lower.equals(extension) ? path : path.substring(0, dot) + lower;
   }
 
+  /** Returns the other spelling of a known name: {@code app.yml} becomes {@code app.YML}. */
+  public static String withUpperCaseExtension(String path) {
+    int dot = path.lastIndexOf('.');
+    return dot <= path.lastIndexOf('/')
+        ? path
+        : path.substring(0, dot) + path.substring(dot).toUpperCase(Locale.ROOT);
+  }
+
   /** Returns whether {@code path} names a file of this kind. */
   public boolean isOf(String path) {
     return of(path).equals(Optional.of(this));

@@ -128,9 +128,14 @@ public final class SourceTree {
    * Returns a file.
    *
    * @param path path relative to the root, with forward slashes
-   * @return empty when there is no such file in the scope of the run
+   * @return that file, or else the one that has its extension in capitals; empty when neither is in
+   *     the scope of the run
    */
   public Optional<SourceFile> file(String path) {
+    return exactly(path).or(() -> exactly(FileKind.withUpperCaseExtension(path)));
+  }
+
+  private Optional<SourceFile> exactly(String path) {
     int low = 0;
     int high = files.size() - 1;
     while (low <= high) {

@@ -85,10 +85,12 @@ final class TriggerScan {
   }
 
   /**
-   * Java and properties allow NUL in comments and values, so only their first bytes are telling.
+   * Java, properties and SQL allow NUL in comments and values, so only their first bytes are
+   * telling.
    */
   private static boolean isBinary(FileBytes content, FileKind kind) {
-    boolean allowsNul = kind == FileKind.JAVA || kind == FileKind.PROPERTIES;
+    boolean allowsNul =
+        kind == FileKind.JAVA || kind == FileKind.PROPERTIES || kind == FileKind.SQL;
     return (allowsNul
             ? new FileBytes(content.bytes(), Math.min(content.length(), SIGNATURE_LENGTH))
             : content)

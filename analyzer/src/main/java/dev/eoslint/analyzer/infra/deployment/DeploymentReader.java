@@ -72,8 +72,13 @@ public final class DeploymentReader {
 
   private List<CoverageGap> gaps(HelmReader charts) {
     return files.ofKind(FileKind.YAML).stream()
-        .filter(file -> describesDeployment(file, charts))
-        .flatMap(file -> gap(file).stream())
+        .map(
+            file ->
+                Optional.of(file)
+                    .filter(each -> describesDeployment(each, charts))
+                    .flatMap(this::gap)
+                    .or(() -> ManifestSlips.in(files.text(file))))
+        .flatMap(Optional::stream)
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.infra.workload;
 
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -30,6 +31,11 @@ public final class ManifestScan {
         || text.contains("\nservices:")
         || text.contains("serving.knative.dev")
         || namesKind(text);
+  }
+
+  /** Returns the kind of manifest that matters which has these letters, in any letter case. */
+  public static Optional<String> kindSpelled(String letters) {
+    return KINDS.stream().filter(letters::equalsIgnoreCase).findFirst();
   }
 
   private static boolean namesKind(String text) {
