@@ -100,6 +100,10 @@ final class CodeActionsTest extends EditorTestBase {
             "    // eoslint:ignore["
                 + CONSTANT_ID
                 + "] TODO: say why this is safe\n    output.put");
+    assertThat(editor.settled().codes(project.relay()))
+        .containsExactly("suppression-without-reason");
+
+    editor.replace(project.relay(), "TODO: say why this is safe", "only one instance runs");
     assertThat(editor.settled().codes(project.relay())).isEmpty();
   }
 
@@ -111,7 +115,8 @@ final class CodeActionsTest extends EditorTestBase {
     assertThat(editor.text(project.consumer()))
         .startsWith("\uFEFF# eoslint:ignore[" + AUTO_COMMIT + "] ")
         .contains("safe\r\nenable.auto.commit=true\r\n");
-    assertThat(editor.settled().codes(project.consumer())).isEmpty();
+    assertThat(editor.settled().codes(project.consumer()))
+        .containsExactly("suppression-without-reason");
   }
 
   @Test

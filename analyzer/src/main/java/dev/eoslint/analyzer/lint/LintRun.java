@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.analysis.ReadOptions;
 import dev.eoslint.analyzer.fix.Fixes;
 import dev.eoslint.analyzer.lint.suppression.SuppressionReader;
+import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -270,21 +271,23 @@ final class LintRun {
         read.analyzedFiles(),
         read.usesKafka() || coverage.hasUnsupportedCode(),
         selection.home(),
-        versionsOf(read.application().versions()));
+        versionsOf(read.application()));
   }
 
-  private Map<String, String> versionsOf(KafkaVersions versions) {
+  private static Map<String, String> versionsOf(KafkaApplication application) {
+    KafkaVersions versions = application.versions();
     Map<String, String> byFolder = new HashMap<>();
-    String otherwise =
-        settings
-            .kafkaVersion()
-            .map(Object::toString)
-            .orElse("unknown, assumed to be " + versions.assumed());
-    versions
-        .ofModules()
-        .forEach(
-            (module, version) ->
-                byFolder.put(module.root(), version.map(Object::toString).orElse(otherwise)));
+    List<Client> clients = new ArrayList<>(application.producers());
+    clients.addAll(application.consumers());
+    clients.addAll(application.streams().applications());
+    for (Client client : clients) {
+      byFolder.putIfAbsent(
+          client.module().root(),
+          versions
+              .shownAt(client.creation())
+              .map(Object::toString)
+              .orElse("unknown, assumed to be " + versions.assumed()));
+    }
     return byFolder;
   }
 

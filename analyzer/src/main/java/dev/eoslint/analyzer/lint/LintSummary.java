@@ -14,7 +14,8 @@ import java.util.TreeMap;
  * @param usesKafka whether anything in the tree uses Kafka
  * @param home the path of {@link LintRequest#home} from the root; empty for the root
  * @param kafkaVersions the version of the Kafka clients that the build files or the settings give
- *     each module, by its folder; {@code unknown} with the assumed one where they give none
+ *     each module that has any, by its folder; {@code unknown} with the assumed one where they give
+ *     none
  */
 public record LintSummary(
     int javaFiles,

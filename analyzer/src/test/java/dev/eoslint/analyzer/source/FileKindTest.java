@@ -32,7 +32,7 @@ final class FileKindTest {
         "Relay.java.tmpl",
         "Relay.java.vm",
         "Relay.py",
-        "Relay.JAVA",
+        "Relay.JAVA.bak",
         "java",
         "main.kts",
         "notes.txt",

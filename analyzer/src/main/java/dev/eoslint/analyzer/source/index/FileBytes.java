@@ -82,12 +82,17 @@ public final class FileBytes {
         : Optional.empty();
   }
 
-  /** Takes the positions of the high and the low byte within a character. */
+  /**
+   * Takes the positions of the high and the low byte within a character. Only in a comment is the
+   * second character beyond Latin-1.
+   */
   private boolean startsAsUtf16(int high, int low) {
     return length >= 4
         && bytes[high] == 0
         && isAsciiText(bytes[low])
-        && (bytes[2 + high] != 0 || isAsciiText(bytes[2 + low]) || bytes[2 + low] < 0);
+        && (bytes[2 + high] == 0
+            ? isAsciiText(bytes[2 + low]) || bytes[2 + low] < 0
+            : bytes[low] == '#' || bytes[low] == '!');
   }
 
   private static boolean isAsciiText(byte character) {
