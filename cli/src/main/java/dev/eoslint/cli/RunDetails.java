@@ -2,6 +2,7 @@ package dev.eoslint.cli;
 
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.ProjectFolders;
+import dev.eoslint.analyzer.source.BaselineName;
 import dev.eoslint.analyzer.source.path.FileNames;
 import dev.eoslint.reports.Printable;
 import java.io.IOException;
@@ -30,7 +31,7 @@ record RunDetails(Arguments arguments, Surroundings surroundings) {
     print("Version", "eoslint " + ToolVersion.number() + " on Java " + Runtime.version());
     print("Root", FileNames.toString(folders.root()));
     print("Settings", settingsFile.map(FileNames::toString).orElse("none"));
-    Path baseline = ProjectFolders.baselineIn(folders.baselineFolder());
+    Path baseline = BaselineName.in(folders.baselineFolder());
     String state = arguments.has(CheckCommand.NO_BASELINE) ? " (ignored: --no-baseline)" : "";
     print("Baseline", Files.exists(baseline) ? FileNames.toString(baseline) + state : "none");
   }

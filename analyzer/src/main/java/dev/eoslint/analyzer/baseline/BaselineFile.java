@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import dev.eoslint.analyzer.lint.ProjectFolders;
+import dev.eoslint.analyzer.source.BaselineName;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceText;
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 public final class BaselineFile {
 
   /** The name of the file in the root. */
-  public static final String NAME = ProjectFolders.BASELINE;
+  public static final String NAME = BaselineName.USUAL;
 
   private static final int VERSION = 1;
   private static final String VERSION_FIELD = "eoslintBaseline";
@@ -60,7 +60,7 @@ public final class BaselineFile {
    * folder, and those of the keys that it gives and takes to the root.
    */
   public BaselineFile(Path root, Path folder) {
-    this.path = ProjectFolders.baselineIn(folder);
+    this.path = BaselineName.in(folder);
     this.folder = TreePath.of(root, folder).toString();
   }
 

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.model.RuntimeFacts;
-import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.BaselineName;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.ignore.TreePath;
@@ -19,9 +19,6 @@ import java.util.Optional;
  *     for upwards
  */
 public record ProjectFolders(Path root, Path service) {
-
-  /** The name of the baseline file. */
-  public static final String BASELINE = ".eoslint-baseline.jsonl";
 
   /**
    * Returns the folders for the inputs.
@@ -56,13 +53,6 @@ public record ProjectFolders(Path root, Path service) {
         .filter(folder -> SettingsFile.find(folder).isPresent() || hasBaseline(folder))
         .findFirst()
         .orElse(root);
-  }
-
-  /** Returns the baseline in a folder, which need not exist. */
-  public static Path baselineIn(Path folder) {
-    Path usual = folder.resolve(BASELINE);
-    Path inCapitals = folder.resolve(FileKind.withUpperCaseExtension(BASELINE));
-    return !Files.exists(usual) && Files.exists(inCapitals) ? inCapitals : usual;
   }
 
   /** Returns the nearest settings file. */
@@ -145,6 +135,6 @@ public record ProjectFolders(Path root, Path service) {
   }
 
   private static boolean hasBaseline(Path folder) {
-    return Files.exists(baselineIn(folder));
+    return Files.exists(BaselineName.in(folder));
   }
 }
