@@ -5,9 +5,11 @@ import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.analysis.ReadOptions;
 import dev.eoslint.analyzer.fix.Fixes;
 import dev.eoslint.analyzer.lint.suppression.SuppressionReader;
+import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.project.Project;
@@ -18,6 +20,7 @@ import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -160,9 +163,14 @@ final class LintRun {
               List<CoverageGap> gaps =
                   new CoverageSurvey(sources, file -> true).gaps(read.gaps(), all);
               return new Promises(
-                  new Verdicts(read.application(), gaps, redaction::of),
+                  new Verdicts(
+                      read.application(),
+                      gaps,
+                      redaction::of,
+                      folder -> Folders.inside(selection.home(), folder)),
                   comments,
-                  settings.guarantees());
+                  settings.guarantees(),
+                  selection.home());
             });
     boolean any = !comments.isEmpty() || !settings.guarantees().isEmpty();
     judged.addAll(
@@ -170,8 +178,7 @@ final class LintRun {
     judged.addAll(
         judge(
             UnmatchedGuarantee.class,
-            () ->
-                any ? UnmatchedGuarantee.in(promises.get(), selection.isEverything()) : List.of()));
+            () -> any ? UnmatchedGuarantee.in(promises.get(), selection::coversAllOf) : List.of()));
     return promises;
   }
 
@@ -263,15 +270,33 @@ final class LintRun {
         && finding.confidence().isAtLeast(settings.minimumConfidence());
   }
 
-  private static LintSummary summary(
-      List<SourceFile> files, ReadApplication read, Coverage coverage) {
+  private LintSummary summary(List<SourceFile> files, ReadApplication read, Coverage coverage) {
     int javaFiles = count(files, FileKind.JAVA);
     int otherSources = count(files, FileKind.OTHER_JVM_SOURCE);
     return new LintSummary(
         javaFiles,
         files.size() - javaFiles - otherSources,
         read.analyzedFiles(),
-        read.usesKafka() || coverage.hasUnsupportedCode());
+        read.usesKafka() || coverage.hasUnsupportedCode(),
+        selection.home(),
+        versionsOf(read.application()));
+  }
+
+  private static Map<String, String> versionsOf(KafkaApplication application) {
+    KafkaVersions versions = application.versions();
+    Map<String, String> byFolder = new HashMap<>();
+    List<Client> clients = new ArrayList<>(application.producers());
+    clients.addAll(application.consumers());
+    clients.addAll(application.streams().applications());
+    for (Client client : clients) {
+      byFolder.putIfAbsent(
+          client.module().root(),
+          versions
+              .shownAt(client.creation())
+              .map(Object::toString)
+              .orElse("unknown, assumed to be " + versions.assumed()));
+    }
+    return byFolder;
   }
 
   private static int count(List<SourceFile> files, FileKind kind) {

@@ -128,9 +128,14 @@ public final class SourceTree {
    * Returns a file.
    *
    * @param path path relative to the root, with forward slashes
-   * @return empty when there is no such file in the scope of the run
+   * @return that file, or else the one that has its extension in capitals; empty when neither is in
+   *     the scope of the run
    */
   public Optional<SourceFile> file(String path) {
+    return exactly(path).or(() -> exactly(FileKind.withUpperCaseExtension(path)));
+  }
+
+  private Optional<SourceFile> exactly(String path) {
     int low = 0;
     int high = files.size() - 1;
     while (low <= high) {
@@ -151,7 +156,7 @@ public final class SourceTree {
   /**
    * Returns the text of a file. It is kept while somebody uses it and read again afterwards.
    *
-   * <p>Text is UTF-8, or UTF-16 when a byte order mark says so. Other bytes are read as ISO-8859-1,
+   * <p>Text is UTF-8, or UTF-16 when its first bytes say so. Other bytes are read as ISO-8859-1,
    * with a notice if the file matters. A file that cannot be read any more is empty text and a
    * notice.
    */
