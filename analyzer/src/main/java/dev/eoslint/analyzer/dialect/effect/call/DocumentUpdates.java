@@ -153,9 +153,8 @@ public final class DocumentUpdates {
 
   /** An upsert often sets the key that it looks for, so unknown values differ only in a state. */
   private static boolean differs(String field, AbstractValue before, AbstractValue after) {
-    return before.text().isPresent() && after.text().isPresent()
-        ? !before.text().equals(after.text())
-        : IdempotencyNames.isState(field);
+    boolean known = before.text().isPresent() && after.text().isPresent();
+    return known ? !before.text().equals(after.text()) : IdempotencyNames.isState(field);
   }
 
   private static boolean mayGuard(FieldUses tested, FieldUses changed) {
