@@ -6,7 +6,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
 import dev.eoslint.analyzer.dialect.effect.catalogue.TypeRules;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +37,7 @@ final class Blocks {
 
   private final Catalogue catalogue;
   private final Jars jars;
-  private final Map<TypeRules, Block> blocks = new IdentityHashMap<>();
+  private final Map<TypeRules, Block> blocks = new HashMap<>();
 
   private Blocks(Catalogue catalogue, Jars jars) {
     this.catalogue = catalogue;
