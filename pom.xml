@@ -328,6 +328,12 @@
         <version>2.2.0</version>
       </dependency>
       <dependency>
+        <groupId>org.vineflower</groupId>
+        <artifactId>vineflower</artifactId>
+        <version>1.12.0</version>
+        <classifier>slim</classifier>
+      </dependency>
+      <dependency>
         <groupId>se.bjurr.violations</groupId>
         <artifactId>violations-lib</artifactId>
         <version>1.157.3</version>

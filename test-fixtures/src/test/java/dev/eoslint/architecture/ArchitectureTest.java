@@ -51,6 +51,7 @@ final class ArchitectureTest {
   private static final String MODEL = ANALYZER + ".model";
   private static final String RULE = ANALYZER + ".rule";
   private static final String SOURCE = ANALYZER + ".source";
+  private static final String LIBRARY = ANALYZER + ".library";
   private static final String CONFIG = ANALYZER + ".config";
   private static final String PROJECT = ANALYZER + ".project";
   private static final String INFRA = ANALYZER + ".infra";
@@ -108,6 +109,7 @@ final class ArchitectureTest {
         new Room(RULE, KAFKA, MODEL),
         new Room(VERDICT, KAFKA, MODEL),
         new Room(SOURCE, KAFKA, MODEL),
+        new Room(LIBRARY, KAFKA, MODEL, SOURCE),
         new Room(CONFIG, KAFKA, MODEL, SOURCE),
         new Room(PROJECT, KAFKA, MODEL, SOURCE, CONFIG),
         new Room(INFRA, KAFKA, MODEL, SOURCE, CONFIG, PROJECT),
@@ -130,11 +132,13 @@ final class ArchitectureTest {
             CHECKER,
             ENGINE,
             ENVIRONMENT,
+            LIBRARY,
             FACTS),
         new Room(LINK, KAFKA, MODEL, PROJECT, INFRA, IR, SYMBOLS, FACTS),
         new Room(COVERAGE, KAFKA, MODEL, SOURCE, CONFIG, IR, SYMBOLS, ENGINE),
         new Room(
             ANALYSIS,
+            LIBRARY,
             COVERAGE,
             KAFKA,
             MODEL,
@@ -186,6 +190,8 @@ final class ArchitectureTest {
     return List.of(
         new Library("com.github.javaparser", FRONTEND + ".java.parse"),
         new Library("net.sf.jsqlparser", DIALECT + ".effect.sql"),
+        new Library("org.objectweb.asm", LIBRARY),
+        new Library("org.jetbrains.java.decompiler", LIBRARY),
         new Library("org.snakeyaml.engine", CONFIG),
         new Library("org.apache.maven", MAVEN, PROJECT + ".maven"),
         new Library("org.eclipse.elk", REPORTS),

@@ -133,8 +133,10 @@ public final class ApplicationReader {
             versions,
             libraries,
             dialects,
-            options.progress());
-    List<UnitFacts> units = new Scheduler(workspace, options.cache().units).factsFor(reported);
+            options.progress(),
+            Map.of());
+    AnalyzedUnits analyzed = AnalyzedUnits.of(workspace, sources, reported, options);
+    List<UnitFacts> units = analyzed.units();
 
     Map<SourceFile, ConfigFile> aboutKafka = new LinkedHashMap<>();
     sources.files().stream()
@@ -160,6 +162,7 @@ public final class ApplicationReader {
     Set<CoverageGap> gaps = new TreeSet<>(buildFiles.gaps());
     gaps.addAll(VersionGaps.of(sources, modules, versions));
     gaps.addAll(deployments.gaps());
+    gaps.addAll(analyzed.gaps());
     units.forEach(unit -> gaps.addAll(unit.gaps()));
     Set<String> parsed =
         units.stream().flatMap(unit -> unit.parsed().stream()).collect(Collectors.toSet());
@@ -177,7 +180,8 @@ public final class ApplicationReader {
                 .count(),
         !sources.mattering(FileKind.JAVA).isEmpty()
             || !aboutKafka.isEmpty()
-            || !application.flows().isEmpty());
+            || !application.flows().isEmpty(),
+        analyzed.withLibraries());
   }
 
   /** A module on which a dialect fails stays a library, whose code its users still analyze. */

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.source.Notice;
+import dev.eoslint.analyzer.source.SourceTree;
 import java.util.List;
 
 /**
@@ -15,6 +16,7 @@ import java.util.List;
  * @param endpoints where the analyzed modules consume or send
  * @param analyzedFiles how many files were parsed
  * @param usesKafka whether anything in the tree uses Kafka
+ * @param withLibraries the tree with the files that were taken from jars
  */
 public record ReadApplication(
     KafkaApplication application,
@@ -22,7 +24,8 @@ public record ReadApplication(
     List<CoverageGap> gaps,
     List<Endpoint> endpoints,
     int analyzedFiles,
-    boolean usesKafka) {
+    boolean usesKafka,
+    SourceTree withLibraries) {
 
   public ReadApplication {
     notices = List.copyOf(notices);

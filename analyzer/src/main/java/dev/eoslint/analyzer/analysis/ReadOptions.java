@@ -12,14 +12,16 @@ import java.util.Optional;
  * @param runtime what the settings state about production
  * @param progress is told how far the analysis is
  * @param cache what earlier analyses of the project have left
+ * @param classPaths where the jars of the applications are
  */
 public record ReadOptions(
     Optional<KafkaVersion> kafkaVersion,
     RuntimeFacts runtime,
     Progress progress,
-    AnalysisCache cache) {
+    AnalysisCache cache,
+    ClassPaths classPaths) {
 
   ReadOptions(Optional<KafkaVersion> kafkaVersion) {
-    this(kafkaVersion, RuntimeFacts.NONE, Progress.NONE, new AnalysisCache());
+    this(kafkaVersion, RuntimeFacts.NONE, Progress.NONE, new AnalysisCache(), ClassPaths.NONE);
   }
 }

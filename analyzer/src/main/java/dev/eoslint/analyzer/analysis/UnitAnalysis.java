@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -81,7 +82,7 @@ final class UnitAnalysis {
         workspace
             .files()
             .of(unit.members())
-            .filter(file -> !claimed.files().contains(file.path()))
+            .filter(file -> !file.isInLibrary() && !claimed.files().contains(file.path()))
             .collect(Collectors.toSet());
     this.context =
         new ModuleContext(
@@ -92,6 +93,7 @@ final class UnitAnalysis {
             workspace.libraries().constants(),
             workspace.libraries().keys(),
             versions,
+            workspace.classPathOf(unit),
             facts);
   }
 
@@ -126,7 +128,7 @@ final class UnitAnalysis {
     Notice notice =
         Notice.ofFault(Site.startOf(place), "The module of this file was not checked", fault);
     return new UnitFacts(
-        model(new FactCollector()), Claims.NONE, List.of(), List.of(notice), Set.of());
+        model(new FactCollector()), Claims.NONE, List.of(), List.of(notice), Set.of(), Map.of());
   }
 
   private KafkaApplication model(FactCollector collected) {
@@ -177,7 +179,8 @@ final class UnitAnalysis {
         new Claims(claimed, shared.helpersAmong(interpreter.enteredMethods())),
         facts.gaps(),
         Stream.concat(frontend.notices().stream(), interpreter.faults().stream()).toList(),
-        frontend.parsedFiles());
+        frontend.parsedFiles(),
+        Map.of(context.unit().main(), facts.flows().lacking()));
   }
 
   private void runMains(List<MethodSymbol> methods, Interpreter interpreter) {

@@ -71,7 +71,7 @@ final class UnitCache {
     try {
       return facts.withEndpoints(
           Inventory.of(
-              workspace.files().of(unit.members()),
+              workspace.files().of(unit.members()).filter(file -> !file.isInLibrary()),
               workspace.files().readingFrom(tracked).treeOf(unit.classPath()),
               new JavaFrontend(tracked)));
     } catch (RuntimeException | StackOverflowError fault) {

@@ -1,10 +1,12 @@
 package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.coverage.Endpoint;
+import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
  * @param gaps what could not be checked
  * @param notices what could not be parsed, and where the analysis itself failed
  * @param parsed the paths of the Java files that were parsed
+ * @param unseenTypes the classes that get the records of its application and are not in the sources
  * @param endpoints where its own modules consume or send, by their syntax alone
  */
 record UnitFacts(
@@ -25,6 +28,7 @@ record UnitFacts(
     List<CoverageGap> gaps,
     List<Notice> notices,
     Set<String> parsed,
+    Map<ApplicationModule, Set<String>> unseenTypes,
     List<Endpoint> endpoints) {
 
   UnitFacts(
@@ -32,8 +36,9 @@ record UnitFacts(
       Claims claimed,
       List<CoverageGap> gaps,
       List<Notice> notices,
-      Set<String> parsed) {
-    this(model, claimed, gaps, notices, parsed, List.of());
+      Set<String> parsed,
+      Map<ApplicationModule, Set<String>> unseenTypes) {
+    this(model, claimed, gaps, notices, parsed, unseenTypes, List.of());
   }
 
   UnitFacts withNotice(Notice notice) {
@@ -43,10 +48,11 @@ record UnitFacts(
         gaps,
         Stream.concat(notices.stream(), Stream.of(notice)).toList(),
         parsed,
+        unseenTypes,
         endpoints);
   }
 
   UnitFacts withEndpoints(List<Endpoint> inventory) {
-    return new UnitFacts(model, claimed, gaps, notices, parsed, inventory);
+    return new UnitFacts(model, claimed, gaps, notices, parsed, unseenTypes, inventory);
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.library.ClassPath;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.model.Value;
@@ -25,6 +26,7 @@ record UnitInputs(
     List<VisibleModule> modules,
     KafkaVersions versions,
     List<String> activeProfiles,
+    ClassPath classPath,
     Claims claimed) {
 
   record VisibleModule(
@@ -53,6 +55,7 @@ record UnitInputs(
             .toList(),
         versionsOf(visible, workspace.versions()),
         workspace.activeProfiles(),
+        workspace.classPathOf(unit),
         Claims.union(
             visible.stream().map(module -> claims.getOrDefault(module, Claims.NONE)).toList()));
   }

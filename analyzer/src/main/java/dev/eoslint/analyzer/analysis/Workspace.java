@@ -3,11 +3,15 @@ package dev.eoslint.analyzer.analysis;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.infra.deployment.DeploymentEnvironment;
+import dev.eoslint.analyzer.library.ClassPath;
+import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.KafkaVersions;
+import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.ModuleFiles;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.Progress;
 import java.util.List;
+import java.util.Map;
 
 /** What all units of a tree share. Safe to read from several threads. */
 record Workspace(
@@ -19,4 +23,25 @@ record Workspace(
     KafkaVersions versions,
     KnownLibraries libraries,
     List<Dialect> dialects,
-    Progress progress) {}
+    Progress progress,
+    Map<ApplicationModule, ClassPath> classPaths) {
+
+  ClassPath classPathOf(AnalysisUnit unit) {
+    return classPaths.getOrDefault(unit.main(), ClassPath.UNKNOWN);
+  }
+
+  /** Returns this workspace with the files that have been chosen from the applications' jars. */
+  Workspace with(LibraryReading jars) {
+    return new Workspace(
+        modules,
+        new ModuleFiles(jars.tree(), modules),
+        configuration.readingFrom(jars.tree()),
+        environment,
+        activeProfiles,
+        versions,
+        libraries,
+        dialects,
+        progress,
+        jars.classPaths());
+  }
+}

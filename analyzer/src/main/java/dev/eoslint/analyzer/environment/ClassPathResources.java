@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Decides which files of an application and its dependencies it sees at run time. */
 final class ClassPathResources {
   private static final String FOLDER = "/resources/";
+  private static final String IN_JAR = ".jar!/";
 
   private ClassPathResources() {}
 
@@ -24,11 +26,11 @@ final class ClassPathResources {
    */
   static List<SourceFile> visible(
       AnalysisUnit unit, ModuleFiles files, Predicate<SourceFile> wanted) {
-    List<SourceFile> own = files.of(List.of(unit.main())).filter(wanted).toList();
+    List<SourceFile> own = ownFiles(unit, files).filter(wanted).toList();
     Set<String> taken = new HashSet<>();
     own.forEach(file -> resourceName(file).ifPresent(taken::add));
     List<SourceFile> visible = new ArrayList<>();
-    for (SourceFile file : files.of(unit.classPath()).filter(wanted).toList()) {
+    for (SourceFile file : inClassPathOrder(unit, files).filter(wanted).toList()) {
       Optional<String> name = resourceName(file);
       if (name.isPresent() && taken.add(name.get())) {
         visible.add(file);
@@ -41,11 +43,10 @@ final class ClassPathResources {
   /** Returns the same where resources of one name are merged, those further along first. */
   static List<SourceFile> merged(
       AnalysisUnit unit, ModuleFiles files, Predicate<SourceFile> wanted) {
-    List<SourceFile> own = files.of(List.of(unit.main())).filter(wanted).toList();
+    List<SourceFile> own = ownFiles(unit, files).filter(wanted).toList();
     List<SourceFile> merged =
         new ArrayList<>(
-            files
-                .of(unit.classPath())
+            inClassPathOrder(unit, files)
                 .filter(wanted)
                 .filter(file -> resourceName(file).isPresent() && !own.contains(file))
                 .toList());
@@ -56,8 +57,7 @@ final class ClassPathResources {
 
   /** Returns the first resource of this name on the class path. */
   static Optional<SourceFile> named(String name, AnalysisUnit unit, ModuleFiles files) {
-    return files
-        .of(unit.classPath())
+    return inClassPathOrder(unit, files)
         .filter(
             file ->
                 !file.test()
@@ -67,11 +67,21 @@ final class ClassPathResources {
         .findFirst();
   }
 
+  private static Stream<SourceFile> ownFiles(AnalysisUnit unit, ModuleFiles files) {
+    return files.of(List.of(unit.main())).filter(file -> !file.isInLibrary());
+  }
+
+  private static Stream<SourceFile> inClassPathOrder(AnalysisUnit unit, ModuleFiles files) {
+    return Stream.concat(
+        files.of(unit.classPath()).filter(file -> !file.isInLibrary()),
+        files.of(List.of(unit.main())).filter(SourceFile::isInLibrary));
+  }
+
   private static Optional<String> resourceName(SourceFile file) {
-    int folder = file.path().lastIndexOf(FOLDER);
+    String root = file.isInLibrary() ? IN_JAR : FOLDER;
+    int folder = file.path().lastIndexOf(root);
     return folder < 0
         ? Optional.empty()
-        : Optional.of(
-            FileKind.withLowerCaseExtension(file.path().substring(folder + FOLDER.length())));
+        : Optional.of(file.path().substring(folder + root.length()));
   }
 }

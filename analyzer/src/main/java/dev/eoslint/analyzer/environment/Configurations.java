@@ -156,7 +156,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     Map<SourceFile, ConfigFile> standalone = new LinkedHashMap<>();
     moduleFiles
         .of(unit.members())
-        .filter(file -> file.matters() && isRelevant(file))
+        .filter(file -> file.matters() && isRelevant(file) && !file.isInLibrary())
         .filter(file -> !loadedByCode.contains(file.path()) && !claimed.contains(file.path()))
         .forEach(file -> reader.read(file).ifPresent(content -> standalone.put(file, content)));
     return standalone;
@@ -181,7 +181,8 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     Map<SourceFile, SourceText> found = new LinkedHashMap<>();
     moduleFiles
         .of(scope)
-        .filter(file -> file.matters() && file.kind() != FileKind.JAVA && !file.test())
+        .filter(file -> file.matters() && file.kind() != FileKind.JAVA)
+        .filter(file -> !file.test() && !file.isInLibrary())
         .forEach(file -> found.put(file, reader.text(file)));
     found.values().removeIf(text -> words.stream().noneMatch(text.content()::contains));
     return found;

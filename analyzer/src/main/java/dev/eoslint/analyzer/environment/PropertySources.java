@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -58,8 +59,15 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
     PropertySources all =
         new PropertySources(
             List.of(),
-            OTHER_SOURCES.stream().allMatch(word -> project.filesContaining(word).isEmpty()));
+            OTHER_SOURCES.stream()
+                .allMatch(
+                    word ->
+                        project.filesContaining(word).stream()
+                            .noneMatch(file -> mayConcernKafka(file, project))));
     for (SourceFile file : project.filesContaining(WORD)) {
+      if (!mayConcernKafka(file, project)) {
+        continue;
+      }
       String text = project.sources().text(file).content();
       if (!deployed.test(file) || ANNOTATION.matcher(text).replaceAll("").contains(WORD)) {
         all = all.incomplete();
@@ -71,6 +79,14 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
       }
     }
     return all;
+  }
+
+  /** A library that says nothing about Kafka adds no settings for it. */
+  private static boolean mayConcernKafka(SourceFile file, JavaProject project) {
+    Optional<String> library = Site.libraryOf(file.path());
+    return library.isEmpty()
+        || project.sources().files().stream()
+            .anyMatch(other -> other.matters() && Site.libraryOf(other.path()).equals(library));
   }
 
   private static PropertySources ofClass(

@@ -25,6 +25,7 @@ public final class FlowFacts {
   private final Map<Site, Map<List<CallStep>, IdempotencyEvidence>> guards = new HashMap<>();
 
   private final List<FlowFact> flows = new ArrayList<>();
+  private final Set<String> lacking = new HashSet<>();
   private Optional<FlowFact> running = Optional.empty();
 
   private final Set<FlowFact> listeners = new HashSet<>();
@@ -42,6 +43,18 @@ public final class FlowFacts {
   }
 
   FlowFacts() {}
+
+  /**
+   * Says that a pipeline hands its records to, or is given data by, a class that is not in the
+   * sources.
+   */
+  public void lacks(String qualifiedName) {
+    lacking.add(qualifiedName);
+  }
+
+  public Set<String> lacking() {
+    return Set.copyOf(lacking);
+  }
 
   public void observeWith(Observer observer) {
     observers.add(observer);

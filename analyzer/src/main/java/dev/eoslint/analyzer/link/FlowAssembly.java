@@ -12,9 +12,16 @@ record FlowAssembly(ClientAssembly clients, Attribution modules) {
   List<Flow> of(FlowFacts seen) {
     return seen.all().stream()
         .map(this::flow)
+        .filter(FlowAssembly::isOfApplication)
         .distinct()
         .sorted(Comparator.comparing(Flow::entry))
         .toList();
+  }
+
+  /** A library has listeners and methods that send for ends of its own, or that nothing calls. */
+  private static boolean isOfApplication(Flow flow) {
+    return flow.entry().library().isEmpty()
+        || flow.reached().stream().anyMatch(code -> code.library().isEmpty());
   }
 
   private Flow flow(FlowFact fact) {

@@ -63,6 +63,8 @@ final class CoverageSurvey {
     List<Client> consumers = reported(application.consumers());
     List<Client> streams = reported(application.streams().applications());
     List<CoverageGap> gaps = new ArrayList<>(gaps(read.gaps(), notices));
+    // What is left open in a library counts only where a verdict repeats it.
+    gaps.removeIf(gap -> gap.site().library().isPresent());
     gaps.addAll(
         Unreached.gaps(read.endpoints(), flows, gaps).stream()
             .filter(gap -> isReported(gap.site()))

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.analysis.AnalysisCache;
+import dev.eoslint.analyzer.analysis.ClassPaths;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.analysis.ReadOptions;
 import dev.eoslint.analyzer.fix.Fixes;
@@ -23,11 +24,14 @@ import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.Progress;
+import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceRequest;
 import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.source.ignore.TreePath;
 import dev.eoslint.analyzer.verdict.NamedPipeline;
 import dev.eoslint.analyzer.verdict.Verdicts;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -95,7 +99,8 @@ final class LintRun {
             project,
             reported,
             settings,
-            new ReadOptions(settings.kafkaVersion(), settings.runtime(), progress, cache));
+            new ReadOptions(
+                settings.kafkaVersion(), settings.runtime(), progress, cache, classPaths()));
     progress.checkCancelled();
     redaction = new Redaction(SecretSearch.of(read.application(), sources));
     List<Finding> judged = judge(read.application());
@@ -105,8 +110,7 @@ final class LintRun {
     Supplier<Promises> promises = promises(read, sources, judged);
     Suppressions.Divided divided = divide(judged, sources);
     Judged verdicts = verdicts(promises);
-    notices.removeIf(
-        notice -> !notice.site().equals(NO_FILE) && !selection.contains(notice.site().file()));
+    notices.removeIf(notice -> !notice.site().equals(NO_FILE) && !isOwnAndSelected(notice.site()));
     Coverage coverage =
         new CoverageSurvey(sources, selection::contains)
             .of(read, notices, verdicts.flows(), verdicts.reported());
@@ -120,7 +124,7 @@ final class LintRun {
         List.copyOf(notices),
         active,
         summary(reported, read, coverage),
-        sources,
+        read.withLibraries(),
         coverage,
         settings.docsUrl(),
         KnownFindings.NONE,
@@ -135,6 +139,26 @@ final class LintRun {
   /** Returns the result of this run without the secrets that it has met. */
   LintResult redacted(LintResult result) {
     return redaction.of(result);
+  }
+
+  /** What cannot be read in a library fails no run: it is a gap of the pipelines that need it. */
+  private boolean isOwnAndSelected(Site site) {
+    return site.library().isEmpty() && selection.contains(site.file());
+  }
+
+  private ClassPaths classPaths() {
+    LibrarySettings libraries = settings.libraries();
+    Map<String, List<Path>> ofModules = new HashMap<>();
+    for (ResolvedModule module : request.modules()) {
+      if (!module.classPath().isEmpty() && module.folder().normalize().startsWith(request.root())) {
+        ofModules.put(
+            TreePath.of(request.root(), module.folder().normalize()).toString(),
+            module.classPath());
+      }
+    }
+    return libraries.read()
+        ? new ClassPaths(ofModules, libraries.classPath(), libraries.cache())
+        : ClassPaths.NONE;
   }
 
   /** The flows of all pipelines, and the verdicts of those that the run reports on. */
@@ -193,7 +217,11 @@ final class LintRun {
       Rule rule = rules.get(description.name());
       if (rule != null) {
         judged.addAll(
-            judge(description, () -> counterexamples.addedTo(rule.judge(application), rule)));
+            judge(
+                description,
+                () ->
+                    new LibraryProblems(application)
+                        .inOwnCode(counterexamples.addedTo(rule.judge(application), rule))));
       }
     }
     return judged;

@@ -31,6 +31,7 @@ import java.util.function.Consumer;
  * @param runtime what the sources cannot show
  * @param overrides rule settings for some paths; the last that matches wins
  * @param guarantees what pipelines are promised to guarantee
+ * @param libraries whether and from where the code of dependencies is read
  */
 public record LintSettings(
     List<String> excludes,
@@ -44,7 +45,8 @@ public record LintSettings(
     Optional<DocsUrl> docsUrl,
     RuntimeFacts runtime,
     List<PathOverride> overrides,
-    List<GuaranteeSetting> guarantees) {
+    List<GuaranteeSetting> guarantees,
+    LibrarySettings libraries) {
 
   /** Copies the collections. */
   public LintSettings {
@@ -53,6 +55,36 @@ public record LintSettings(
     clients = List.copyOf(clients);
     overrides = List.copyOf(overrides);
     guarantees = List.copyOf(guarantees);
+  }
+
+  /** Creates settings that read the jars which a build tool names. */
+  public LintSettings(
+      List<String> excludes,
+      boolean includeTests,
+      FailingLevel failOn,
+      Confidence minimumConfidence,
+      Optional<KafkaVersion> kafkaVersion,
+      Map<String, RuleSetting> rules,
+      List<DeclaredClient> clients,
+      boolean failOnGaps,
+      Optional<DocsUrl> docsUrl,
+      RuntimeFacts runtime,
+      List<PathOverride> overrides,
+      List<GuaranteeSetting> guarantees) {
+    this(
+        excludes,
+        includeTests,
+        failOn,
+        minimumConfidence,
+        kafkaVersion,
+        rules,
+        clients,
+        failOnGaps,
+        docsUrl,
+        runtime,
+        overrides,
+        guarantees,
+        LibrarySettings.DEFAULT);
   }
 
   /** Creates settings without promises. */
@@ -206,6 +238,11 @@ public record LintSettings(
     return with(copy -> copy.guarantees = others);
   }
 
+  /** Returns these settings with others for libraries. */
+  public LintSettings withLibraries(LibrarySettings others) {
+    return with(copy -> copy.libraries = others);
+  }
+
   Optional<RuleSetting> ruleIn(String rule, String file) {
     RuleSetting setting = rules.get(rule);
     for (PathOverride override : overrides) {
@@ -236,7 +273,8 @@ public record LintSettings(
         copy.docsUrl,
         copy.runtime,
         copy.overrides,
-        copy.guarantees);
+        copy.guarantees,
+        copy.libraries);
   }
 
   private final class MutableCopy {
@@ -252,5 +290,6 @@ public record LintSettings(
     RuntimeFacts runtime = runtime();
     List<PathOverride> overrides = overrides();
     List<GuaranteeSetting> guarantees = guarantees();
+    LibrarySettings libraries = libraries();
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.model;
 
 import java.util.Comparator;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +63,22 @@ public record Site(String file, int startLine, int startColumn, int endLine, int
         && (startLine < other.startLine
             || (startLine == other.startLine && startColumn <= other.startColumn))
         && (endLine > other.endLine || (endLine == other.endLine && endColumn >= other.endColumn));
+  }
+
+  /** Returns the file name of the jar that this is in, if it is in a library. */
+  public Optional<String> library() {
+    return libraryOf(file);
+  }
+
+  /**
+   * Returns the file name of the jar that a path leads into. A file in a library has the path
+   * {@code module/name.jar!/entry}, with the folder of the module that depends on it.
+   */
+  public static Optional<String> libraryOf(String path) {
+    int end = path.indexOf(".jar!/");
+    return end < 0
+        ? Optional.empty()
+        : Optional.of(path.substring(path.lastIndexOf('/', end) + 1, end + ".jar".length()));
   }
 
   /** Returns whether this is in source code, as opposed to a configuration or build file. */

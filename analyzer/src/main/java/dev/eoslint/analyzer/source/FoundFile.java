@@ -47,6 +47,8 @@ record FoundFile(
     }
   }
 
+  record InJar(LibraryFile file) implements Content {}
+
   FoundFile with(Scope other) {
     return new FoundFile(path, location, kind, other, content, target);
   }
@@ -61,11 +63,25 @@ record FoundFile(
 
   /** Returns its size in bytes when it was found. */
   long size() {
+    if (content instanceof InJar entry) {
+      return entry.file().words().length;
+    }
     return content instanceof OnDisk disk ? disk.size() : ((InMemory) content).bytes().length;
   }
 
+  /** Returns what to search for words: the content, or what stands for that of a class. */
+  FileBytes searchable(FileBuffer buffer) throws IOException {
+    return content instanceof InJar entry ? whole(entry.file().words()) : read(buffer);
+  }
+
+  private static FileBytes whole(byte[] bytes) {
+    return new FileBytes(bytes, bytes.length);
+  }
+
   FileBytes read(FileBuffer buffer) throws IOException {
-    if (content instanceof InMemory memory) {
+    if (content instanceof InJar entry) {
+      return whole(entry.file().text());
+    } else if (content instanceof InMemory memory) {
       byte[] bytes = memory.bytes();
       return new FileBytes(bytes, Math.min(bytes.length, SourceTree.MAXIMAL_SIZE));
     }
@@ -73,6 +89,9 @@ record FoundFile(
   }
 
   InputStream open() throws IOException {
+    if (content instanceof InJar entry) {
+      return new ByteArrayInputStream(entry.file().words());
+    }
     return content instanceof InMemory memory
         ? new ByteArrayInputStream(memory.bytes())
         : Files.newInputStream(location);

@@ -15,6 +15,8 @@ import java.util.Map;
  * @param dependencies the versions of external, non-test dependencies, by {@code group:artifact}
  * @param managedVersions the versions in the effective dependency management, by {@code
  *     group:artifact}
+ * @param classPath the jars of its external dependencies at run time, direct and transitive, in
+ *     order; empty if they are not known
  */
 public record ResolvedModule(
     Path folder,
@@ -22,7 +24,8 @@ public record ResolvedModule(
     List<Path> testRoots,
     Path output,
     Map<String, String> dependencies,
-    Map<String, String> managedVersions) {
+    Map<String, String> managedVersions,
+    List<Path> classPath) {
 
   /** Creates an immutable description. */
   public ResolvedModule {
@@ -30,5 +33,17 @@ public record ResolvedModule(
     testRoots = List.copyOf(testRoots);
     dependencies = Map.copyOf(dependencies);
     managedVersions = Map.copyOf(managedVersions);
+    classPath = List.copyOf(classPath);
+  }
+
+  /** Creates the description of a module whose class path is not known. */
+  public ResolvedModule(
+      Path folder,
+      List<Path> sourceRoots,
+      List<Path> testRoots,
+      Path output,
+      Map<String, String> dependencies,
+      Map<String, String> managedVersions) {
+    this(folder, sourceRoots, testRoots, output, dependencies, managedVersions, List.of());
   }
 }

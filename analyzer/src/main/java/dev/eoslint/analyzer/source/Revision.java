@@ -88,7 +88,7 @@ final class Revision {
     if (kept != null) {
       return kept;
     }
-    DecodedText decoded = DecodedText.of(content(new FileBuffer()));
+    DecodedText decoded = DecodedText.of(content(new FileBuffer(), false));
     if (decoded.guessed() && file.matters()) {
       notices.add(Notices.of(Notice.Level.NOTE, file.path(), Notices.GUESSED_ENCODING));
     }
@@ -118,19 +118,23 @@ final class Revision {
     }
     WordFilter filter = allWords;
     if (filter == null) {
-      filter = WordFilter.of(content(buffer).withAsciiBytes());
+      filter = WordFilter.of(searchable(buffer));
       allWords = filter;
     }
     return filter.mayContain(sought);
   }
 
   boolean contains(SoughtText sought, FileBuffer buffer) {
-    return mayContain(sought, buffer) && sought.isIn(content(buffer).withAsciiBytes());
+    return mayContain(sought, buffer) && sought.isIn(searchable(buffer));
   }
 
-  private FileBytes content(FileBuffer buffer) {
+  private FileBytes searchable(FileBuffer buffer) {
+    return content(buffer, true).withAsciiBytes();
+  }
+
+  private FileBytes content(FileBuffer buffer, boolean onlyWords) {
     try {
-      return origin.read(buffer);
+      return onlyWords ? origin.searchable(buffer) : origin.read(buffer);
     } catch (IOException unreadable) {
       notices.add(Notices.of(Notice.Level.INCOMPLETE, file.path(), Notices.FILE_UNREADABLE));
       return FileBytes.EMPTY;

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.model.Site;
 import java.nio.file.Path;
 
 /**
@@ -22,5 +23,10 @@ public record SourceFile(String path, Path location, FileKind kind, boolean test
   public String folder() {
     int slash = path.lastIndexOf('/');
     return slash < 0 ? "" : path.substring(0, slash);
+  }
+
+  /** Returns whether it is an entry of a jar, whose {@link #location} is that of the jar. */
+  public boolean isInLibrary() {
+    return Site.libraryOf(path).isPresent();
   }
 }

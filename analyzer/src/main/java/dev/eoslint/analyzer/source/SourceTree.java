@@ -1,8 +1,11 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.ignore.TreePath;
 import dev.eoslint.analyzer.source.index.FileBuffer;
 import dev.eoslint.analyzer.source.index.WordFilter.SoughtText;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -94,6 +97,38 @@ public final class SourceTree {
             .map(this::revisionOf)
             .toList();
     return new SourceTree(root, sorted, whole, reads);
+  }
+
+  /**
+   * Returns this tree with entries of jars, by paths that {@link Site#libraryOf} takes for such.
+   */
+  public SourceTree withLibraries(Map<String, LibraryFile> entries, TriggerWords triggerWords) {
+    List<FoundFile> found = new ArrayList<>();
+    entries.forEach(
+        (path, file) ->
+            FileKind.of(path)
+                .ifPresent(
+                    kind ->
+                        found.add(
+                            new FoundFile(
+                                treePath(path),
+                                file.jar(),
+                                kind,
+                                Scope.MAIN,
+                                new FoundFile.InJar(file),
+                                Optional.empty()))));
+    List<Revision> all = new ArrayList<>(revisions);
+    all.addAll(new TriggerScan(triggerWords, new Notices()).read(found));
+    all.sort(Comparator.comparing(revision -> revision.file().path()));
+    return new SourceTree(root, all, whole.notices());
+  }
+
+  private static TreePath treePath(String path) {
+    TreePath inTree = TreePath.ROOT;
+    for (String name : path.split("/", -1)) {
+      inTree = inTree.child(name);
+    }
+    return inTree;
   }
 
   SourceTree recordingIn(ReadSet recorder) {

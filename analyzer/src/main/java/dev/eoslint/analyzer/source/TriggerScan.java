@@ -47,7 +47,7 @@ final class TriggerScan {
       if (found.size() > maxSize(found.kind())) {
         return rejectLarge(found);
       }
-      FileBytes content = found.read(buffer);
+      FileBytes content = found.searchable(buffer);
       if (isBinary(content, found.kind())) {
         return Optional.empty();
       }

@@ -35,7 +35,8 @@ record ConfigSourceFile(int ordinal, Optional<String> profile) {
     if (!name.group("base").equals("application")) {
       return Optional.of(new ConfigSourceFile(MICROPROFILE + rank, profile));
     }
-    String folder = "/" + Optional.ofNullable(name.group("folder")).orElse("");
+    String folder =
+        "/" + Optional.ofNullable(name.group("folder")).orElse("").replace(".jar!/", "/resources/");
     if (folder.contains("/resources/") && !folder.endsWith("/resources/")) {
       return Optional.empty();
     }

@@ -24,7 +24,7 @@ record SpringFile(
 
   private static final Pattern NAME =
       Pattern.compile("(application|bootstrap)(?:-([^/]+))?\\.(properties|ya?ml)");
-  private static final Pattern RESOURCES = Pattern.compile("(?:^|.*/)resources/");
+  private static final Pattern RESOURCES = Pattern.compile(".*\\.jar!/|(?:^|.*/)resources/");
 
   /** Returns what a path says; empty if Spring Boot does not read such a file by itself. */
   static Optional<SpringFile> of(String path) {

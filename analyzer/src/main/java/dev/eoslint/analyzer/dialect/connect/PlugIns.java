@@ -80,7 +80,9 @@ record PlugIns(ModuleContext module) {
   }
 
   private boolean isOwn(TypeSymbol type) {
-    return module.unit().members().contains(module.modules().owning(type.file().path()));
+    String path = type.file().path();
+    return Site.libraryOf(path).isEmpty()
+        && module.unit().members().contains(module.modules().owning(path));
   }
 
   /** An abstract class stands for the subclasses that others write, unless the project has some. */

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.flow;
 
 import dev.eoslint.analyzer.dialect.flow.Event.Risk;
 import dev.eoslint.analyzer.facts.FlowFact;
+import dev.eoslint.analyzer.facts.FlowFacts;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
@@ -9,9 +10,10 @@ import dev.eoslint.analyzer.model.Site;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a flow does that the analysis cannot follow. Each is a gap or a stated assumption. */
-record BlindSpots(FlowCode code, Search search) {
+record BlindSpots(FlowCode code, Search search, FlowFacts flows) {
 
   private static final String DECLARE =
       "Declare what it does under 'effects' in the settings, or include its sources.";
@@ -34,6 +36,9 @@ record BlindSpots(FlowCode code, Search search) {
     Site site = event.site();
     String call = unseen.call();
     Risk risk = unseen.risk();
+    if (risk == Risk.HOLDS_CLIENT || hasEffect(unseen, site)) {
+      noteLack(unseen, site);
+    }
     if (risk == Risk.PAST_A_LIMIT) {
       flow.note(
           Grounds.open(
@@ -50,8 +55,7 @@ record BlindSpots(FlowCode code, Search search) {
               "'%s' is not in the sources and can send or commit with what it is given."
                   .formatted(call),
               "Include its sources, or make these calls in the pipeline itself."));
-    } else if (risk == Risk.EFFECT
-        || (risk == Risk.EFFECT_IF_DROPPED && code.journal().isDropped(site))) {
+    } else if (hasEffect(unseen, site)) {
       flow.noteUnseenWork(
           Grounds.open(
                   Doubt.DUPLICATE,
@@ -65,5 +69,24 @@ record BlindSpots(FlowCode code, Search search) {
           Grounds.assumed(
               site, "'%s', which is not in the sources, has no effect.".formatted(call)));
     }
+  }
+
+  private boolean hasEffect(Event.Unseen call, Site site) {
+    return call.risk() == Risk.EFFECT
+        || (call.risk() == Risk.EFFECT_IF_DROPPED && code.journal().isDropped(site));
+  }
+
+  /**
+   * Of a call whose receiver has no known type, the other calls of the pipeline tell the library.
+   */
+  private void noteLack(Event.Unseen call, Site site) {
+    call.type()
+        .map(Stream::of)
+        .orElseGet(
+            () ->
+                code.events(event -> event.site().file().equals(site.file()))
+                    .flatMap(
+                        event -> event.as(Event.Unseen.class).flatMap(Event.Unseen::type).stream()))
+        .forEach(flows::lacks);
   }
 }

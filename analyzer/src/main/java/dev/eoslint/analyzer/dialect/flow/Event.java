@@ -59,7 +59,11 @@ record Event(int order, What what, Site site, Frame frame, List<Frame> starters)
    *
    * @param call class and method for people
    */
-  record Unseen(String call, Risk risk) implements What {}
+  record Unseen(String call, Risk risk, Optional<String> type) implements What {
+    Unseen(String call, Risk risk) {
+      this(call, risk, Optional.empty());
+    }
+  }
 
   /** What unseen code is taken to be able to do. */
   enum Risk {

@@ -98,7 +98,7 @@ public final class FlowDialect implements Dialect {
       new LoopEvidence(code, code.loop().get(), search, facts).addTo(flow);
     }
     if (flow.origin().kind() != Flow.Kind.PRODUCER) {
-      new BlindSpots(code, search).addTo(flow);
+      new BlindSpots(code, search, facts.flows()).addTo(flow);
       flow.note(new MemoryState(code).find());
 
       flow.note(hazards.ofWhole(code));

@@ -68,7 +68,13 @@ final class UnseenCalls {
 
   Optional<Event.Unseen> describe(UnfollowedCall call) {
     String name = call.type().map(type -> type.simpleName() + ".").orElse("") + call.method();
-    return risk(call).map(risk -> new Event.Unseen(name, risk));
+    return risk(call)
+        .map(
+            risk ->
+                new Event.Unseen(
+                    name,
+                    risk,
+                    call.type().filter(type -> type.symbol().isEmpty()).map(JavaType::name)));
   }
 
   /** Returns the event for a function of unknown code that a library runs on records. */

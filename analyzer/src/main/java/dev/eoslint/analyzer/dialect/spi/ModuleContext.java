@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ConfigConstants;
 import dev.eoslint.analyzer.kafka.ConfigKeys;
+import dev.eoslint.analyzer.library.ClassPath;
 import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.Modules;
@@ -19,6 +20,8 @@ import dev.eoslint.analyzer.symbols.JavaProject;
  * @param constants the constants that name Kafka's settings
  * @param keys the settings that each release of Kafka knows
  * @param versions the releases of Kafka that the modules are built with
+ * @param classPath the jars that the application runs with; what is read of them is in {@code
+ *     project}
  * @param facts collects what the dialects find
  */
 public record ModuleContext(
@@ -29,4 +32,5 @@ public record ModuleContext(
     ConfigConstants constants,
     ConfigKeys keys,
     KafkaVersions versions,
+    ClassPath classPath,
     FactCollector facts) {}

@@ -94,7 +94,7 @@ final class SpringApplication implements DialectSession {
     beans.typesMentioning(AutoConfiguration.PRODUCER_CUSTOMIZER).stream()
         .findFirst()
         .ifPresent(type -> boot.producerFactory(Execution.start(type, interpreter.engine())));
-    if (boot.definesManager() && !beans.mentions("KafkaAutoConfiguration")) {
+    if (boot.definesManager() && !beans.mayExcludeBoot()) {
       SpringBeans.unique(beans.candidates(BeanType.raw(SpringTypes.PRODUCER_FACTORY)))
           .ifPresent(
               bean -> {

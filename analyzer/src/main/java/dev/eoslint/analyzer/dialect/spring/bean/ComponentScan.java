@@ -2,15 +2,20 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spring.bean.BeanConditions.Match;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Deferred;
-import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -21,8 +26,9 @@ import java.util.stream.Stream;
  * register.
  *
  * <p>Scans and imports are followed from the application's own classes and from the lists of
- * auto-configurations. Filters and conditions are not applied, and where one registration cannot be
- * read, every bean counts.
+ * auto-configurations. Filters are not applied, and where one registration cannot be read, every
+ * bean of a module counts. A bean in a jar counts only if it is seen to be registered, and if its
+ * conditions can hold.
  *
  * <p>Source: {@code ConfigurationClassParser} of the Spring Framework.
  */
@@ -36,7 +42,8 @@ final class ComponentScan {
           "ComponentScans",
           "Import",
           "ImportAutoConfiguration",
-          "ImportResource");
+          "ImportResource",
+          "EnableAutoConfiguration");
 
   /** Code that registers beans by itself. */
   private static final List<String> REGISTRARS =
@@ -48,86 +55,183 @@ final class ComponentScan {
           "ClassPathBeanDefinitionScanner",
           "registerBean");
 
-  private static final Pattern QUALIFIED_NAME = Pattern.compile("\\w++(?:\\.\\w++)++");
+  private static final Pattern CLASS_NAME = Pattern.compile("\"((?:[a-z]\\w*+\\.)++[A-Z]\\w*+)\"");
   private static final Pattern CLASS_LITERAL = Pattern.compile("\\b(\\w++)\\.class\\b");
 
   private final ModuleContext module;
+  private final BeanConditions conditions;
+  private final AutoConfigurations autoConfigurations;
   private final Deferred<Boolean> known = new Deferred<>(this::follow);
 
-  /** The registered packages and classes, each with a final dot. */
-  private final Set<String> prefixes = new HashSet<>();
+  /** The registered packages and classes, each with a final dot, and whether that is certain. */
+  private final Map<String, Match> prefixes = new HashMap<>();
 
   private final Set<TypeSymbol> visited = new HashSet<>();
   private boolean readable = true;
+  private boolean seesApplication;
+
+  /** What holds for the registrations of the class that is being visited. */
+  private Match registering = Match.YES;
 
   ComponentScan(ModuleContext module) {
     this.module = module;
+    this.conditions = new BeanConditions(module);
+    this.autoConfigurations = new AutoConfigurations(module);
   }
 
   boolean mayInclude(TypeSymbol type) {
-    return isOwn(type.file().path()) || !known.get() || isRegistered(type);
+    return isInLibrary(type)
+        ? match(type) != Match.NO
+        : isOwn(type.file().path()) || !known.get() || isRegistered(type);
   }
 
-  /** A library that only this application uses is there for it. */
+  /** Returns whether a bean method of a library is registered, and its conditions hold. */
+  Match match(MethodSymbol bean) {
+    return match(bean.owner()).and(conditions.of(bean));
+  }
+
+  private Match match(TypeSymbol inLibrary) {
+    known.get();
+    Match registered = registration(inLibrary);
+    // Without a class that starts the application, nothing tells which packages are scanned.
+    if (registered == Match.NO
+        && (isExtended(inLibrary)
+            || isMadeByBeanMethod(inLibrary)
+            || (!seesApplication && !isAutoConfigured(inLibrary)))) {
+      registered = Match.YES;
+    }
+    return registered == Match.NO ? Match.NO : registered.and(conditions.of(inLibrary));
+  }
+
+  boolean isAutoConfigured(TypeSymbol type) {
+    return autoConfigurations.listed().contains(type.qualifiedName());
+  }
+
+  private static boolean isInLibrary(TypeSymbol type) {
+    return Site.libraryOf(type.file().path()).isPresent();
+  }
+
+  /** A module that only this application uses is there for it, unlike a jar. */
   private boolean isOwn(String file) {
-    return module.unit().members().contains(module.modules().owning(file));
+    return Site.libraryOf(file).isEmpty()
+        && module.unit().members().contains(module.modules().owning(file));
+  }
+
+  private boolean isRegistered(TypeSymbol type) {
+    return registration(type) != Match.NO || isExtended(type);
   }
 
   /** The bean methods of a base class count with the class that extends it. */
-  private boolean isRegistered(TypeSymbol type) {
-    return isNamed(type)
-        || module
-            .project()
-            .subtypesOf(type)
-            .anyMatch(below -> isOwn(below.file().path()) || isNamed(below));
+  private boolean isExtended(TypeSymbol type) {
+    return module
+        .project()
+        .subtypesOf(type)
+        .anyMatch(below -> isOwn(below.file().path()) || registration(below) != Match.NO);
   }
 
-  private boolean isNamed(TypeSymbol type) {
-    return prefixes.stream().anyMatch((type.qualifiedName() + ".")::startsWith);
+  private boolean isMadeByBeanMethod(TypeSymbol type) {
+    JavaProject project = module.project();
+    return project
+        .filesReferringTo(type, project.sources().perhapsContaining(List.of("Bean")))
+        .stream()
+        .flatMap(file -> project.typesIn(file).stream())
+        .filter(
+            maker ->
+                isOwn(maker.file().path())
+                    || registration(maker).and(conditions.of(maker)) != Match.NO)
+        .anyMatch(
+            maker ->
+                maker.declaration().methods().stream()
+                    .anyMatch(
+                        method ->
+                            method.annotations().stream()
+                                    .anyMatch(each -> each.simpleName().equals("Bean"))
+                                && maker.resolve(method.returnType()).is(type.qualifiedName())
+                                && conditions.of(new MethodSymbol(maker, method)) != Match.NO));
+  }
+
+  /** A scan passes over the classes that are listed as auto-configurations. */
+  private Match registration(TypeSymbol type) {
+    if (isInLibrary(type) && isAutoConfigured(type)) {
+      return autoConfigurations.applies(type.qualifiedName());
+    }
+    String name = type.qualifiedName() + ".";
+    return type.outer()
+        .filter(outer -> isInLibrary(outer) && isAutoConfigured(outer))
+        .map(this::registration)
+        .orElseGet(
+            () ->
+                prefixes.entrySet().stream()
+                    .filter(prefix -> name.startsWith(prefix.getKey()))
+                    .map(Map.Entry::getValue)
+                    .max(Comparator.naturalOrder())
+                    .orElse(Match.NO));
   }
 
   /** Collects the registrations, and returns whether they are all known. */
   private boolean follow() {
     JavaProject project = module.project();
-    if (project.filesContaining(APPLICATION).stream().noneMatch(file -> isOwn(file.path()))
-        || REGISTRARS.stream().anyMatch(word -> !project.filesContaining(word).isEmpty())) {
+    seesApplication =
+        project.filesContaining(APPLICATION).stream().anyMatch(file -> isOwn(file.path()));
+    List<SourceFile> registrars =
+        REGISTRARS.stream()
+            .flatMap(word -> project.filesContaining(word).stream())
+            .distinct()
+            .toList();
+    readable = seesApplication && registrars.stream().allMatch(SourceFile::isInLibrary);
+    if (!readable && !module.classPath().isKnown()) {
       return false;
     }
-    project.sources().files(FileKind.PROPERTIES).stream()
-        .filter(file -> FileKind.registersBeans(file.name()))
-        .flatMap(file -> QUALIFIED_NAME.matcher(project.sources().text(file).content()).results())
-        .forEach(name -> register(name.group()));
+    autoConfigurations.listed().forEach(this::register);
     Stream.of("SpringApplication", "SpringApplicationBuilder")
         .flatMap(word -> project.filesContaining(word).stream())
         .filter(file -> isOwn(file.path()))
-        .forEach(this::registerSourcesIn);
-    List<TypeSymbol> registering =
-        WORDS.stream()
-            .flatMap(word -> project.filesContaining(word).stream())
+        .forEach(this::registerClassesIn);
+    // The application comes first, since it may exclude what libraries would register.
+    List<TypeSymbol> candidates =
+        Stream.concat(
+                WORDS.stream().flatMap(word -> project.filesContaining(word).stream()),
+                registrars.stream())
             .distinct()
+            .sorted(Comparator.comparing(SourceFile::isInLibrary))
             .flatMap(file -> project.typesIn(file).stream())
             .toList();
     int before;
     do {
       before = visited.size();
-      registering.stream()
-          .filter(type -> !visited.contains(type))
-          .filter(type -> isOwn(type.file().path()) || isRegistered(type) || isUsedAnnotation(type))
-          .forEach(this::visit);
+      for (TypeSymbol type : candidates) {
+        if (!visited.contains(type)
+            && (isOwn(type.file().path()) || isRegistered(type) || isUsedAnnotation(type))) {
+          visit(
+              type,
+              registrars.stream()
+                  .filter(file -> file.path().equals(type.file().path()))
+                  .findFirst());
+        }
+      }
     } while (visited.size() > before);
     return readable && !prefixes.isEmpty();
   }
 
-  /** A launcher can be given more classes than the one with the annotation. */
-  private void registerSourcesIn(SourceFile launcher) {
+  /**
+   * A launcher can be given more classes than the one with the annotation, and a selector names
+   * those that it may import.
+   */
+  private void registerClassesIn(SourceFile file) {
     JavaProject project = module.project();
-    for (TypeSymbol scope : project.typesIn(launcher)) {
+    String text = project.sources().text(file).content();
+    for (TypeSymbol scope : project.typesIn(file)) {
       CLASS_LITERAL
-          .matcher(project.sources().text(launcher).content())
+          .matcher(text)
           .results()
           .flatMap(literal -> scope.resolveName(literal.group(1)).stream())
           .forEach(type -> register(type.name()));
     }
+    CLASS_NAME
+        .matcher(text)
+        .results()
+        .filter(name -> file.isInLibrary())
+        .forEach(name -> register(name.group(1)));
   }
 
   /** An annotation such as {@code @EnableAudit} imports for the classes that carry it. */
@@ -135,22 +239,44 @@ final class ComponentScan {
     JavaProject project = module.project();
     return type.declaration().kind() == TypeDeclaration.Kind.ANNOTATION
         && project.filesReferringTo(type, file -> true).stream()
-            .anyMatch(file -> !file.path().equals(type.file().path()));
+            .filter(file -> !file.path().equals(type.file().path()))
+            .anyMatch(
+                file ->
+                    !file.isInLibrary()
+                        || project.typesIn(file).stream().anyMatch(visited::contains)
+                        || project.typesIn(file).stream()
+                            .anyMatch(user -> registration(user) != Match.NO));
   }
 
-  private void visit(TypeSymbol type) {
+  private void visit(TypeSymbol type, Optional<SourceFile> asRegistrar) {
     visited.add(type);
+    Match named = registration(type);
+    registering =
+        isInLibrary(type)
+            ? conditions.of(type).and(named == Match.NO ? Match.YES : named)
+            : Match.YES;
+    if (registering == Match.NO) {
+      return;
+    }
+    if (asRegistrar.isPresent()) {
+      registering = Match.MAYBE;
+      registerClassesIn(asRegistrar.get());
+    }
     for (Annotation annotation : type.declaration().annotations()) {
       switch (annotation.simpleName()) {
-        case APPLICATION -> scan(annotation, type, "scanBasePackages", "scanBasePackageClasses");
+        case APPLICATION -> {
+          scan(annotation, type, "scanBasePackages", "scanBasePackageClasses");
+          autoConfigurations.exclude(annotation, type);
+        }
+        case "EnableAutoConfiguration" -> autoConfigurations.exclude(annotation, type);
         case "ComponentScan" ->
             scan(annotation, type, "value", "basePackages", "basePackageClasses");
         case "ComponentScans" ->
-            values(annotation, type, "value")
+            BeanConditions.values(annotation, type, "value")
                 .flatMap(value -> value.annotation().stream())
                 .forEach(each -> scan(each, type, "value", "basePackages", "basePackageClasses"));
         case "Import", "ImportAutoConfiguration" ->
-            values(annotation, type, "value", "classes")
+            BeanConditions.values(annotation, type, "value", "classes")
                 .flatMap(value -> value.className().stream())
                 .forEach(this::register);
         case "ImportResource" -> readable = false;
@@ -162,11 +288,15 @@ final class ComponentScan {
   }
 
   private void register(String className) {
-    prefixes.add(className + ".");
+    add(className + ".");
+  }
+
+  private void add(String prefix) {
+    prefixes.merge(prefix, registering, (one, other) -> one.compareTo(other) > 0 ? one : other);
   }
 
   private void scan(Annotation annotation, TypeSymbol type, String... members) {
-    List<AnnotationValue> bases = values(annotation, type, members).toList();
+    List<AnnotationValue> bases = BeanConditions.values(annotation, type, members).toList();
     if (bases.isEmpty()) {
       // In an annotation, the package is that of whichever class carries it.
       readable &= type.declaration().kind() != TypeDeclaration.Kind.ANNOTATION;
@@ -183,13 +313,6 @@ final class ComponentScan {
 
   /** A pattern or a placeholder can stand for anything that follows the text before it. */
   private void addPackage(String name) {
-    prefixes.add(name.isEmpty() ? "" : (name + ".").replaceFirst("[*?$].*", ""));
-  }
-
-  private static Stream<AnnotationValue> values(
-      Annotation annotation, TypeSymbol type, String... members) {
-    return Stream.of(members)
-        .flatMap(member -> AnnotationValue.of(annotation, member, type).stream())
-        .flatMap(value -> value.elements().stream());
+    add(name.isEmpty() ? "" : (name + ".").replaceFirst("[*?$].*", ""));
   }
 }

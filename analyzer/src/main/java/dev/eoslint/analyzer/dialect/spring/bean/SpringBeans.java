@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spring.bean.BeanConditions.Match;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Method;
@@ -49,8 +50,10 @@ public final class SpringBeans {
    *
    * @param type its declared return type
    * @param names the names of the bean; empty if they are constants of a library
+   * @param isConditional whether a profile or another condition leaves its existence open
    */
-  public record Bean(MethodSymbol method, JavaType type, List<String> names) {
+  public record Bean(
+      MethodSymbol method, JavaType type, List<String> names, boolean isConditional) {
 
     public Site site() {
       return method.declaration().nameSite();
@@ -60,9 +63,10 @@ public final class SpringBeans {
       return isAnnotated("Primary");
     }
 
-    /** Returns whether a profile or another condition decides on its existence. */
-    public boolean isConditional() {
-      return ConditionalBeans.isConditional(method);
+    private Optional<Bean> under(Match match) {
+      return match == Match.NO
+          ? Optional.empty()
+          : Optional.of(new Bean(method, type, names, match == Match.MAYBE));
     }
 
     boolean answersTo(String qualifier) {
@@ -93,10 +97,25 @@ public final class SpringBeans {
     for (TypeSymbol type : typesMentioning("Bean")) {
       for (Method method : type.declaration().methods()) {
         Annotations.find(method.annotations(), BEAN, type)
-            .ifPresent(annotation -> found.add(bean(type, method, annotation)));
+            .map(annotation -> bean(type, method, annotation))
+            .flatMap(
+                bean ->
+                    bean.site().library().isEmpty()
+                        ? Optional.of(bean)
+                        : bean.under(componentScan.match(bean.method())))
+            .ifPresent(found::add);
       }
     }
-    return found;
+    BackingOff onBeans = new BackingOff(found, this::components, componentScan::isAutoConfigured);
+    return found.stream()
+        .flatMap(
+            bean ->
+                (bean.site().library().isEmpty()
+                        ? Optional.of(bean)
+                        : bean.under(
+                            onBeans.of(bean).and(bean.isConditional() ? Match.MAYBE : Match.YES)))
+                    .stream())
+        .toList();
   }
 
   private static Bean bean(TypeSymbol type, Method method, Annotation annotation) {
@@ -105,7 +124,9 @@ public final class SpringBeans {
             .or(() -> AnnotationValue.of(annotation, "name", type))
             .map(value -> value.elements().stream().flatMap(name -> name.text().stream()).toList())
             .orElseGet(() -> List.of(method.name()));
-    return new Bean(new MethodSymbol(type, method), type.resolve(method.returnType()), names);
+    MethodSymbol maker = new MethodSymbol(type, method);
+    return new Bean(
+        maker, type.resolve(method.returnType()), names, ConditionalBeans.isConditional(maker));
   }
 
   /** Returns the types of the files that contain {@code word}. */
@@ -116,9 +137,26 @@ public final class SpringBeans {
         .toList();
   }
 
-  /** Returns whether any Java file contains one of {@code words}. */
+  /**
+   * Returns whether any Java file contains one of {@code words}, other than one of a jar that is
+   * not registered.
+   */
   public boolean mentions(String... words) {
-    return Stream.of(words).anyMatch(word -> !project.filesContaining(word).isEmpty());
+    return Stream.of(words)
+        .flatMap(word -> project.filesContaining(word).stream())
+        .anyMatch(
+            file ->
+                !file.isInLibrary()
+                    || project.typesIn(file).stream().anyMatch(componentScan::mayInclude));
+  }
+
+  /**
+   * Returns whether the application's own code names Boot's configuration for Kafka, as it does to
+   * exclude it.
+   */
+  public boolean mayExcludeBoot() {
+    return project.filesContaining("KafkaAutoConfiguration").stream()
+        .anyMatch(file -> !file.isInLibrary());
   }
 
   /** Returns the annotated classes that extend or implement a library type. */
@@ -263,7 +301,9 @@ public final class SpringBeans {
 
   private static List<Bean> withoutBackedOff(List<Bean> candidates) {
     List<Bean> regular =
-        candidates.stream().filter(bean -> !bean.isAnnotated("ConditionalOnMissingBean")).toList();
+        candidates.stream()
+            .filter(bean -> !bean.isConditional() || !bean.isAnnotated(BackingOff.ON_MISSING_BEAN))
+            .toList();
     return regular.isEmpty() ? candidates : regular;
   }
 

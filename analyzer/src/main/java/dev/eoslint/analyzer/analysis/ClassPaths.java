@@ -1,0 +1,34 @@
+package dev.eoslint.analyzer.analysis;
+
+import dev.eoslint.analyzer.project.AnalysisUnit;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Where the jars of the applications are.
+ *
+ * @param ofModules what a build tool has resolved, by the folder of each module
+ * @param common the jars of the applications that a run reports on, if no build tool tells theirs
+ * @param cache the folder for what is derived from jars
+ */
+public record ClassPaths(
+    Map<String, List<Path>> ofModules, List<Path> common, Optional<Path> cache) {
+  public static final ClassPaths NONE = new ClassPaths(Map.of(), List.of(), Optional.empty());
+
+  public ClassPaths {
+    ofModules = Map.copyOf(ofModules);
+    common = List.copyOf(common);
+  }
+
+  /** Returns the jars of an application, with those of the modules that it is built with. */
+  List<Path> of(AnalysisUnit unit, boolean reported) {
+    List<Path> resolved =
+        unit.classPath().stream()
+            .flatMap(module -> ofModules.getOrDefault(module.root(), List.of()).stream())
+            .distinct()
+            .toList();
+    return resolved.isEmpty() && reported ? common : resolved;
+  }
+}

@@ -1,0 +1,102 @@
+package dev.eoslint.analyzer.analysis;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.eoslint.analyzer.library.ClassPath;
+import dev.eoslint.analyzer.library.Jars;
+import dev.eoslint.analyzer.library.LibraryCache;
+import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.project.AnalysisUnit;
+import dev.eoslint.analyzer.project.AnalysisUnits;
+import dev.eoslint.analyzer.project.ModuleFiles;
+import dev.eoslint.analyzer.project.Modules;
+import dev.eoslint.analyzer.source.LibraryFile;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceTree;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Adds the files of the applications' libraries to a tree, each in the folder of its application.
+ */
+final class LibraryReading implements AutoCloseable {
+  private final Jars jars;
+  private final Map<ApplicationModule, LibrarySelection> selections = new LinkedHashMap<>();
+  private SourceTree tree;
+
+  LibraryReading(
+      ClassPaths classPaths,
+      SourceTree sources,
+      Modules modules,
+      ModuleFiles files,
+      List<SourceFile> reported) {
+    this.jars = new Jars(new LibraryCache(classPaths.cache()));
+    this.tree = sources;
+    if (classPaths.ofModules().isEmpty() && classPaths.common().isEmpty()) {
+      return;
+    }
+    Set<ApplicationModule> selected =
+        reported.stream().map(file -> modules.owning(file.path())).collect(Collectors.toSet());
+    for (AnalysisUnit unit : AnalysisUnits.of(modules)) {
+      List<Path> listed = classPaths.of(unit, !Collections.disjoint(selected, unit.members()));
+      if (unit.kind() == AnalysisUnit.Kind.APPLICATION && !listed.isEmpty()) {
+        selections.put(
+            unit.main(),
+            new LibrarySelection(
+                unit.main(), jars.classPath(listed), jars, files.treeOf(unit.classPath())));
+      }
+    }
+    add(selections.values().stream().map(LibrarySelection::initial));
+  }
+
+  /** Returns the sources with the libraries that have been chosen so far. */
+  SourceTree tree() {
+    return tree;
+  }
+
+  Map<ApplicationModule, ClassPath> classPaths() {
+    return selections.entrySet().stream()
+        .collect(
+            Collectors.toUnmodifiableMap(Map.Entry::getKey, each -> each.getValue().classPath()));
+  }
+
+  /**
+   * Adds the libraries that got the records of the applications, and returns whether there are new
+   * ones.
+   */
+  boolean addRecipients(List<UnitFacts> units) {
+    return add(
+        units.stream()
+            .flatMap(unit -> unit.unseenTypes().entrySet().stream())
+            .flatMap(
+                each ->
+                    Stream.ofNullable(selections.get(each.getKey()))
+                        .map(selection -> selection.declaring(each.getValue()))));
+  }
+
+  @CanIgnoreReturnValue
+  private boolean add(Stream<Map<String, LibraryFile>> files) {
+    Map<String, LibraryFile> all = new TreeMap<>();
+    files.forEachOrdered(all::putAll);
+    if (!all.isEmpty()) {
+      tree = tree.withLibraries(all, ApplicationReader.triggerWords());
+    }
+    return !all.isEmpty();
+  }
+
+  List<CoverageGap> gaps() {
+    return selections.values().stream().flatMap(LibrarySelection::gaps).toList();
+  }
+
+  @Override
+  public void close() {
+    jars.close();
+  }
+}

@@ -1,0 +1,195 @@
+package dev.eoslint.analyzer.analysis;
+
+import dev.eoslint.analyzer.frontend.java.JavaFrontend;
+import dev.eoslint.analyzer.library.ClassPath;
+import dev.eoslint.analyzer.library.Jar;
+import dev.eoslint.analyzer.library.Jars;
+import dev.eoslint.analyzer.library.Library;
+import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.Folders;
+import dev.eoslint.analyzer.source.LibraryFile;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.source.path.FileNames;
+import dev.eoslint.analyzer.symbols.Frontend;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the jars that one application reads: those that speak of Kafka, those of its own
+ * organization that it uses, and those that turn out to get its records.
+ */
+final class LibrarySelection {
+  /** A library this small holds names or data, and costs little. */
+  private static final int SMALL = 200;
+
+  /** Following records into a general library of more classes leads to no verdict. */
+  private static final int LARGEST_FOLLOWED = 2_000;
+
+  /** Hosts of many authors, and countries whose names have two levels. */
+  private static final Pattern ORGANIZATION =
+      Pattern.compile(
+          "(?:(?:com|io|org)\\.(?:github|gitlab|apache|eclipse)|(?!io)[a-z]{2}\\.(?:co|com|org|gov|gouv|ac|net|admin))\\.\\w+|\\w+\\.\\w+|\\w*");
+
+  private final ApplicationModule module;
+  private final ClassPath classPath;
+  private final Jars jars;
+  private final SourceTree sources;
+  private final Set<Jar> chosen = new HashSet<>();
+  private final Set<String> entries = new HashSet<>();
+  private final Set<String> names = new HashSet<>();
+
+  /** Takes the sources of the modules that the application is built from. */
+  LibrarySelection(ApplicationModule module, ClassPath classPath, Jars jars, SourceTree sources) {
+    this.module = module;
+    this.classPath = classPath;
+    this.jars = jars;
+    this.sources = sources;
+  }
+
+  ClassPath classPath() {
+    return classPath;
+  }
+
+  /** Returns the files to start with, by their paths in the tree. */
+  Map<String, LibraryFile> initial() {
+    Set<Jar> wanted = new HashSet<>(classPath.jars().stream().filter(jars::mentionsKafka).toList());
+    JavaFrontend frontend = new JavaFrontend(sources);
+    for (SourceFile file : sources.files(FileKind.JAVA)) {
+      Frontend.Declarations declared = frontend.declarations(file);
+      Stream.concat(
+              Stream.of(declared.packageName()),
+              declared.imports().stream().map(each -> ClassPath.packageOf(each.name())))
+          .distinct()
+          .forEach(
+              used ->
+                  classPath
+                      .withPackage(used)
+                      .filter(
+                          jar ->
+                              isSameOrganization(used, declared.packageName())
+                                  || (file.matters() && jar.size() <= SMALL))
+                      .forEach(wanted::add));
+    }
+    return add(wanted);
+  }
+
+  /** Returns the further files that the classes called {@code types} come with. */
+  Map<String, LibraryFile> declaring(Set<String> types) {
+    return add(
+        types.stream()
+            .flatMap(type -> classPath.withPackage(ClassPath.packageOf(type)))
+            .filter(jar -> jar.size() <= LARGEST_FOLLOWED)
+            .collect(Collectors.toSet()));
+  }
+
+  /** A library brings along those of its own organization that it uses. */
+  private Map<String, LibraryFile> add(Set<Jar> wanted) {
+    Map<Jar, Library> read = new HashMap<>();
+    Deque<Jar> open = new ArrayDeque<>(classPath.jars().stream().filter(wanted::contains).toList());
+    while (!open.isEmpty()) {
+      Jar jar = open.pop();
+      if (chosen.add(jar)) {
+        jars.read(jar, classPath)
+            .filter(library -> !isBuiltHere(library))
+            .ifPresent(
+                library -> {
+                  read.put(jar, library);
+                  List<String> own = jar.packages().toList();
+                  library.usedPackages().stream()
+                      .filter(used -> own.stream().anyMatch(each -> isSameOrganization(used, each)))
+                      .flatMap(classPath::withPackage)
+                      .forEach(open::add);
+                });
+      }
+    }
+    Map<String, LibraryFile> files = new TreeMap<>();
+    classPath.jars().stream()
+        .filter(read::containsKey)
+        .forEach(jar -> mount(jar, Objects.requireNonNull(read.get(jar)), files));
+    return files;
+  }
+
+  /** A class path from a build tool can hold the jars of the modules that are in the tree. */
+  private boolean isBuiltHere(Library library) {
+    return 2 * library.files().keySet().stream().filter(this::hasSource).count()
+        > library.files().keySet().stream().filter(FileKind.JAVA::isOf).count();
+  }
+
+  private boolean hasSource(String entry) {
+    String name = entry.substring(entry.lastIndexOf('/') + 1);
+    return FileKind.JAVA.isOf(name)
+        && sources.javaFilesNamed(name.substring(0, name.lastIndexOf('.'))).stream()
+            .anyMatch(file -> ("/" + file.path()).endsWith("/" + entry));
+  }
+
+  /** The first class or resource of a name hides the others; frameworks merge those of META-INF. */
+  private void mount(Jar jar, Library library, Map<String, LibraryFile> files) {
+    if (library.files().isEmpty()) {
+      return;
+    }
+    String folder = pathOf(uniqueName(jar)) + "!/";
+    library
+        .files()
+        .forEach(
+            (entry, file) -> {
+              if (!hasSource(entry) && (entries.add(entry) || entry.startsWith("META-INF/"))) {
+                files.put(folder + entry, file);
+              }
+            });
+  }
+
+  private String uniqueName(Jar jar) {
+    String base = FileNames.name(jar.location()).replaceFirst("(?i)\\.jar$", "");
+    String name = base;
+    for (int count = 2; !names.add(name); count++) {
+      name = base + "~" + count;
+    }
+    return name + ".jar";
+  }
+
+  private String pathOf(String name) {
+    return Folders.child(module.root(), name);
+  }
+
+  /** Returns a gap for each file of the class path that could not be read. */
+  Stream<CoverageGap> gaps() {
+    return classPath.listed().stream()
+        .flatMap(
+            file ->
+                jars
+                    .problemOf(file)
+                    .map(
+                        problem ->
+                            new CoverageGap(
+                                Site.startOf(pathOf(FileNames.name(file))),
+                                CoverageGap.Kind.UNREADABLE_FILE,
+                                "The library '%s' %s, so it was not read."
+                                    .formatted(FileNames.name(file), problem),
+                                "Fetch or build it again, or take it off the class path."))
+                    .stream());
+  }
+
+  private static boolean isSameOrganization(String one, String other) {
+    return organizationOf(one).equals(organizationOf(other));
+  }
+
+  private static String organizationOf(String packageName) {
+    Matcher start = ORGANIZATION.matcher(packageName);
+    return start.lookingAt() ? start.group() : packageName;
+  }
+}

@@ -1,0 +1,199 @@
+package dev.eoslint.analyzer.dialect.spring.bean;
+
+import dev.eoslint.analyzer.dialect.spring.bean.BeanConditions.Match;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans.Bean;
+import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides the conditions of a library's beans on other beans: those of the application, of other
+ * libraries, and of Boot's own configuration for Kafka.
+ *
+ * <p>Source: {@code OnBeanCondition}, {@code AutoConfigurationSorter} and {@code
+ * KafkaAutoConfiguration} of Spring Boot.
+ */
+final class BackingOff {
+  static final String ON_MISSING_BEAN = "ConditionalOnMissingBean";
+  static final String ON_BEAN = "ConditionalOnBean";
+
+  private static final String BOOTS = "KafkaAutoConfiguration";
+  private static final Set<String> OF_BOOT =
+      Set.of(
+          "KafkaTemplate",
+          "KafkaOperations",
+          "ProducerFactory",
+          "DefaultKafkaProducerFactory",
+          "ConsumerFactory",
+          "DefaultKafkaConsumerFactory",
+          "ConcurrentKafkaListenerContainerFactory",
+          "KafkaListenerContainerFactory",
+          "kafkaListenerContainerFactory",
+          "KafkaAdmin");
+
+  private final List<Bean> all;
+  private final Function<String, List<TypeSymbol>> components;
+  private final Predicate<TypeSymbol> autoConfigured;
+
+  /**
+   * Takes every bean method that may exist, and what finds the annotated classes of a type by its
+   * simple name.
+   */
+  BackingOff(
+      List<Bean> all,
+      Function<String, List<TypeSymbol>> components,
+      Predicate<TypeSymbol> autoConfigured) {
+    this.all = all;
+    this.components = components;
+    this.autoConfigured = autoConfigured;
+  }
+
+  Match of(Bean bean) {
+    return Stream.concat(
+            bean.method().declaration().annotations().stream(),
+            owners(bean).flatMap(type -> type.declaration().annotations().stream()))
+        .map(
+            annotation ->
+                switch (annotation.simpleName()) {
+                  case ON_MISSING_BEAN ->
+                      wanted(annotation, bean)
+                          .map(each -> isMissing(each, bean))
+                          .reduce(Match.YES, Match::and);
+                  // Boot has more beans than are known here, so one that is not found may still
+                  // exist.
+                  case ON_BEAN ->
+                      wanted(annotation, bean)
+                              .allMatch(
+                                  each ->
+                                      each.filter(
+                                              name ->
+                                                  isOfBoot(name)
+                                                      || others(name, bean)
+                                                          .anyMatch(
+                                                              other -> !other.isConditional()))
+                                          .isPresent())
+                          ? Match.YES
+                          : Match.MAYBE;
+                  default -> Match.YES;
+                })
+        .reduce(Match.YES, Match::and);
+  }
+
+  private static Stream<TypeSymbol> owners(Bean bean) {
+    return Stream.iterate(
+            Optional.of(bean.method().owner()),
+            Optional::isPresent,
+            type -> type.flatMap(TypeSymbol::outer))
+        .flatMap(Optional::stream);
+  }
+
+  /** Returns the qualified types and the bean names that a condition asks for. */
+  private static Stream<Optional<String>> wanted(Annotation condition, Bean bean) {
+    TypeSymbol scope = bean.method().owner();
+    List<Optional<String>> named =
+        BeanConditions.classNames(condition, scope, "value", "type", "name").toList();
+    if (condition
+        .member("annotation")
+        .or(() -> condition.member("parameterizedContainer"))
+        .isPresent()) {
+      return Stream.of(Optional.empty());
+    }
+    return named.isEmpty() ? Stream.of(Optional.of(bean.type().name())) : named.stream();
+  }
+
+  private Match isMissing(Optional<String> wanted, Bean bean) {
+    if (wanted.isEmpty()) {
+      return Match.MAYBE;
+    }
+    List<Bean> earlier =
+        others(wanted.get(), bean).filter(other -> comesFirst(other, bean)).toList();
+    boolean component =
+        components.apply(simpleName(wanted.get())).stream()
+            .anyMatch(type -> Site.libraryOf(type.file().path()).isEmpty());
+    if (component
+        || earlier.stream().anyMatch(other -> !other.isConditional())
+        || (isOfBoot(wanted.get()) && followsBoot(bean))) {
+      return Match.NO;
+    }
+    return earlier.isEmpty() ? Match.YES : Match.MAYBE;
+  }
+
+  private Stream<Bean> others(String wanted, Bean bean) {
+    Set<String> types = SpringTypes.declaredAs(wanted);
+    return all.stream()
+        .filter(other -> !other.equals(bean))
+        .filter(
+            other ->
+                other.names().contains(wanted)
+                    || types.contains(other.type().name())
+                    || other
+                        .type()
+                        .symbol()
+                        .filter(type -> !Collections.disjoint(type.superTypeNames(), types))
+                        .isPresent());
+  }
+
+  /**
+   * The application's configuration precedes all auto-configurations, and within a class the
+   * methods keep their order.
+   */
+  private boolean comesFirst(Bean other, Bean bean) {
+    if (other.site().library().isEmpty()) {
+      return true;
+    }
+    TypeSymbol one = outermost(other);
+    TypeSymbol two = outermost(bean);
+    if (one.equals(two)) {
+      return other.site().compareTo(bean.site()) < 0;
+    }
+    if (autoConfigured.test(one) != autoConfigured.test(two)) {
+      return autoConfigured.test(two);
+    }
+    String first = one.declaration().name();
+    String second = two.declaration().name();
+    return !orders(two, "before", first)
+        && !orders(one, "after", second)
+        && (orders(one, "before", second)
+            || orders(two, "after", first)
+            || one.qualifiedName().compareTo(two.qualifiedName()) < 0);
+  }
+
+  private boolean followsBoot(Bean bean) {
+    TypeSymbol configuration = outermost(bean);
+    return autoConfigured.test(configuration)
+        && !orders(configuration, "before", BOOTS)
+        && (orders(configuration, "after", BOOTS)
+            || configuration.qualifiedName().compareTo("org.springframework.boot") > 0);
+  }
+
+  private static TypeSymbol outermost(Bean bean) {
+    return owners(bean).reduce((inner, outer) -> outer).orElseThrow();
+  }
+
+  /** Returns whether a class asks to be configured {@code before} or {@code after} another one. */
+  private static boolean orders(TypeSymbol type, String direction, String other) {
+    return type.declaration().annotations().stream()
+        .flatMap(
+            annotation ->
+                annotation.simpleName().equalsIgnoreCase("AutoConfigure" + direction)
+                    ? BeanConditions.classNames(annotation, type, "value", "name")
+                    : BeanConditions.classNames(annotation, type, direction, direction + "Name"))
+        .flatMap(Optional::stream)
+        .anyMatch(name -> simpleName(name).equals(other));
+  }
+
+  private static boolean isOfBoot(String wanted) {
+    return OF_BOOT.contains(simpleName(wanted));
+  }
+
+  private static String simpleName(String name) {
+    return name.substring(name.lastIndexOf('.') + 1);
+  }
+}

@@ -1,0 +1,157 @@
+package dev.eoslint.analyzer.dialect.spring.bean;
+
+import dev.eoslint.analyzer.config.spring.SpringEnvironment;
+import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Decides the conditions of a library's beans that depend on the application's properties and class
+ * path. Those that depend on other beans are left to {@link BackingOff}.
+ *
+ * <p>Source: {@code OnPropertyCondition} and {@code OnClassCondition} of Spring Boot.
+ */
+final class BeanConditions {
+  /** Whether conditions hold, in every profile. */
+  enum Match {
+    NO,
+    MAYBE,
+    YES;
+
+    Match and(Match other) {
+      return compareTo(other) <= 0 ? this : other;
+    }
+
+    static Match of(Optional<Boolean> known) {
+      return known.map(holds -> holds ? YES : NO).orElse(MAYBE);
+    }
+
+    /** Returns what holds for cases of which any may apply. */
+    static Match ofCases(Stream<Match> cases) {
+      return cases.reduce((one, other) -> one == other ? one : MAYBE).orElse(MAYBE);
+    }
+  }
+
+  private final ModuleContext module;
+
+  BeanConditions(ModuleContext module) {
+    this.module = module;
+  }
+
+  Match of(TypeSymbol type) {
+    return of(type.declaration().annotations(), type, new HashSet<>())
+        .and(type.outer().map(this::of).orElse(Match.YES));
+  }
+
+  Match of(MethodSymbol method) {
+    return of(method.declaration().annotations(), method.owner(), new HashSet<>());
+  }
+
+  private Match of(List<Annotation> annotations, TypeSymbol scope, Set<TypeSymbol> composed) {
+    return annotations.stream()
+        .map(annotation -> of(annotation, scope, composed))
+        .reduce(Match.YES, Match::and);
+  }
+
+  private Match of(Annotation annotation, TypeSymbol scope, Set<TypeSymbol> composed) {
+    Optional<TypeSymbol> declared = scope.resolveName(annotation.name()).flatMap(JavaType::symbol);
+    if (declared.isPresent()) {
+      return composed.add(declared.get())
+          ? of(declared.get().declaration().annotations(), declared.get(), composed)
+          : Match.YES;
+    }
+    return switch (annotation.simpleName()) {
+      case "ConditionalOnProperty" -> onProperty(annotation, scope, "");
+      case "ConditionalOnBooleanProperty" -> onProperty(annotation, scope, "true");
+      case "ConditionalOnClass" -> onClasses(annotation, scope, true);
+      case "ConditionalOnMissingClass" -> onClasses(annotation, scope, false);
+      case BackingOff.ON_MISSING_BEAN, BackingOff.ON_BEAN -> Match.YES;
+      case "Profile" -> Match.MAYBE;
+      default -> annotation.simpleName().startsWith("Conditional") ? Match.MAYBE : Match.YES;
+    };
+  }
+
+  private Match onProperty(Annotation annotation, TypeSymbol scope, String expectedByDefault) {
+    Optional<String> prefix =
+        text(annotation, "prefix", scope, "")
+            .map(text -> text.isEmpty() || text.endsWith(".") ? text : text + ".");
+    Optional<String> expected = text(annotation, "havingValue", scope, expectedByDefault);
+    Optional<Boolean> ifMissing =
+        text(annotation, "matchIfMissing", scope, "false").map(Boolean::valueOf);
+    if (prefix.isEmpty() || expected.isEmpty()) {
+      return Match.MAYBE;
+    }
+    return values(annotation, scope, "name", "value")
+        .map(AnnotationValue::text)
+        .map(
+            name ->
+                name.map(known -> onProperty(prefix.get() + known, expected.get(), ifMissing))
+                    .orElse(Match.MAYBE))
+        .reduce(Match.YES, Match::and);
+  }
+
+  private Match onProperty(String name, String expected, Optional<Boolean> ifMissing) {
+    SpringEnvironment environment = module.configurations().springEnvironment();
+    return Match.ofCases(
+        environment.views().stream()
+            .map(
+                view ->
+                    Match.of(
+                        view.find(name)
+                            .map(
+                                property ->
+                                    property
+                                        .value()
+                                        .text()
+                                        .map(
+                                            text ->
+                                                expected.isEmpty()
+                                                    ? !text.equalsIgnoreCase("false")
+                                                    : text.equalsIgnoreCase(expected)))
+                            .orElse(ifMissing.filter(any -> environment.complete())))));
+  }
+
+  private Match onClasses(Annotation annotation, TypeSymbol scope, boolean wanted) {
+    return classNames(annotation, scope, "value", "name")
+        .map(name -> Match.of(name.flatMap(this::exists).map(present -> present == wanted)))
+        .reduce(Match.YES, Match::and);
+  }
+
+  private Optional<Boolean> exists(String className) {
+    return module.project().type(className).isPresent()
+        ? Optional.of(true)
+        : module.classPath().hasClass(className);
+  }
+
+  /**
+   * Returns the classes that members name by literal or by text, and nothing for one that is not
+   * known.
+   */
+  static Stream<Optional<String>> classNames(
+      Annotation annotation, TypeSymbol scope, String... members) {
+    return values(annotation, scope, members)
+        .map(value -> value.className().or(value::text).map(name -> name.replace('$', '.')));
+  }
+
+  static Stream<AnnotationValue> values(
+      Annotation annotation, TypeSymbol scope, String... members) {
+    return Stream.of(members)
+        .flatMap(member -> AnnotationValue.of(annotation, member, scope).stream())
+        .flatMap(value -> value.elements().stream());
+  }
+
+  private static Optional<String> text(
+      Annotation annotation, String member, TypeSymbol scope, String byDefault) {
+    return AnnotationValue.of(annotation, member, scope)
+        .map(AnnotationValue::text)
+        .orElse(Optional.of(byDefault));
+  }
+}

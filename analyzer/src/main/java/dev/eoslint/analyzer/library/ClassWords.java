@@ -1,0 +1,80 @@
+package dev.eoslint.analyzer.library;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * The names and strings in the class files of one top-level class. They tell what its source
+ * mentions, so that it is decompiled only if the analysis gets there.
+ *
+ * @param text the names with dots, one on each line
+ * @param packages the packages of the types that it refers to
+ * @param sourceFile the name of the file that it was compiled from, if the class file tells
+ */
+record ClassWords(String text, Set<String> packages, Optional<String> sourceFile) {
+  private static final int UTF8 = 1;
+  private static final Pattern TYPE_IN_DESCRIPTOR = Pattern.compile("L(?=[a-z]\\w*+/)");
+  private static final Pattern PACKAGE = Pattern.compile("(?<![\\w/])(?:[a-z]\\w*+/)++(?=[A-Z])");
+
+  static ClassWords of(Archive jar, List<String> entries) throws IOException {
+    StringBuilder words = new StringBuilder();
+    SourceName source = new SourceName();
+    for (String entry : entries) {
+      byte[] bytes = jar.read(entry).orElseThrow(() -> new NoSuchFileException(entry));
+      try {
+        ClassReader reader = new ClassReader(bytes);
+        appendConstants(reader, bytes, words);
+        reader.accept(source, ClassReader.SKIP_CODE);
+      } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
+        throw new IOException("No class file: " + entry, malformed);
+      }
+    }
+    String names = TYPE_IN_DESCRIPTOR.matcher(words).replaceAll(" ");
+    return new ClassWords(
+        names.replace('/', '.').replace('$', '.'),
+        PACKAGE
+            .matcher(names)
+            .results()
+            .map(folder -> Jar.packageOf(folder.group()))
+            .collect(Collectors.toCollection(TreeSet::new)),
+        source.name);
+  }
+
+  private static void appendConstants(ClassReader reader, byte[] bytes, StringBuilder words) {
+    for (int index = 1; index < reader.getItemCount(); index++) {
+      // The slot after a long or a double has no item.
+      int start = reader.getItem(index);
+      if (start > 0 && reader.readByte(start - 1) == UTF8) {
+        words
+            .append(
+                new String(
+                    bytes, start + 2, reader.readUnsignedShort(start), StandardCharsets.UTF_8))
+            .append('\n');
+      }
+    }
+  }
+
+  private static final class SourceName extends ClassVisitor {
+    private Optional<String> name = Optional.empty();
+
+    SourceName() {
+      super(Opcodes.ASM9);
+    }
+
+    @Override
+    public void visitSource(@Nullable String source, @Nullable String debug) {
+      name = Optional.ofNullable(source);
+    }
+  }
+}

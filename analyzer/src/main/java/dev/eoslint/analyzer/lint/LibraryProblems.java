@@ -1,0 +1,154 @@
+package dev.eoslint.analyzer.lint;
+
+import dev.eoslint.analyzer.model.Client;
+import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Producer;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.RelatedSite;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Moves the problems that stand in a library to the code that relies on it, where users can
+ * suppress them and where their editor shows them. One that no code of the application meets is
+ * dropped.
+ */
+record LibraryProblems(KafkaApplication application) {
+  List<Problem> inOwnCode(List<Problem> problems) {
+    return problems.stream().flatMap(problem -> inOwnCode(problem).stream()).toList();
+  }
+
+  private Optional<Problem> inOwnCode(Problem problem) {
+    Optional<String> library = problem.site().library();
+    return library.isEmpty()
+        ? Optional.of(problem)
+        : placeFor(problem).map(place -> moved(problem, place, library.get()));
+  }
+
+  /** The nearest of the application's own places comes first: the call, then the pipeline. */
+  private Optional<Site> placeFor(Problem problem) {
+    List<Site> related = problem.related().stream().map(RelatedSite::site).toList();
+    return problem.path().stream()
+        .map(RelatedSite::site)
+        .filter(LibraryProblems::isOwn)
+        .reduce((outer, inner) -> inner)
+        .or(() -> usesOf(problem.site()).min(Comparator.naturalOrder()))
+        .or(() -> related.stream().filter(LibraryProblems::isOwn).findFirst())
+        .or(
+            () ->
+                related.stream()
+                    .filter(place -> isBeside(place, problem.site()))
+                    .flatMap(this::usesOf)
+                    .findFirst());
+  }
+
+  /** Each application has its own copy of a library, and a rule may relate two applications. */
+  private static boolean isBeside(Site one, Site other) {
+    return moduleOf(one).equals(moduleOf(other));
+  }
+
+  private static String moduleOf(Site inLibrary) {
+    return inLibrary
+        .library()
+        .map(jar -> inLibrary.file().substring(0, inLibrary.file().indexOf(jar + "!/")))
+        .orElse(inLibrary.file());
+  }
+
+  /**
+   * Returns the sends of a producer that {@code place} sets up, and the pipelines that it bears on.
+   */
+  private Stream<Site> usesOf(Site place) {
+    List<Site> sends =
+        application.flows().stream()
+            .flatMap(
+                flow ->
+                    flow.outputs().stream()
+                        .filter(
+                            output ->
+                                output
+                                    .producer()
+                                    .filter(producer -> setsUp(place, producer))
+                                    .isPresent())
+                        .flatMap(
+                            output ->
+                                isOwn(output.site())
+                                    ? Stream.of(output.site())
+                                    : startOf(flow).stream()))
+            .toList();
+    return sends.isEmpty()
+        ? application.flows().stream()
+            .filter(flow -> bearsOn(place, flow))
+            .flatMap(flow -> startOf(flow).stream())
+        : sends.stream();
+  }
+
+  private static boolean bearsOn(Site place, Flow flow) {
+    return flow.entry().equals(place)
+        || flow.consumer().filter(consumer -> setsUp(place, consumer)).isPresent()
+        || flow.reached().stream().anyMatch(code -> code.contains(place))
+        || flow.claims().stream().anyMatch(claim -> claim.site().equals(place))
+        || flow.grounds().weaknesses().stream().anyMatch(weakness -> weakness.site().equals(place));
+  }
+
+  private static boolean setsUp(Site place, Client client) {
+    return client.creation().equals(place)
+        || (client instanceof Producer producer
+            && producer.identities().stream().anyMatch(id -> id.site().contains(place)))
+        || client.configs().stream()
+            .anyMatch(
+                config ->
+                    config.beginning().filter(place::equals).isPresent()
+                        || config.settings().stream()
+                            .anyMatch(setting -> setting.site().contains(place)));
+  }
+
+  /** Where a library polls, the pipeline starts for its user with the first method of their own. */
+  private static Optional<Site> startOf(Flow flow) {
+    return isOwn(flow.entry())
+        ? Optional.of(flow.entry())
+        : flow.reached().stream()
+            .filter(LibraryProblems::isOwn)
+            .findFirst()
+            .map(
+                code ->
+                    new Site(
+                        code.file(),
+                        code.startLine(),
+                        code.startColumn(),
+                        code.startLine(),
+                        code.startColumn()));
+  }
+
+  private static boolean isOwn(Site place) {
+    return place.library().isEmpty();
+  }
+
+  private static Problem moved(Problem problem, Site place, String library) {
+    List<RelatedSite> related =
+        Stream.concat(
+                Stream.of(new RelatedSite(problem.site(), "the cause, in " + library)),
+                problem.related().stream().filter(each -> !each.site().equals(place)))
+            .toList();
+    List<RelatedSite> path =
+        problem.path().stream().anyMatch(step -> step.site().equals(place))
+            ? problem.path().stream().takeWhile(step -> !step.site().equals(place)).toList()
+            : List.of();
+    return new Problem(
+        place,
+        problem.message(),
+        related,
+        path,
+        problem.severity(),
+        problem.confidence(),
+        problem.why(),
+        ("The cause is in %s: change it there, or replace that part with code or settings of your own. %s"
+                .formatted(library, problem.fix()))
+            .strip(),
+        Optional.empty(),
+        problem.counterexample());
+  }
+}

@@ -1,0 +1,47 @@
+package dev.eoslint.analyzer.source;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * An entry of a jar as a file of a tree. A class has words that tell what it mentions before its
+ * text is made.
+ */
+public final class LibraryFile {
+  private final Path jar;
+  private final Deferred<byte[]> text;
+  private final Supplier<byte[]> words;
+
+  private LibraryFile(Path jar, Supplier<byte[]> text, Optional<byte[]> words) {
+    this.jar = jar;
+    this.text = new Deferred<>(text);
+    this.words = () -> words.orElseGet(this.text);
+  }
+
+  /** Returns a file whose text is at hand. */
+  public static LibraryFile of(Path jar, byte[] content) {
+    return new LibraryFile(jar, () -> content, Optional.empty());
+  }
+
+  /** Returns a Java file whose text is asked for at most once. */
+  public static LibraryFile compiled(Path jar, String words, Supplier<String> source) {
+    return new LibraryFile(
+        jar,
+        () -> source.get().getBytes(StandardCharsets.UTF_8),
+        Optional.of(words.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  Path jar() {
+    return jar;
+  }
+
+  byte[] text() {
+    return text.get();
+  }
+
+  byte[] words() {
+    return words.get();
+  }
+}
