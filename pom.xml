@@ -374,6 +374,8 @@
               <includes>
                 <include>src/main/java/**/*.java</include>
                 <include>src/test/java/**/*.java</include>
+                <!-- Gradle builds it, so the parent checks its format. -->
+                <include>gradle-plugin/src/main/java/**/*.java</include>
               </includes>
               <googleJavaFormat>
                 <version>1.28.0</version>

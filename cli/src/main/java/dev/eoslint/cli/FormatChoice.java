@@ -87,7 +87,7 @@ record FormatChoice<F>(F format, Optional<Path> file) {
     return file.equals(STANDARD_OUTPUT) ? Optional.empty() : Optional.of(path(file, workingFolder));
   }
 
-  private static Path path(String file, Path workingFolder) throws UsageException {
+  static Path path(String file, Path workingFolder) throws UsageException {
     try {
       return workingFolder.resolve(file).normalize();
     } catch (InvalidPathException invalid) {

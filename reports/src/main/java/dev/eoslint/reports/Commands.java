@@ -6,14 +6,26 @@ package dev.eoslint.reports;
  * @param explainPrefix what stands before the name of a rule to explain it
  * @param fix what applies the safe fixes
  * @param unsafe the option that adds the unsafe ones
+ * @param prune what removes stale entries from the baseline
  */
-record Commands(String explainPrefix, String fix, String unsafe) {
+record Commands(String explainPrefix, String fix, String unsafe, String prune) {
 
-  static final Commands COMMAND_LINE = new Commands("eoslint explain ", "eoslint fix", "--unsafe");
+  static final Commands COMMAND_LINE =
+      new Commands("eoslint explain ", "eoslint fix", "--unsafe", "eoslint baseline --prune");
 
   static final Commands MAVEN =
       new Commands(
-          "mvn eoslint:explain -Deoslint.rule=", "mvn eoslint:fix", "-Deoslint.fix.unsafe");
+          "mvn eoslint:explain -Deoslint.rule=",
+          "mvn eoslint:fix",
+          "-Deoslint.fix.unsafe",
+          "mvn eoslint:baseline -Deoslint.baseline.prune");
+
+  static final Commands GRADLE =
+      new Commands(
+          "gradle eoslintExplain --rule=",
+          "gradle eoslintFix",
+          "--unsafe",
+          "gradle eoslintBaseline --prune");
 
   String explain(String rule) {
     return explainPrefix + rule;

@@ -31,6 +31,7 @@ public final class ConsoleReport implements Report {
   private final Optional<Duration> elapsed;
   private final Predicate<CoverageGap> listed;
   private final Detail detail;
+  private final Commands commands;
 
   private enum Detail {
     QUIET,
@@ -51,7 +52,14 @@ public final class ConsoleReport implements Report {
       Path workingFolder,
       OutputStream diagnostics,
       Optional<Duration> elapsed) {
-    this(style, workingFolder, diagnostics, elapsed, gap -> false, Detail.NORMAL);
+    this(
+        style,
+        workingFolder,
+        diagnostics,
+        elapsed,
+        gap -> false,
+        Detail.NORMAL,
+        Commands.COMMAND_LINE);
   }
 
   private ConsoleReport(
@@ -60,7 +68,9 @@ public final class ConsoleReport implements Report {
       OutputStream diagnostics,
       Optional<Duration> elapsed,
       Predicate<CoverageGap> listed,
-      Detail detail) {
+      Detail detail,
+      Commands commands) {
+    this.commands = commands;
     this.detail = detail;
     this.style = style;
     this.workingFolder = workingFolder.toAbsolutePath().normalize();
@@ -71,23 +81,38 @@ public final class ConsoleReport implements Report {
 
   /** Returns a report that lists each coverage gap instead of a few for each cause. */
   public ConsoleReport withGapList() {
-    return new ConsoleReport(style, workingFolder, diagnostics, elapsed, gap -> true, detail);
+    return new ConsoleReport(
+        style, workingFolder, diagnostics, elapsed, gap -> true, detail, commands);
   }
 
   /** Returns a report that lists each coverage gap that is not advisory. */
   public ConsoleReport withFailingGapList() {
     return new ConsoleReport(
-        style, workingFolder, diagnostics, elapsed, gap -> !gap.kind().isAdvisory(), detail);
+        style,
+        workingFolder,
+        diagnostics,
+        elapsed,
+        gap -> !gap.kind().isAdvisory(),
+        detail,
+        commands);
   }
 
   /** Returns a report whose second stream gets only the listed gaps and what was not analyzed. */
   public ConsoleReport quiet() {
-    return new ConsoleReport(style, workingFolder, diagnostics, elapsed, listed, Detail.QUIET);
+    return new ConsoleReport(
+        style, workingFolder, diagnostics, elapsed, listed, Detail.QUIET, commands);
   }
 
   /** Returns a report that lists each stale baseline entry instead of a few. */
   public ConsoleReport verbose() {
-    return new ConsoleReport(style, workingFolder, diagnostics, elapsed, listed, Detail.VERBOSE);
+    return new ConsoleReport(
+        style, workingFolder, diagnostics, elapsed, listed, Detail.VERBOSE, commands);
+  }
+
+  /** Returns a report whose hints name the tasks of the Gradle plugin instead of the command. */
+  public ConsoleReport forGradle() {
+    return new ConsoleReport(
+        style, workingFolder, diagnostics, elapsed, listed, detail, Commands.GRADLE);
   }
 
   @Override
@@ -126,9 +151,8 @@ public final class ConsoleReport implements Report {
       }
       printNotices();
       printGaps(result.coverage().gaps());
-      rest.write(
-          SummaryLine.ofFixes(result, Commands.COMMAND_LINE).map(line -> line + "\n").orElse(""));
-      rest.write(SummaryLine.of(result, elapsed, Commands.COMMAND_LINE) + "\n");
+      rest.write(SummaryLine.ofFixes(result, commands).map(line -> line + "\n").orElse(""));
+      rest.write(SummaryLine.of(result, elapsed, commands) + "\n");
       rest.flush();
     }
 
@@ -154,7 +178,7 @@ public final class ConsoleReport implements Report {
         rest.write(stale.countOfOmitted().orElseThrow() + " To list all, run with --verbose.\n");
       }
       if (!stale.all().isEmpty()) {
-        rest.write("To remove stale baseline entries: eoslint baseline --prune\n");
+        rest.write("To remove stale baseline entries: " + commands.prune() + "\n");
       }
     }
 
@@ -227,7 +251,7 @@ public final class ConsoleReport implements Report {
       for (RelatedSite place : finding.related()) {
         appendIndented(block, "see", labelled(place));
       }
-      appendIndented(block, "help", Commands.COMMAND_LINE.explain(finding.rule()));
+      appendIndented(block, "help", commands.explain(finding.rule()));
       return block.append('\n').toString();
     }
 

@@ -160,7 +160,7 @@ final class ArchitectureTest {
             DIALECT, COVERAGE, ANALYSIS),
         new Room(BASELINE, MODEL, RULE, SOURCE, CONFIG, IR, FRONTEND),
         new Room(GIT, SOURCE),
-        new Room(CHECK, KAFKA, MODEL, RULE, SOURCE, PROJECT, LINT, BASELINE, GIT),
+        new Room(CHECK, KAFKA, MODEL, RULE, SOURCE, LIBRARY, PROJECT, LINT, BASELINE, GIT),
         new Room(FIXER, MODEL, RULE, SOURCE, FIX, LINT, CHECK),
         new Room(RULES, KAFKA, MODEL, RULE),
         new Room(REPORTS, KAFKA, MODEL, RULE, SOURCE, FIX, LINT, FIXER),

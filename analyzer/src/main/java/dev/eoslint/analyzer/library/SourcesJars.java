@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the sources jar that belongs to a jar, where Maven or Gradle has left it. */
-final class SourcesJars {
+public final class SourcesJars {
   private static final String ENDING = "-sources.jar";
 
   private SourcesJars() {}
@@ -19,7 +19,7 @@ final class SourcesJars {
   }
 
   /** Looks among the listed files, beside the jar, and in Gradle's folders of the same version. */
-  static Optional<Path> of(Path jar, List<Path> listed) {
+  public static Optional<Path> of(Path jar, List<Path> listed) {
     String name = FileNames.name(jar).replaceFirst("\\.jar$", "") + ENDING;
     Path folder = jar.resolveSibling("");
     return Stream.of(

@@ -38,17 +38,16 @@ public final class BuildFiles {
 
   private BuildFiles(SourceTree tree, List<ResolvedModule> resolved) {
     BuildSources sources = new BuildSources(tree);
-    new ResolvedProjects(tree.root())
-        .complete(MavenProjects.read(sources), resolved)
-        .forEach(this::add);
+    List<BuildProject> declared = new ArrayList<>(MavenProjects.read(sources));
     for (SourceFile file : sources.files(FileKind.JAVA)) {
       int end = file.path().indexOf(STANDARD_SOURCES);
       if (end > 0) {
         moduleFolders.add(file.path().substring(0, end));
       }
     }
-    moduleFolders.removeAll(projects.keySet());
-    GradleProjects.read(sources, moduleFolders).forEach(this::add);
+    declared.forEach(project -> moduleFolders.remove(project.folder()));
+    declared.addAll(GradleProjects.read(sources, moduleFolders));
+    new ResolvedProjects(tree.root()).complete(declared, resolved).forEach(this::add);
     moduleFolders.addAll(projects.keySet());
     moduleFolders.add("");
     gaps = sources.gaps();

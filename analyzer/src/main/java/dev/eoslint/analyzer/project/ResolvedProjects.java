@@ -8,12 +8,13 @@ import dev.eoslint.analyzer.source.SourceLayout.Root;
 import dev.eoslint.analyzer.source.ignore.TreePath;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Completes the projects from build files with what the running build tool has resolved. */
 final class ResolvedProjects {
@@ -23,21 +24,24 @@ final class ResolvedProjects {
     this.root = root;
   }
 
-  Collection<BuildProject> complete(List<BuildProject> declared, List<ResolvedModule> resolved) {
-    Map<String, BuildProject> projects = new TreeMap<>();
-    declared.forEach(project -> projects.put(project.folder(), project));
+  /** Where both Maven and Gradle build a folder, the first of its projects is completed. */
+  List<BuildProject> complete(List<BuildProject> declared, List<ResolvedModule> resolved) {
+    Map<String, ResolvedModule> pending = new TreeMap<>();
     for (ResolvedModule module : resolved) {
-      relative(module.folder())
-          .ifPresent(
-              folder ->
-                  projects.put(
-                      folder,
-                      merge(projects.getOrDefault(folder, BuildProject.unknown(folder)), module)));
+      relative(module.folder()).ifPresent(folder -> pending.put(folder, module));
     }
-    return projects.values();
+    Set<String> modules = Set.copyOf(pending.keySet());
+    List<BuildProject> projects = new ArrayList<>();
+    for (BuildProject project : declared) {
+      ResolvedModule module = pending.remove(project.folder());
+      projects.add(module == null ? project : merge(project, module, modules));
+    }
+    pending.forEach(
+        (folder, module) -> projects.add(merge(BuildProject.unknown(folder), module, modules)));
+    return projects;
   }
 
-  private BuildProject merge(BuildProject project, ResolvedModule module) {
+  private BuildProject merge(BuildProject project, ResolvedModule module, Set<String> modules) {
     // Maven knows the roots that plugins add only once they have run, so the declared ones stay.
     List<Root> roots = new ArrayList<>(project.roots());
     roots.addAll(roots(module.sourceRoots(), Role.SOURCES));
@@ -51,11 +55,15 @@ final class ResolvedProjects {
                         .or(() -> Optional.ofNullable(module.managedVersions().get(artifact))),
                 UnaryOperator.identity())
             .withComplete(project.libraries().complete());
+    Stream<String> used =
+        module.usedModules().stream()
+            .flatMap(folder -> relative(folder).stream())
+            .filter(modules::contains);
     return new BuildProject(
         project.folder(),
         project.names(),
         project.aggregator(),
-        project.projectDependencies(),
+        Stream.concat(project.projectDependencies().stream(), used).distinct().toList(),
         libraries,
         List.copyOf(roots),
         project.filters());

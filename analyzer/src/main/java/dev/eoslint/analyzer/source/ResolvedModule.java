@@ -17,6 +17,8 @@ import java.util.Map;
  *     group:artifact}
  * @param classPath the jars of its external dependencies at run time, direct and transitive, in
  *     order; empty if they are not known
+ * @param usedModules the folders of the modules of the same build that its main code depends on
+ *     directly, in addition to those that its build file shows
  */
 public record ResolvedModule(
     Path folder,
@@ -25,7 +27,8 @@ public record ResolvedModule(
     Path output,
     Map<String, String> dependencies,
     Map<String, String> managedVersions,
-    List<Path> classPath) {
+    List<Path> classPath,
+    List<Path> usedModules) {
 
   /** Creates an immutable description. */
   public ResolvedModule {
@@ -34,6 +37,27 @@ public record ResolvedModule(
     dependencies = Map.copyOf(dependencies);
     managedVersions = Map.copyOf(managedVersions);
     classPath = List.copyOf(classPath);
+    usedModules = List.copyOf(usedModules);
+  }
+
+  /** Creates the description of a module whose build file shows which modules it depends on. */
+  public ResolvedModule(
+      Path folder,
+      List<Path> sourceRoots,
+      List<Path> testRoots,
+      Path output,
+      Map<String, String> dependencies,
+      Map<String, String> managedVersions,
+      List<Path> classPath) {
+    this(
+        folder,
+        sourceRoots,
+        testRoots,
+        output,
+        dependencies,
+        managedVersions,
+        classPath,
+        List.of());
   }
 
   /** Creates the description of a module whose class path is not known. */

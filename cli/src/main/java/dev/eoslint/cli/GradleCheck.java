@@ -1,0 +1,191 @@
+package dev.eoslint.cli;
+
+import dev.eoslint.analyzer.check.CheckException;
+import dev.eoslint.analyzer.check.Checker;
+import dev.eoslint.analyzer.check.Comparison;
+import dev.eoslint.analyzer.check.InputDigest;
+import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.lint.SettingsException;
+import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.reports.ConsoleReport;
+import dev.eoslint.reports.ConsoleStyle;
+import dev.eoslint.reports.ReportFiles;
+import dev.eoslint.reports.ReportFormat;
+import dev.eoslint.reports.ReportNotWritable;
+import dev.eoslint.reports.ReportOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The task {@code eoslintCheck}. */
+record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings surroundings) {
+
+  private static final String STANDARD_OUTPUT = "-";
+
+  /** Returns why the build must fail. */
+  Optional<String> run() throws UsageException, SettingsException, CheckException, IOException {
+    long start = System.nanoTime();
+    Files.deleteIfExists(values.path("state"));
+    Map<Path, ReportFormat> files = new LinkedHashMap<>();
+    List<ReportFormat> printed = readReports(files);
+    LintRequest request = new GradleRequest(values, linter, surroundings).read();
+    // Before the analysis, so that an edit during it counts as a change.
+    String inputs = inputs(request);
+    Comparison comparison =
+        new Comparison(!values.isOn("noBaseline"), values.value("changedSince"));
+    LintResult result = new Checker(linter.get(), request).run(comparison).withFixesBuilt();
+
+    LintSettings settings = request.settings();
+    console(settings, Duration.ofNanos(System.nanoTime() - start))
+        .write(result, surroundings.out());
+    ReportOptions options =
+        new ReportOptions(
+            ToolVersion.number(),
+            surroundings.workingFolder(),
+            settings.failOn(),
+            settings.failOnGaps());
+    for (ReportFormat format : printed) {
+      format.report(options).write(result, surroundings.out());
+    }
+    List<String> unwritten = new ArrayList<>();
+    for (Map.Entry<Path, ReportFormat> file : files.entrySet()) {
+      try {
+        ReportFiles.write(file.getKey(), out -> file.getValue().report(options).write(result, out));
+      } catch (ReportNotWritable failure) {
+        unwritten.add(String.valueOf(failure.getMessage()));
+      }
+    }
+    Optional<String> failure =
+        unwritten.isEmpty() ? verdict(result, settings) : Optional.of(String.join("\n", unwritten));
+    // A revision can move, and each build must print its annotations.
+    boolean reusable =
+        comparison.changedSince().isEmpty() && printed.isEmpty() && !result.incomplete();
+    if (failure.isEmpty() && reusable) {
+      Files.writeString(values.path("state"), state(inputs, files));
+    }
+    return failure;
+  }
+
+  /** Returns whether the last check passed on the same inputs, and its reports are still there. */
+  boolean isUpToDate() throws UsageException, SettingsException, IOException {
+    Map<Path, ReportFormat> files = new LinkedHashMap<>();
+    return readReports(files).isEmpty()
+        && Files.isRegularFile(values.path("state"))
+        && Files.readString(values.path("state"))
+            .equals(state(inputs(new GradleRequest(values, linter, surroundings).read()), files));
+  }
+
+  private String inputs(LintRequest request) {
+    List<Path> origins = new ArrayList<>(values.paths("request"));
+    origins.addAll(values.paths("modules"));
+    origins.addAll(values.paths("classPaths"));
+    new GradleRequest(values, linter, surroundings).settingsFile(request).ifPresent(origins::add);
+    return InputDigest.of(request, origins);
+  }
+
+  private static String state(String inputs, Map<Path, ReportFormat> reports) {
+    return String.join(
+        "\n",
+        Runtime.version().toString(),
+        inputs,
+        InputDigest.ofFiles(List.copyOf(reports.keySet())));
+  }
+
+  /** Adds the reports to {@code files}, and returns those that are printed as well. */
+  private List<ReportFormat> readReports(Map<Path, ReportFormat> files) throws UsageException {
+    add(files, values.path("sarifFile"), ReportFormat.SARIF);
+    for (Path file : values.paths("jsonFile")) {
+      add(files, file, ReportFormat.JSON);
+    }
+    List<ReportFormat> printed = new ArrayList<>();
+    for (String choice : values.all("formats")) {
+      String[] parts = choice.strip().split("=", 2);
+      ReportFormat format =
+          Word.read(
+              GradleRequest.property("formats"), parts[0], ReportFormat.words(), ReportFormat::of);
+      String file = parts.length > 1 ? parts[1] : "";
+      boolean prints =
+          file.equals(STANDARD_OUTPUT) || (file.isEmpty() && format == ReportFormat.GITHUB);
+      if (prints) {
+        printed.add(format);
+      }
+      add(
+          files,
+          prints || file.isEmpty()
+              ? values.path("reports").resolve(format.fileName())
+              : FormatChoice.path(file, surroundings.workingFolder()),
+          format);
+    }
+    return printed;
+  }
+
+  private static void add(Map<Path, ReportFormat> files, Path file, ReportFormat format)
+      throws UsageException {
+    ReportFormat other = files.put(file, format);
+    if (other != null && other != format) {
+      throw new UsageException(
+          "The %s and %s reports both go to '%s'. Give each a file of its own."
+              .formatted(other.word(), format.word(), file));
+    }
+  }
+
+  private ConsoleReport console(LintSettings settings, Duration elapsed) {
+    // No source lies in the folder of the reports, so paths are absolute, which IDEs make links of.
+    ConsoleReport report =
+        new ConsoleReport(
+                ConsoleStyle.FRAMES,
+                values.path("reports"),
+                surroundings.err(),
+                Optional.of(elapsed))
+            .forGradle();
+    if (values.isOn("verbose")) {
+      report = report.verbose();
+    }
+    if (values.isOn("showGaps")) {
+      return report.withGapList();
+    }
+    return settings.failOnGaps() ? report.withFailingGapList() : report;
+  }
+
+  private Optional<String> verdict(LintResult result, LintSettings settings) {
+    if (values.isOn("failOnIncomplete") && result.incomplete()) {
+      return Optional.of("The analysis is incomplete: the lines above say what was not analyzed.");
+    }
+    if (settings.failOn().isReachedBy(result)) {
+      return Optional.of(
+          "eoslint found %s, and 'failOn' is '%s': see the lines above or the report '%s'."
+              .formatted(counts(result), settings.failOn().word(), values.path("sarifFile")));
+    }
+    if (settings.failOnGaps() && !result.coverage().failingGaps().isEmpty()) {
+      return Optional.of(
+          "eoslint could not check everything, and 'failOnGaps' is set: see the coverage gaps above.");
+    }
+    return Optional.empty();
+  }
+
+  private static String counts(LintResult result) {
+    return Arrays.stream(Severity.values())
+        .sorted(Comparator.reverseOrder())
+        .filter(severity -> result.count(severity) > 0)
+        .map(
+            severity ->
+                result.count(severity)
+                    + " "
+                    + severity.word()
+                    + (result.count(severity) == 1 ? "" : "s"))
+        .collect(Collectors.joining(", "));
+  }
+}

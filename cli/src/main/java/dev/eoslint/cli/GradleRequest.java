@@ -1,0 +1,139 @@
+package dev.eoslint.cli;
+
+import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.lint.LibrarySettings;
+import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.lint.RuleSelection;
+import dev.eoslint.analyzer.lint.SettingsException;
+import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.source.ResolvedModule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Turns the {@code eoslint} extension and the projects of a Gradle build into a request. */
+record GradleRequest(GradleValues values, Supplier<Linter> linter, Surroundings surroundings) {
+
+  private static final List<String> CONFIDENCES =
+      List.of(Confidence.HIGH.word(), Confidence.MEDIUM.word(), Confidence.LOW.word());
+
+  private static final Usage OPTIONS =
+      new Usage("check", "", List.of(), List.of(SettingsOptions.SECTION));
+
+  /** Starts from the request of {@code eoslint check FOLDER}, so that both find the same. */
+  LintRequest read() throws UsageException, SettingsException, IOException {
+    LintRequest plain =
+        new RequestReader(linter, surroundings).read(Arguments.read(OPTIONS, commandLine()));
+    return new LintRequest(plain.root(), plain.inputs(), over(plain.settings()), modules())
+        .withHome(plain.home());
+  }
+
+  /** Returns the file that the settings of {@code request} come from. */
+  Optional<Path> settingsFile(LintRequest request) {
+    return values.value("config").map(Path::of).or(request.folders()::settingsFile);
+  }
+
+  /** Returns how messages name a property of the extension. */
+  static String property(String name) {
+    return "'" + name + "' in eoslint { }";
+  }
+
+  private List<String> commandLine() throws UsageException {
+    List<String> words = new ArrayList<>();
+    for (String file : values.all("config")) {
+      if (!Files.isRegularFile(Path.of(file))) {
+        throw new UsageException(
+            "There is no settings file '%s', which %s names.".formatted(file, property("config")));
+      }
+      words.add("--config=" + file);
+    }
+    values.all("excludes").forEach(pattern -> words.add("--exclude=" + pattern));
+    words.addAll(values.all("folders"));
+    return words;
+  }
+
+  private LintSettings over(LintSettings inFile) throws UsageException {
+    LintSettings all = values.truth("includeTests").map(inFile::withIncludeTests).orElse(inFile);
+    all = values.truth("failOnGaps").map(all::withFailOnGaps).orElse(all);
+    all = word("failOn", FailingLevel.words(), FailingLevel::of).map(all::withFailOn).orElse(all);
+    all =
+        word("minimumConfidence", CONFIDENCES, Confidence::of)
+            .map(all::withMinimumConfidence)
+            .orElse(all);
+    all = kafkaVersion().map(all::withKafkaVersion).orElse(all);
+    LibrarySettings libraries = all.libraries().withCache(values.path("cache"));
+    all =
+        all.withLibraries(values.truth("readLibraries").map(libraries::withRead).orElse(libraries));
+
+    RuleSelection rules = new RuleSelection(values.all("select"), values.all("ignore"));
+    Optional<String> unknown = rules.unknownRule(linter.get().catalogue());
+    if (unknown.isPresent()) {
+      throw new UsageException(unknown.get() + " 'gradle eoslintExplain' lists all rules.");
+    }
+    return rules.over(all, linter.get().catalogue());
+  }
+
+  private <T> Optional<T> word(
+      String name, List<String> words, Function<String, Optional<T>> parser) throws UsageException {
+    Optional<String> word = values.value(name);
+    return word.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Word.read(property(name), word.get(), words, parser));
+  }
+
+  private Optional<KafkaVersion> kafkaVersion() throws UsageException {
+    Optional<String> text = values.value("kafkaVersion");
+    Optional<KafkaVersion> version = text.flatMap(KafkaVersion::parse);
+    if (text.isPresent() && version.isEmpty()) {
+      throw new UsageException(
+          "'%s', the value of %s, is not a version of Apache Kafka such as '3.9' or '4.0.1'."
+              .formatted(text.get(), property("kafkaVersion")));
+    }
+    return version;
+  }
+
+  private List<ResolvedModule> modules() throws IOException {
+    List<Path> descriptions = values.paths("modules");
+    List<Path> classPaths = values.paths("classPaths");
+    List<ResolvedModule> modules = new ArrayList<>();
+    for (int index = 0; index < descriptions.size(); index++) {
+      GradleValues module =
+          new GradleValues(
+              classPaths.isEmpty()
+                  ? List.of(descriptions.get(index))
+                  : List.of(descriptions.get(index), classPaths.get(index)));
+      // What is no Java project is left to its script.
+      if (module.value("folder").isPresent()) {
+        modules.add(module(module));
+      }
+    }
+    return modules;
+  }
+
+  private static ResolvedModule module(GradleValues module) {
+    Map<String, String> versions = new HashMap<>();
+    for (String dependency : module.all("dependencies")) {
+      String[] parts = dependency.split(":", 3);
+      versions.put(parts[0] + ":" + parts[1], parts[2]);
+    }
+    return new ResolvedModule(
+        module.path("folder"),
+        module.paths("sourceRoots"),
+        module.paths("testRoots"),
+        module.path("output"),
+        versions,
+        Map.of(),
+        module.paths("jars"),
+        module.paths("usedModules"));
+  }
+}

@@ -1,0 +1,52 @@
+package dev.eoslint.gradle;
+
+import java.io.IOException;
+import org.gradle.api.file.RegularFileProperty;
+import org.gradle.api.tasks.OutputFile;
+import org.gradle.api.tasks.TaskAction;
+import org.gradle.api.tasks.options.Option;
+import org.gradle.work.DisableCachingByDefault;
+
+/** Lints the project and its subprojects. */
+@DisableCachingByDefault(because = "Only the analysis knows which files it reads.")
+public abstract class CheckTask extends EoslintTask {
+  /** Where a check that passed leaves the digest of its inputs and reports. */
+  @OutputFile
+  public abstract RegularFileProperty getStateFile();
+
+  /** The SARIF report, as {@code sarifFile} of the extension names it. */
+  @OutputFile
+  public abstract RegularFileProperty getSarifFile();
+
+  /** Reports only what was introduced since the merge base with a Git revision. */
+  @Option(
+      option = "changed-since",
+      description = "Reports only what was introduced since the merge base with a Git revision.")
+  public void useChangedSince(String value) {
+    override("changedSince", value);
+  }
+
+  /** Includes the findings that the baseline accepts. */
+  @Option(option = "no-baseline", description = "Includes the findings that the baseline accepts.")
+  public void useNoBaseline(boolean value) {
+    override("noBaseline", value);
+  }
+
+  /** Lists all coverage gaps. */
+  @Option(option = "show-gaps", description = "Lists all coverage gaps.")
+  public void useShowGaps(boolean value) {
+    override("showGaps", value);
+  }
+
+  /** Lists all stale baseline entries. */
+  @Option(option = "verbose", description = "Lists all stale baseline entries.")
+  public void useVerbose(boolean value) {
+    override("verbose", value);
+  }
+
+  /** Does the work. */
+  @TaskAction
+  public void check() throws IOException {
+    run("check");
+  }
+}

@@ -1,0 +1,121 @@
+package dev.eoslint.gradle;
+
+import java.io.File;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.gradle.api.Project;
+import org.gradle.api.artifacts.Configuration;
+import org.gradle.api.artifacts.component.ModuleComponentIdentifier;
+import org.gradle.api.artifacts.component.ModuleComponentSelector;
+import org.gradle.api.artifacts.component.ProjectComponentIdentifier;
+import org.gradle.api.artifacts.result.DependencyResult;
+import org.gradle.api.artifacts.result.ResolutionResult;
+import org.gradle.api.artifacts.result.ResolvedDependencyResult;
+import org.gradle.api.file.FileCollection;
+import org.gradle.api.tasks.SourceSet;
+import org.gradle.api.tasks.SourceSetContainer;
+import org.gradle.testing.base.TestingExtension;
+
+/** Asks Gradle for the source sets, the dependencies and the jars of a project. */
+record ProjectDescription(Project project) {
+  private static final Pattern WORD_BOUNDARY = Pattern.compile("[-_.]|(?<=[a-z0-9])(?=[A-Z])");
+  private static final Set<String> TEST_WORDS = Set.of("it", "inttest", "test", "tests");
+
+  /** Returns nothing for a project without a main source set, which is left to its script. */
+  List<String> module() {
+    Lines lines = new Lines();
+    main()
+        .ifPresent(
+            main -> {
+              lines.add("folder", Lines.real(project.getProjectDir()));
+              lines.add(
+                  "output", Lines.real(project.getLayout().getBuildDirectory().get().getAsFile()));
+              lines.addAll("sourceRoots", real(main.getJava().getSrcDirs()));
+              for (SourceSet each : project.getExtensions().getByType(SourceSetContainer.class)) {
+                if (holdsTests(each.getName())) {
+                  lines.addAll("testRoots", real(each.getAllSource().getSrcDirs()));
+                }
+              }
+              addDependencies(runtime(main).getIncoming().getResolutionResult(), lines);
+            });
+    return lines.toList();
+  }
+
+  List<String> classPath() {
+    Lines lines = new Lines();
+    for (File file : externalFiles()) {
+      if (file.getName().toLowerCase(Locale.ROOT).endsWith(".jar")) {
+        lines.add("jars", file);
+      }
+    }
+    return lines.toList();
+  }
+
+  /** Other projects are read as sources, so nothing has to be compiled. */
+  FileCollection externalFiles() {
+    return main()
+        .map(
+            main ->
+                runtime(main)
+                    .getIncoming()
+                    .artifactView(
+                        view ->
+                            view.componentFilter(id -> !(id instanceof ProjectComponentIdentifier)))
+                    .getFiles())
+        .orElseGet(project::files);
+  }
+
+  private Optional<SourceSet> main() {
+    return Optional.ofNullable(project.getExtensions().findByType(SourceSetContainer.class))
+        .map(sourceSets -> sourceSets.findByName(SourceSet.MAIN_SOURCE_SET_NAME));
+  }
+
+  private Configuration runtime(SourceSet main) {
+    return project.getConfigurations().getByName(main.getRuntimeClasspathConfigurationName());
+  }
+
+  private boolean holdsTests(String sourceSet) {
+    TestingExtension testing = project.getExtensions().findByType(TestingExtension.class);
+    return (testing != null && testing.getSuites().getNames().contains(sourceSet))
+        || WORD_BOUNDARY
+            .splitAsStream(sourceSet)
+            .anyMatch(word -> TEST_WORDS.contains(word.toLowerCase(Locale.ROOT)));
+  }
+
+  private void addDependencies(ResolutionResult graph, Lines lines) {
+    lines.addAll("dependencies", versions(graph));
+    for (DependencyResult direct : graph.getRoot().getDependencies()) {
+      if (!direct.isConstraint()
+          && direct instanceof ResolvedDependencyResult resolved
+          && resolved.getSelected().getId() instanceof ProjectComponentIdentifier used
+          && graph.getRoot().getId() instanceof ProjectComponentIdentifier own
+          && used.getBuild().equals(own.getBuild())) {
+        lines.add(
+            "usedModules", Lines.real(project.project(used.getProjectPath()).getProjectDir()));
+      }
+    }
+  }
+
+  /** A dependency that cannot be resolved counts with the version that was asked for. */
+  private static Set<String> versions(ResolutionResult graph) {
+    Set<String> versions = new TreeSet<>();
+    for (DependencyResult dependency : graph.getAllDependencies()) {
+      if (dependency instanceof ResolvedDependencyResult resolved) {
+        if (resolved.getSelected().getId() instanceof ModuleComponentIdentifier id) {
+          versions.add(id.getGroup() + ":" + id.getModule() + ":" + id.getVersion());
+        }
+      } else if (dependency.getRequested() instanceof ModuleComponentSelector asked) {
+        versions.add(asked.getGroup() + ":" + asked.getModule() + ":" + asked.getVersion());
+      }
+    }
+    return versions;
+  }
+
+  private static List<File> real(Set<File> folders) {
+    return folders.stream().map(Lines::real).toList();
+  }
+}
