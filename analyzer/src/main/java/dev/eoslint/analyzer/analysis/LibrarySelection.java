@@ -69,11 +69,12 @@ final class LibrarySelection {
   Map<String, LibraryFile> initial() {
     Set<Jar> wanted = new HashSet<>(classPath.jars().stream().filter(jars::mentionsKafka).toList());
     JavaFrontend frontend = new JavaFrontend(sources);
+    Set<String> scanned = new HashSet<>();
     for (SourceFile file : sources.files(FileKind.JAVA)) {
       Frontend.Declarations declared = frontend.declarations(file);
-      Stream.concat(
-              Stream.of(declared.packageName()),
-              declared.imports().stream().map(each -> ClassPath.packageOf(each.name())))
+      scanned.add(declared.packageName() + ".");
+      declared.imports().stream()
+          .map(each -> ClassPath.packageOf(each.name()))
           .distinct()
           .forEach(
               used ->
@@ -85,6 +86,13 @@ final class LibrarySelection {
                                   || (file.matters() && jar.size() <= SMALL))
                       .forEach(wanted::add));
     }
+    // A component scan also finds the classes that jars have in the application's packages.
+    classPath.jars().stream()
+        .filter(
+            jar ->
+                jar.packages()
+                    .anyMatch(name -> scanned.stream().anyMatch((name + ".")::startsWith)))
+        .forEach(wanted::add);
     return add(wanted);
   }
 

@@ -144,7 +144,9 @@ final class UnitAnalysis {
     Triggers triggers = Dialects.triggers(workspace.dialects());
     EntryPoints entries =
         EntryPoints.of(
-            project, new RelevanceFilter(triggers.clients(), triggers.hints()), own::contains);
+            project,
+            new RelevanceFilter(triggers.clients(), triggers.hints()),
+            file -> own.contains(file) || file.isInLibrary());
     Interpreter interpreter =
         new Interpreter(
             project,

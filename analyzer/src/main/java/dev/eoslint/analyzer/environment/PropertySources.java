@@ -65,9 +65,7 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
                         project.filesContaining(word).stream()
                             .noneMatch(file -> mayConcernKafka(file, project))));
     for (SourceFile file : project.filesContaining(WORD)) {
-      if (!mayConcernKafka(file, project)) {
-        continue;
-      }
+      boolean completeBefore = all.complete();
       String text = project.sources().text(file).content();
       if (!deployed.test(file) || ANNOTATION.matcher(text).replaceAll("").contains(WORD)) {
         all = all.incomplete();
@@ -77,11 +75,14 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
           all = all.beside(ofClass(type, resource));
         }
       }
+      if (!mayConcernKafka(file, project)) {
+        all = new PropertySources(all.documents(), completeBefore);
+      }
     }
     return all;
   }
 
-  /** A library that says nothing about Kafka adds no settings for it. */
+  /** A library that says nothing about Kafka is taken to add no unseen settings for it. */
   private static boolean mayConcernKafka(SourceFile file, JavaProject project) {
     Optional<String> library = Site.libraryOf(file.path());
     return library.isEmpty()

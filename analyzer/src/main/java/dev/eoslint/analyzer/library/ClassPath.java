@@ -2,8 +2,12 @@ package dev.eoslint.analyzer.library;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -31,14 +35,9 @@ public record ClassPath(List<Jar> jars, List<Path> listed) {
 
   /** Returns whether a jar or the JDK has a class; nothing if a jar cannot be asked. */
   public Optional<Boolean> hasClass(String qualifiedName) {
-    String packageName = packageOf(qualifiedName);
-    String simple = qualifiedName.substring(packageName.isEmpty() ? 0 : packageName.length() + 1);
-    String entry =
-        (packageName.isEmpty() ? "" : packageName.replace('.', '/') + "/")
-            + simple.replace('.', '$')
-            + ".class";
+    String entry = entryOf(qualifiedName);
     try {
-      for (Jar jar : withPackage(packageName).toList()) {
+      for (Jar jar : withPackage(packageOf(qualifiedName)).toList()) {
         if (jar.archive().has(entry)) {
           return Optional.of(true);
         }
@@ -51,6 +50,28 @@ public record ClassPath(List<Jar> jars, List<Path> listed) {
     return ClassLoader.getPlatformClassLoader().getResource(entry) != null
         ? Optional.of(true)
         : Optional.of(false).filter(absent -> complete);
+  }
+
+  /** Returns a class and all that it extends or implements, as far as the jars show. */
+  public Set<String> lineageOf(String qualifiedName) {
+    Set<String> lineage = new TreeSet<>();
+    Deque<String> open = new ArrayDeque<>(List.of(qualifiedName));
+    while (!open.isEmpty()) {
+      String type = open.pop();
+      if (lineage.add(type)) {
+        withPackage(packageOf(type))
+            .forEach(jar -> open.addAll(ClassWords.superTypes(jar.archive(), entryOf(type))));
+      }
+    }
+    return lineage;
+  }
+
+  private static String entryOf(String qualifiedName) {
+    int dot = packageOf(qualifiedName).length();
+    return qualifiedName.substring(0, dot).replace('.', '/')
+        + (dot == 0 ? "" : "/")
+        + qualifiedName.substring(dot == 0 ? 0 : dot + 1).replace('.', '$')
+        + ".class";
   }
 
   /** Returns what stands before the first part of a name that begins with a capital. */

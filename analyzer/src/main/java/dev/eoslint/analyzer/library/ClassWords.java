@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -24,11 +25,15 @@ import org.objectweb.asm.Opcodes;
  */
 record ClassWords(String text, Set<String> packages, Optional<String> sourceFile) {
   private static final int UTF8 = 1;
+
+  /** The search for subtypes asks for these, which no class file spells. */
+  private static final String KEYWORDS = "extends implements\n";
+
   private static final Pattern TYPE_IN_DESCRIPTOR = Pattern.compile("L(?=[a-z]\\w*+/)");
   private static final Pattern PACKAGE = Pattern.compile("(?<![\\w/])(?:[a-z]\\w*+/)++(?=[A-Z])");
 
   static ClassWords of(Archive jar, List<String> entries) throws IOException {
-    StringBuilder words = new StringBuilder();
+    StringBuilder words = new StringBuilder(KEYWORDS);
     SourceName source = new SourceName();
     for (String entry : entries) {
       byte[] bytes = jar.read(entry).orElseThrow(() -> new NoSuchFileException(entry));
@@ -42,13 +47,32 @@ record ClassWords(String text, Set<String> packages, Optional<String> sourceFile
     }
     String names = TYPE_IN_DESCRIPTOR.matcher(words).replaceAll(" ");
     return new ClassWords(
-        names.replace('/', '.').replace('$', '.'),
+        dotted(names),
         PACKAGE
             .matcher(names)
             .results()
             .map(folder -> Jar.packageOf(folder.group()))
             .collect(Collectors.toCollection(TreeSet::new)),
         source.name);
+  }
+
+  /** Returns the direct supertypes of a class; none if it is absent or cannot be read. */
+  static List<String> superTypes(Archive jar, String entry) {
+    try {
+      return jar.read(entry).map(ClassReader::new).stream()
+          .flatMap(
+              type ->
+                  Stream.concat(
+                      Stream.ofNullable(type.getSuperName()), Stream.of(type.getInterfaces())))
+          .map(ClassWords::dotted)
+          .toList();
+    } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException malformed) {
+      return List.of();
+    }
+  }
+
+  private static String dotted(String names) {
+    return names.replace('/', '.').replace('$', '.');
   }
 
   private static void appendConstants(ClassReader reader, byte[] bytes, StringBuilder words) {

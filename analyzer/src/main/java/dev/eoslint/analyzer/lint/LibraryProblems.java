@@ -2,11 +2,14 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.RelatedSite;
+import dev.eoslint.analyzer.rule.RuleDescription;
+import dev.eoslint.analyzer.rule.Severity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +20,7 @@ import java.util.stream.Stream;
  * suppress them and where their editor shows them. One that no code of the application meets is
  * dropped.
  */
-record LibraryProblems(KafkaApplication application) {
+record LibraryProblems(KafkaApplication application, RuleDescription rule) {
   List<Problem> inOwnCode(List<Problem> problems) {
     return problems.stream().flatMap(problem -> inOwnCode(problem).stream()).toList();
   }
@@ -127,7 +130,7 @@ record LibraryProblems(KafkaApplication application) {
     return place.library().isEmpty();
   }
 
-  private static Problem moved(Problem problem, Site place, String library) {
+  private Problem moved(Problem problem, Site place, String library) {
     List<RelatedSite> related =
         Stream.concat(
                 Stream.of(new RelatedSite(problem.site(), "the cause, in " + library)),
@@ -137,14 +140,24 @@ record LibraryProblems(KafkaApplication application) {
         problem.path().stream().anyMatch(step -> step.site().equals(place))
             ? problem.path().stream().takeWhile(step -> !step.site().equals(place)).toList()
             : List.of();
+    // What a bean does that may not exist is no certain error.
+    Optional<String> doubt =
+        application.flows().stream()
+            .flatMap(flow -> flow.grounds().assumptions().stream())
+            .filter(
+                each -> !each.site().equals(problem.site()) && each.site().contains(problem.site()))
+            .map(Grounds.Assumption::text)
+            .findFirst();
     return new Problem(
         place,
         problem.message(),
         related,
         path,
-        problem.severity(),
+        doubt.isPresent() && problem.severity().orElse(rule.severity()) == Severity.ERROR
+            ? Optional.of(Severity.WARNING)
+            : problem.severity(),
         problem.confidence(),
-        problem.why(),
+        doubt.map(text -> (problem.why() + " This assumes: " + text).strip()).orElse(problem.why()),
         ("The cause is in %s: change it there, or replace that part with code or settings of your own. %s"
                 .formatted(library, problem.fix()))
             .strip(),

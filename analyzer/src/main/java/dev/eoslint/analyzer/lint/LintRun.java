@@ -220,7 +220,7 @@ final class LintRun {
             judge(
                 description,
                 () ->
-                    new LibraryProblems(application)
+                    new LibraryProblems(application, description)
                         .inOwnCode(counterexamples.addedTo(rule.judge(application), rule))));
       }
     }

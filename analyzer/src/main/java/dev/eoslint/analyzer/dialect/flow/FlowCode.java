@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.flow;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Operation;
+import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Site;
@@ -85,11 +86,22 @@ final class FlowCode {
   }
 
   Stream<Site> reached() {
-    return Stream.concat(
-        methods().stream().map(method -> method.declaration().site()),
-        events.stream()
-            .filter(event -> event.isWork() || event.what() instanceof Event.ClientCall)
-            .map(FlowCode::codeAround));
+    return Stream.of(
+            callIntoLibrary().stream(),
+            methods().stream().map(method -> method.declaration().site()),
+            events.stream()
+                .filter(event -> event.isWork() || event.what() instanceof Event.ClientCall)
+                .map(FlowCode::codeAround))
+        .flatMap(sites -> sites);
+  }
+
+  /** Returns the call by which the application starts a loop of a library. */
+  private Optional<Site> callIntoLibrary() {
+    return loop.filter(any -> flow.entry().library().isPresent()).stream()
+        .flatMap(known -> known.poll().frame().path().stream())
+        .map(CallStep::site)
+        .filter(call -> call.library().isEmpty())
+        .reduce((outer, inner) -> inner);
   }
 
   /** A lambda can run after the method that it is written in has returned. */

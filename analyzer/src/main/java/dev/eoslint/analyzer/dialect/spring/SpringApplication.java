@@ -116,5 +116,6 @@ final class SpringApplication implements DialectSession {
     listeners.consumers().forEach(ignored::addTo);
     requirements.finish();
     new KafkaStarter(module, beans).check(boot);
+    module.facts().flows().all().forEach(flow -> flow.note(boot.beanFactory().assumptions()));
   }
 }

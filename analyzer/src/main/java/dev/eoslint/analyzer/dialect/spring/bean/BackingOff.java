@@ -3,14 +3,17 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanConditions.Match;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans.Bean;
 import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.library.ClassPath;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +42,8 @@ final class BackingOff {
           "KafkaAdmin");
 
   private final List<Bean> all;
+  private final ClassPath classPath;
+  private final Map<Bean, Set<String>> lineage = new HashMap<>();
   private final Function<String, List<TypeSymbol>> components;
   private final Predicate<TypeSymbol> autoConfigured;
 
@@ -48,9 +53,11 @@ final class BackingOff {
    */
   BackingOff(
       List<Bean> all,
+      ClassPath classPath,
       Function<String, List<TypeSymbol>> components,
       Predicate<TypeSymbol> autoConfigured) {
     this.all = all;
+    this.classPath = classPath;
     this.components = components;
     this.autoConfigured = autoConfigured;
   }
@@ -126,18 +133,20 @@ final class BackingOff {
   }
 
   private Stream<Bean> others(String wanted, Bean bean) {
-    Set<String> types = SpringTypes.declaredAs(wanted);
     return all.stream()
         .filter(other -> !other.equals(bean))
         .filter(
             other ->
                 other.names().contains(wanted)
-                    || types.contains(other.type().name())
-                    || other
-                        .type()
-                        .symbol()
-                        .filter(type -> !Collections.disjoint(type.superTypeNames(), types))
-                        .isPresent());
+                    || lineage.computeIfAbsent(other, this::typesOf).contains(wanted));
+  }
+
+  private Set<String> typesOf(Bean bean) {
+    return Stream.concat(
+            Stream.of(bean.type().name()),
+            bean.type().symbol().stream().flatMap(type -> type.superTypeNames().stream()))
+        .flatMap(type -> classPath.lineageOf(type).stream())
+        .collect(Collectors.toSet());
   }
 
   /**

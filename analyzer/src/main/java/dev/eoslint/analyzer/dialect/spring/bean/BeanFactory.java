@@ -5,10 +5,12 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,7 @@ public final class BeanFactory {
   private final InjectedProperties properties;
   private final Defaults defaults;
   private final Set<SpringBeans.Bean> inCreation = new HashSet<>();
+  private final Set<SpringBeans.Bean> assumed = new LinkedHashSet<>();
 
   /** The beans that exist although the application does not define them. */
   @FunctionalInterface
@@ -44,6 +47,9 @@ public final class BeanFactory {
 
   /** Returns the result of a bean method, which runs once in each execution. */
   public AbstractValue create(SpringBeans.Bean bean, Execution at) {
+    if (bean.isConditional() && bean.site().library().isPresent()) {
+      assumed.add(bean);
+    }
     if (!inCreation.add(bean)) {
       return AbstractValue.ofType(bean.type());
     }
@@ -52,6 +58,21 @@ public final class BeanFactory {
     } finally {
       inCreation.remove(bean);
     }
+  }
+
+  /**
+   * Returns that the beans of libraries exist which were created although their conditions are
+   * open.
+   */
+  public Grounds assumptions() {
+    return Grounds.all(
+        assumed.stream()
+            .map(
+                bean ->
+                    Grounds.assumed(
+                        bean.method().declaration().site(),
+                        "The conditions of the bean '%s' hold."
+                            .formatted(bean.method().displayName()))));
   }
 
   private AbstractValue invoke(MethodSymbol method, Execution at) {

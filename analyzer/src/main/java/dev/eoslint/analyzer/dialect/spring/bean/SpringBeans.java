@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.dialect.spring.bean.BeanConditions.Match;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.library.ClassPath;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -36,12 +37,14 @@ public final class SpringBeans {
   private static final Set<String> STEREOTYPES = Set.of("Component", "Service", "Named");
 
   private final JavaProject project;
+  private final ClassPath classPath;
   private final ComponentScan componentScan;
   private final Map<TypeSymbol, Optional<MethodSymbol>> makers = new HashMap<>();
   private final Deferred<List<Bean>> beans = new Deferred<>(this::scan);
 
   public SpringBeans(ModuleContext module) {
     this.project = module.project();
+    this.classPath = module.classPath();
     this.componentScan = new ComponentScan(module);
   }
 
@@ -106,7 +109,8 @@ public final class SpringBeans {
             .ifPresent(found::add);
       }
     }
-    BackingOff onBeans = new BackingOff(found, this::components, componentScan::isAutoConfigured);
+    BackingOff onBeans =
+        new BackingOff(found, classPath, this::components, componentScan::isAutoConfigured);
     return found.stream()
         .flatMap(
             bean ->

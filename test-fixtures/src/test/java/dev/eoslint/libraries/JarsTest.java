@@ -1,0 +1,140 @@
+package dev.eoslint.libraries;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.lint.LibrarySettings;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.CoverageGap;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which jars are read, and what becomes of those that cannot be. */
+final class JarsTest {
+  private static final Outcome FOLLOWED =
+      new Outcome(
+          List.of("WARNING external-effect-without-idempotency-key"),
+          List.of("Orders.on at-least-once"));
+
+  @TempDir private Path folder;
+  private Path service;
+  private Path sdk;
+
+  /** The SDK is of another organization, says nothing of Kafka, and is not imported. */
+  @BeforeEach
+  void callAnSdk() throws IOException {
+    Service orders = new Service();
+    orders.listening("vendor.pay.Charges charges;", "charges.charge(order);");
+    service = orders.writeTo(folder.resolve("orders"));
+    sdk =
+        Packaging.jar(
+            folder.resolve("repository/pay-2.jar"),
+            Map.of(
+                "vendor/pay/Charges.java",
+                """
+                package vendor.pay;
+                import java.net.http.*;
+                public class Charges {
+                  public void charge(String order) throws Exception {
+                    var request = HttpRequest.newBuilder(java.net.URI.create("https://pay.example/charges"));
+                    request.POST(HttpRequest.BodyPublishers.ofString(order));
+                    var answer = HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.discarding());
+                    if (answer.statusCode() != 201) { throw new IllegalStateException(); }
+                  }
+                }
+                """),
+            false);
+  }
+
+  @Test
+  void aLibraryThatGetsRecordsIsFollowed() {
+    LintResult result = Outcome.lint(service, Outcome.with(sdk));
+
+    assertThat(Outcome.of(result)).isEqualTo(FOLLOWED);
+    assertThat(result.findings().get(0).site().startLine()).isEqualTo(7);
+    assertThat(result.coverage().gaps()).isEmpty();
+  }
+
+  @Test
+  void theSwitchLeavesTheResultAsWithoutAClassPath() {
+    LintResult off = Outcome.lint(service, Outcome.with(sdk).withRead(false));
+
+    assertThat(Outcome.of(off))
+        .isEqualTo(Outcome.of(Outcome.lint(service, LibrarySettings.DEFAULT)));
+    assertThat(off.coverage().gaps())
+        .map(CoverageGap::kind)
+        .containsExactly(CoverageGap.Kind.UNSEEN_CODE);
+  }
+
+  @Test
+  void aJarThatCannotBeReadIsAGapByNameAndTheOthersAreRead() throws IOException {
+    Path cut = Files.write(folder.resolve("cut.jar"), Arrays.copyOf(Files.readAllBytes(sdk), 200));
+    Path huge = Packaging.zip(folder.resolve("huge.jar"), Map.of("a/Big.class", new byte[5 << 20]));
+    Path noClass =
+        Packaging.zip(
+            folder.resolve("text.jar"),
+            Map.of("a/Text.class", "kafka".getBytes(StandardCharsets.UTF_8)));
+
+    LintResult result =
+        Outcome.lint(service, Outcome.with(cut, huge, noClass, folder.resolve("gone.jar"), sdk));
+
+    assertThat(Outcome.of(result)).isEqualTo(FOLLOWED);
+    assertThat(result.coverage().gaps())
+        .map(CoverageGap::reason)
+        .containsExactly(
+            "The library 'cut.jar' is damaged or is no jar, so it was not read.",
+            "The library 'gone.jar' does not exist, so it was not read.",
+            "The library 'huge.jar' has a class of more than 4 MiB, so it was not read.",
+            "The library 'text.jar' has an entry that is damaged or larger than 4 MiB, so it was not read.");
+  }
+
+  @Test
+  void aDamagedSourcesJarCostsNothing() throws IOException {
+    Files.writeString(sdk.resolveSibling("pay-2-sources.jar"), "no zip");
+
+    assertThat(Outcome.of(Outcome.lint(service, Outcome.with(sdk)))).isEqualTo(FOLLOWED);
+  }
+
+  @Test
+  void aCacheThatIsDamagedOrUnwritableChangesNothing() throws IOException {
+    Path cache = folder.resolve("cache");
+    LibrarySettings cached = Outcome.with(sdk).withCache(cache);
+    assertThat(Outcome.of(Outcome.lint(service, cached))).isEqualTo(FOLLOWED);
+    List<Path> kept;
+    try (Stream<Path> files = Files.walk(cache)) {
+      kept = files.filter(Files::isRegularFile).toList();
+    }
+    assertThat(kept).isNotEmpty();
+    assertThat(Outcome.of(Outcome.lint(service, cached))).isEqualTo(FOLLOWED);
+
+    for (Path file : kept) {
+      Files.writeString(file, Files.readString(file).replace("POST", "PUT"));
+    }
+
+    assertThat(Outcome.of(Outcome.lint(service, cached))).isEqualTo(FOLLOWED);
+    assertThat(Outcome.of(Outcome.lint(service, cached.withCache(sdk)))).isEqualTo(FOLLOWED);
+  }
+
+  @Test
+  void aNewJarOfTheSameNameIsNotTakenFromTheCache() throws IOException {
+    LibrarySettings cached = Outcome.with(sdk).withCache(folder.resolve("cache"));
+    assertThat(Outcome.of(Outcome.lint(service, cached))).isEqualTo(FOLLOWED);
+
+    Packaging.jar(
+        sdk,
+        Map.of(
+            "vendor/pay/Charges.java",
+            "package vendor.pay; public class Charges { public void charge(String order) {} }"),
+        false);
+
+    assertThat(Outcome.lint(service, cached).findings()).isEmpty();
+  }
+}

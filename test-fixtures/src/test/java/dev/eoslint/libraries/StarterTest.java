@@ -1,0 +1,210 @@
+package dev.eoslint.libraries;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.rule.Finding;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A starter's beans count as Spring Boot would register them. */
+final class StarterTest {
+  private static final String LIST =
+      "META-INF/spring/org.springframework.boot.autoconfigure.AutoConfiguration.imports";
+  private static final String SKIPS = "failure-skipped-then-committed";
+  private static final String SETUP = "platform.events.Setup";
+
+  private final Service service = new Service();
+  private final Map<String, String> starter = new TreeMap<>(Map.of(LIST, SETUP + "\n"));
+
+  @TempDir private Path folder;
+
+  private void setup(String annotations, String beans) {
+    starter.put(
+        "platform/events/Setup.java",
+        "package platform.events;\n%s%s public class Setup {\n%s\n}"
+            .formatted(Service.IMPORTS, annotations, beans));
+  }
+
+  private static String loggingHandler(String conditions) {
+    return """
+        @Bean %s CommonErrorHandler failures() { return new CommonLoggingErrorHandler(); }
+        """
+        .formatted(conditions);
+  }
+
+  private LintResult lint(boolean withSources) throws IOException {
+    Path jar = Packaging.jar(folder.resolve("repository/events-1.0.jar"), starter, withSources);
+    return Outcome.lint(service.writeTo(folder.resolve("orders")), Outcome.with(jar));
+  }
+
+  private List<String> rules() throws IOException {
+    return lint(false).findings().stream().map(Finding::rule).toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void findingsStandInTheServiceAndPointIntoTheJar(boolean withSources) throws IOException {
+    setup(
+        "@AutoConfiguration(before = KafkaAutoConfiguration.class)",
+        loggingHandler("")
+            + """
+            @Bean ProducerFactory<Object, Object> producers(KafkaProperties properties) {
+              var factory = new DefaultKafkaProducerFactory<Object, Object>(properties.buildProducerProperties());
+              factory.setTransactionIdPrefix("events-");
+              return factory;
+            }
+            """);
+    service.listening("", "kafka.executeInTransaction(open -> open.send(\"invoices\", order));");
+
+    LintResult result = lint(withSources);
+
+    assertThat(result.findings())
+        .filteredOn(each -> List.of(SKIPS, "hardcoded-transactional-id").contains(each.rule()))
+        .allSatisfy(
+            finding -> {
+              assertThat(finding.site().file()).isEqualTo(Service.LISTENER);
+              assertThat(finding.related().get(0).site().file())
+                  .isEqualTo("events-1.0.jar!/platform/events/Setup.java");
+              assertThat(result.fixes().of(finding)).isEmpty();
+            })
+        .map(finding -> finding.site().startLine() + " " + finding.rule())
+        .containsExactly("6 " + SKIPS, "7 hardcoded-transactional-id");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          true  ~ '' ~ ''
+          false ~ @ConditionalOnProperty("events.lenient") ~ ''
+          true  ~ @ConditionalOnProperty("events.lenient") ~ events.lenient=yes
+          false ~ @ConditionalOnProperty(prefix = "events", name = "mode", havingValue = "log") ~ events.mode=stop
+          true  ~ @ConditionalOnProperty(name = "events.on", matchIfMissing = true) ~ ''
+          false ~ @ConditionalOnProperty(name = "events.on", matchIfMissing = true) ~ events.on=false
+          true  ~ @ConditionalOnClass(KafkaTemplate.class) ~ ''
+          false ~ @ConditionalOnClass(name = "shop.absent.Type") ~ ''
+          false ~ @ConditionalOnMissingClass("org.apache.kafka.common.Uuid") ~ ''
+          true  ~ @ConditionalOnMissingBean(CommonErrorHandler.class) ~ ''
+          false ~ '' ~ spring.autoconfigure.exclude=platform.events.Setup
+          """)
+  void conditionsDecide(boolean exists, String condition, String property) throws IOException {
+    setup("@AutoConfiguration " + condition, loggingHandler(""));
+    service.setting(property);
+
+    assertThat(rules().contains(SKIPS)).isEqualTo(exists);
+  }
+
+  @Test
+  void anUndecidedConditionIsSaidToBeAssumed() throws IOException {
+    setup("@AutoConfiguration", loggingHandler("@ConditionalOnExpression(\"${a} and ${b}\")"));
+
+    assertThat(lint(false).findings())
+        .singleElement()
+        .extracting(Finding::why)
+        .asString()
+        .endsWith("This assumes: The conditions of the bean 'Setup.failures' hold.");
+  }
+
+  @Test
+  void aBeanBacksOffFromTheServices() throws IOException {
+    setup("@AutoConfiguration", loggingHandler("@ConditionalOnMissingBean"));
+    service.starting(
+        "@SpringBootApplication",
+        "@Bean CommonContainerStoppingErrorHandler stop() { return new CommonContainerStoppingErrorHandler(); }");
+
+    assertThat(Outcome.of(lint(false)))
+        .isEqualTo(new Outcome(List.of(), List.of("Orders.on at-least-once")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"before, true", "after, false"})
+  void aBeanBacksOffFromBootsIfItComesLater(String order, boolean exists) throws IOException {
+    setup(
+        "@AutoConfiguration(%s = KafkaAutoConfiguration.class)".formatted(order),
+        """
+        @Bean @ConditionalOnMissingBean ProducerFactory<Object, Object> producers() {
+          return new DefaultKafkaProducerFactory<>(Map.of("acks", "0"));
+        }
+        """);
+
+    assertThat(rules().contains("acks-not-all")).isEqualTo(exists);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          false ~ @SpringBootApplication
+          true  ~ @SpringBootApplication @Import(platform.events.Setup.class)
+          true  ~ @SpringBootApplication(scanBasePackages = {"shop", "platform"})
+          true  ~ @SpringBootApplication @platform.events.EnableEvents
+          """)
+  void aClassThatNoListNamesMustBeRegistered(boolean exists, String application)
+      throws IOException {
+    starter.remove(LIST);
+    setup("@Configuration", loggingHandler(""));
+    starter.put(
+        "platform/events/EnableEvents.java",
+        "package platform.events;\n"
+            + Service.IMPORTS
+            + "@Import(Setup.class) public @interface EnableEvents {}");
+    service.starting(application, "");
+
+    assertThat(rules().contains(SKIPS)).isEqualTo(exists);
+  }
+
+  @Test
+  void theApplicationCanExcludeIt() throws IOException {
+    setup("@AutoConfiguration", loggingHandler(""));
+    service.starting("@SpringBootApplication(exclude = platform.events.Setup.class)", "");
+
+    assertThat(rules()).isEmpty();
+  }
+
+  @Test
+  void boot3IgnoresSpringFactories() throws IOException {
+    starter.remove(LIST);
+    starter.put(
+        "META-INF/spring.factories",
+        "org.springframework.boot.autoconfigure.EnableAutoConfiguration=" + SETUP);
+    setup("@Configuration", loggingHandler(""));
+
+    assertThat(rules()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', true", "spring.kafka.producer.acks=all, false"})
+  void aConfigurationFileOfTheJarHoldsUnlessTheServiceOverridesIt(String own, boolean reported)
+      throws IOException {
+    starter.clear();
+    starter.put("application.yml", "spring.kafka.producer.acks: 0\n");
+    service.setting(own);
+
+    assertThat(rules().contains("acks-not-all")).isEqualTo(reported);
+  }
+
+  @Test
+  void theLibrarysOwnListenersAndUnusedMethodsAreNotTheServices() throws IOException {
+    setup(
+        "@AutoConfiguration",
+        """
+        @org.springframework.beans.factory.annotation.Autowired KafkaTemplate<String, String> kafka;
+        @KafkaListener(topics = "audit") public void audit(String entry) { kafka.send("copy", entry); }
+        public void unused(String entry) { kafka.send("copy", entry); }
+        """);
+
+    assertThat(Outcome.of(lint(false)))
+        .isEqualTo(new Outcome(List.of(), List.of("Orders.on at-least-once")));
+  }
+}
