@@ -7,6 +7,8 @@ inputs:
     default: .
   changed-since:
     description: Report only findings that the merge base with this Git ref does not have. Needs fetch-depth 0.
+  classpath:
+    description: The application's jars, as for --classpath, such as @target/classpath.txt.
   fail-on:
     description: error, warning, info or never. Defaults to the settings file, or else warning.
   sarif-file:
@@ -31,6 +33,7 @@ runs:
       env:
         INPUT_PATH: ${{ inputs.path }}
         INPUT_CHANGED_SINCE: ${{ inputs.changed-since }}
+        INPUT_CLASSPATH: ${{ inputs.classpath }}
         INPUT_FAIL_ON: ${{ inputs.fail-on }}
         INPUT_SARIF_FILE: ${{ inputs.sarif-file }}
         INPUT_ARGUMENTS: ${{ inputs.arguments }}

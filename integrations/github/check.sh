@@ -5,6 +5,7 @@ set -euo pipefail
 summary=$(mktemp "$RUNNER_TEMP/eoslint-XXXXXX")
 arguments=(--format=github "--format=markdown=$summary")
 [[ -z ${INPUT_CHANGED_SINCE:-} ]] || arguments+=("--changed-since=$INPUT_CHANGED_SINCE")
+[[ -z ${INPUT_CLASSPATH:-} ]] || arguments+=("--classpath=$INPUT_CLASSPATH")
 [[ -z ${INPUT_FAIL_ON:-} ]] || arguments+=("--fail-on=$INPUT_FAIL_ON")
 [[ -z ${INPUT_SARIF_FILE:-} ]] || arguments+=("--format=sarif=$INPUT_SARIF_FILE")
 while read -r argument; do

@@ -29,7 +29,9 @@ final class BaselineCommand implements Command {
               "Writes '.eoslint-baseline.jsonl' in the root; commit that file. Entries outside the"
                   + " PATHs, and those of rules that do not run, are kept."),
           List.of(
-              new Usage.OptionSection("Options", List.of(Usage.HELP, PRUNE, RunDetails.VERBOSE)),
+              new Usage.OptionSection(
+                  "Options",
+                  List.of(ClassPathOption.CLASSPATH, Usage.HELP, PRUNE, RunDetails.VERBOSE)),
               SettingsOptions.ANALYSIS_SECTION));
 
   private final Supplier<Linter> linter;

@@ -76,6 +76,7 @@ final class CheckCommand implements Command {
                   "Options",
                   List.of(
                       CHANGED_SINCE,
+                      ClassPathOption.CLASSPATH,
                       COLOR,
                       FORMAT,
                       Usage.HELP,

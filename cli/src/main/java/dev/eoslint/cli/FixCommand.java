@@ -44,7 +44,14 @@ final class FixCommand implements Command {
               "Only files in the PATHs are changed. The exit code is that of 'check' on the fixed files, or 3 if a file could not be written. With --diff it is 1 if there are changes, else 0."),
           List.of(
               new Usage.OptionSection(
-                  "Options", List.of(DIFF, Usage.HELP, NO_BASELINE, UNSAFE, RunDetails.VERBOSE)),
+                  "Options",
+                  List.of(
+                      ClassPathOption.CLASSPATH,
+                      DIFF,
+                      Usage.HELP,
+                      NO_BASELINE,
+                      UNSAFE,
+                      RunDetails.VERBOSE)),
               SettingsOptions.SECTION));
 
   private final Supplier<Linter> linter;

@@ -54,7 +54,13 @@ record MapCommand(Supplier<Linter> linter, Surroundings surroundings) implements
           List.of(
               new Usage.OptionSection(
                   "Options",
-                  List.of(CHECK, FORMAT, Usage.HELP, CheckCommand.SHOW_GAPS, RunDetails.VERBOSE)),
+                  List.of(
+                      CHECK,
+                      ClassPathOption.CLASSPATH,
+                      FORMAT,
+                      Usage.HELP,
+                      CheckCommand.SHOW_GAPS,
+                      RunDetails.VERBOSE)),
               SettingsOptions.ANALYSIS_SECTION,
               ExitCode.section(
                   "The map was written, or is up to date.",

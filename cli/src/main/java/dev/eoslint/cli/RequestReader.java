@@ -1,5 +1,6 @@
 package dev.eoslint.cli;
 
+import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
@@ -33,7 +34,8 @@ final class RequestReader {
     ProjectFolders folders = folders(inputs);
     SettingsOptions options = new SettingsOptions(arguments);
     Optional<Path> file = settingsFile(options.configFile(), folders);
-    new RunDetails(arguments, surroundings).ofSetup(folders, file);
+    RunDetails details = new RunDetails(arguments, surroundings);
+    details.ofSetup(folders, file);
     RuleCatalogue catalogue = linter.get().catalogue();
     LintSettings inFile =
         file.isPresent()
@@ -41,7 +43,10 @@ final class RequestReader {
             : LintSettings.defaults();
     LintSettings settings =
         options.over(inFile, catalogue).withExcludes(folders.inService(options.excludes()));
-    return folders.request(inputs, settings, List.of());
+    LibrarySettings libraries =
+        new ClassPathOption(arguments, surroundings).over(settings.libraries(), folders.root());
+    details.ofClassPath(libraries);
+    return folders.request(inputs, settings.withLibraries(libraries), List.of());
   }
 
   private List<Path> inputs(List<String> paths) throws UsageException {

@@ -1,7 +1,9 @@
 package dev.eoslint.cli;
 
+import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.ProjectFolders;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.BaselineName;
 import dev.eoslint.analyzer.source.path.FileNames;
 import dev.eoslint.reports.Printable;
@@ -24,7 +26,7 @@ record RunDetails(Arguments arguments, Surroundings surroundings) {
           "v",
           "verbose",
           false,
-          "Print the root, the settings file, the baseline and the versions in use.");
+          "Print the root, the settings file, the baseline, and the versions and libraries in use.");
 
   /** It comes before the settings are read, so that it also explains an error in them. */
   void ofSetup(ProjectFolders folders, Optional<Path> settingsFile) throws IOException {
@@ -34,6 +36,15 @@ record RunDetails(Arguments arguments, Surroundings surroundings) {
     Path baseline = BaselineName.in(folders.baselineFolder());
     String state = arguments.has(CheckCommand.NO_BASELINE) ? " (ignored: --no-baseline)" : "";
     print("Baseline", Files.exists(baseline) ? FileNames.toString(baseline) + state : "none");
+  }
+
+  void ofClassPath(LibrarySettings libraries) throws IOException {
+    if (arguments.has(ClassPathOption.CLASSPATH)) {
+      int jars = libraries.classPath().size();
+      String state = libraries.read() ? "" : " (ignored: readLibraries is false)";
+      print("Class path", jars + (jars == 1 ? " jar" : " jars") + state);
+      print("Library cache", libraries.cache().map(FileNames::toString).orElse("none"));
+    }
   }
 
   void ofVersions(LintResult result) throws IOException {
@@ -48,6 +59,15 @@ record RunDetails(Arguments arguments, Surroundings surroundings) {
                     .add(folder.isEmpty() ? "." : folder));
     for (Map.Entry<String, List<String>> each : modules.entrySet()) {
       print("Kafka clients", each.getKey() + " in " + String.join(", ", each.getValue()));
+    }
+    if (arguments.has(ClassPathOption.CLASSPATH)) {
+      List<String> read =
+          result.sources().files().stream()
+              .flatMap(file -> Site.libraryOf(file.path()).stream())
+              .distinct()
+              .sorted()
+              .toList();
+      print("Libraries read", read.isEmpty() ? "none" : String.join(", ", read));
     }
   }
 

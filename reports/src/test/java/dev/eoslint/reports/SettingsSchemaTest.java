@@ -36,7 +36,7 @@ final class SettingsSchemaTest {
       strings = {
         "{}",
         "{'rules': null, 'exclude': []}",
-        "{'failOn': 'error', 'failOnGaps': true, 'includeTests': false}",
+        "{'failOn': 'error', 'failOnGaps': true, 'includeTests': false, 'readLibraries': false}",
         "{'kafkaVersion': 3.9, 'minimumConfidence': 'low', 'docsUrl': 'https://example.com/'}",
         "{'instances': 2, 'activeProfiles': ['prod'], 'transactionalTopics': ['pay.v1']}",
         "{'instances': {'services/orders': 3}, 'exclude': ['legacy/**']}",

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.check;
 
+import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
@@ -41,8 +42,24 @@ final class EarlierRequest {
   }
 
   LintRequest create(Map<String, String> renames, RuleCatalogue catalogue) {
-    return new LintRequest(copy, inputs(renames), settings(catalogue), modules())
+    List<ResolvedModule> modules = modules();
+    return new LintRequest(
+            copy, inputs(renames), settings(catalogue).withLibraries(libraries(modules)), modules)
         .withHome(inCopy(request.home()));
+  }
+
+  /**
+   * A module that the build tool no longer speaks for keeps its jars, or their findings were new.
+   */
+  private LibrarySettings libraries(List<ResolvedModule> kept) {
+    LibrarySettings libraries = request.settings().libraries();
+    Set<Path> folders = kept.stream().map(ResolvedModule::folder).collect(Collectors.toSet());
+    Stream<Path> ofOthers =
+        request.modules().stream()
+            .filter(module -> !folders.contains(inCopy(module.folder())))
+            .flatMap(module -> module.classPath().stream());
+    return libraries.withClassPath(
+        Stream.concat(libraries.classPath().stream(), ofOthers).distinct().toList());
   }
 
   /**
@@ -124,7 +141,8 @@ final class EarlierRequest {
         inCopy(module.testRoots()),
         inCopy(module.output()),
         module.dependencies(),
-        module.managedVersions());
+        module.managedVersions(),
+        module.classPath());
   }
 
   private List<Path> inCopy(List<Path> paths) {

@@ -18,6 +18,7 @@ enum SettingKey {
   KAFKA_VERSION("kafkaVersion", "The version of the Kafka clients."),
   MINIMUM_CONFIDENCE("minimumConfidence", "Findings of lower confidence are hidden."),
   OVERRIDES("overrides", "Rule settings for some paths. The last match wins."),
+  READ_LIBRARIES("readLibraries", "Whether the jars of the class path are read, if one is known."),
   RULES("rules", "Turns rules on or off, or sets their severity."),
   TRANSACTIONAL_TOPICS("transactionalTopics", "Topics that other projects write in transactions.");
 
@@ -47,7 +48,13 @@ enum SettingKey {
 
   boolean isScalar() {
     return switch (this) {
-      case DOCS_URL, FAIL_ON, FAIL_ON_GAPS, INCLUDE_TESTS, KAFKA_VERSION, MINIMUM_CONFIDENCE ->
+      case DOCS_URL,
+          FAIL_ON,
+          FAIL_ON_GAPS,
+          INCLUDE_TESTS,
+          KAFKA_VERSION,
+          MINIMUM_CONFIDENCE,
+          READ_LIBRARIES ->
           true;
       case ACTIVE_PROFILES,
           EFFECTS,

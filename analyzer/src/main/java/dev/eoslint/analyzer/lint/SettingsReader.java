@@ -101,6 +101,11 @@ final class SettingsReader {
           syntax
               .value(entry, TRUTH_VALUES, SettingsReader::truth)
               .ifPresent(fail -> settings = settings.withFailOnGaps(fail));
+      case READ_LIBRARIES ->
+          syntax
+              .value(entry, TRUTH_VALUES, SettingsReader::truth)
+              .ifPresent(
+                  read -> settings = settings.withLibraries(settings.libraries().withRead(read)));
       case DOCS_URL -> readDocsUrl(entry);
       case KAFKA_VERSION -> readKafkaVersion(entry);
     }

@@ -1,0 +1,209 @@
+package dev.eoslint.cli;
+
+import dev.eoslint.analyzer.lint.LibrarySettings;
+import dev.eoslint.analyzer.source.path.FileNames;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.commons.cli.Option;
+
+/** Reads {@code --classpath}: the jars that the application runs with. */
+record ClassPathOption(Arguments arguments, Surroundings surroundings) {
+
+  static final Option CLASSPATH =
+      Usage.option(
+          "classpath",
+          "JARS",
+          "The application's dependencies, to read those that configure Kafka or get records:"
+              + " jars and 'FOLDER/*', separated as for java, or @FILE with such a list or one"
+              + " path per line. Nothing is downloaded. Repeatable.");
+
+  private static final int LARGEST_LIST = 8 << 20;
+
+  /** Returns {@code settings} with the class path of the project in {@code root}, and a cache. */
+  LibrarySettings over(LibrarySettings settings, Path root) throws UsageException {
+    if (!arguments.has(CLASSPATH)) {
+      return settings;
+    }
+    refuseExpandedWildcard();
+    Set<Path> files = new LinkedHashSet<>();
+    for (String value : arguments.values(CLASSPATH)) {
+      files.addAll(value.startsWith("@") ? listedIn(value.substring(1)) : typed(value));
+    }
+    LibrarySettings named =
+        settings.withClassPath(files.stream().filter(file -> isLibrary(file, root)).toList());
+    return cacheFolder().map(folder -> named.withCache(folder.resolve("libraries"))).orElse(named);
+  }
+
+  private void refuseExpandedWildcard() throws UsageException {
+    for (String path : arguments.parameters()) {
+      if (isJar(path)) {
+        throw new UsageException(
+            "'%s' is given as a path to lint. Quote a wildcard, as in --classpath 'lib/*'."
+                .formatted(path));
+      }
+    }
+  }
+
+  /** A slip in what a user types is an error; a jar that a tool lists in vain is only a gap. */
+  private List<Path> typed(String list) throws UsageException {
+    List<String> entries = entries(list);
+    if (entries.isEmpty()) {
+      throw new UsageException("--classpath is empty. Name jars, 'FOLDER/*' or @FILE.");
+    }
+    List<Path> files = new ArrayList<>();
+    for (String entry : entries) {
+      if (!isWildcard(entry)) {
+        refuseSlip(entry, path(entry));
+      }
+      files.addAll(expanded(entry));
+    }
+    return files;
+  }
+
+  private static void refuseSlip(String entry, Path file) throws UsageException {
+    if (!Files.exists(file)) {
+      throw new UsageException(
+          "There is no file '%s', which --classpath names.%s".formatted(entry, hint(entry)));
+    } else if (Files.isDirectory(file) && !jarsIn(file, entry).isEmpty()) {
+      throw new UsageException(
+          "'%s' is a folder. For the jars in it, write --classpath '%s/*'."
+              .formatted(entry, entry.replaceFirst("[/\\\\]$", "")));
+    } else if (Files.isRegularFile(file) && !entry.matches("(?is).*\\.([a-z]ar|zip|pom)")) {
+      throw new UsageException(
+          "'%s' is not a jar. If it lists jars, write --classpath @%s.".formatted(entry, entry));
+    }
+  }
+
+  private static String hint(String entry) {
+    if (entry.contains("*")) {
+      return " The only wildcard is 'FOLDER/*'.";
+    }
+    return entry.matches("(?is).*\\.jar[,;: ].*")
+        ? " Separate jars with '%s'.".formatted(File.pathSeparator)
+        : "";
+  }
+
+  private List<Path> listedIn(String name) throws UsageException {
+    List<Path> files = new ArrayList<>();
+    for (String entry : entries(text(name))) {
+      files.addAll(expanded(entry));
+    }
+    return files;
+  }
+
+  private String text(String name) throws UsageException {
+    Path file = path(name);
+    if (!Files.exists(file) || Files.isDirectory(file)) {
+      throw new UsageException("There is no file '%s', which --classpath names.".formatted(name));
+    }
+    byte[] bytes;
+    try (InputStream in = Files.newInputStream(file)) {
+      bytes = in.readNBytes(LARGEST_LIST + 1);
+    } catch (IOException unreadable) {
+      throw new UsageException("The class path file '%s' cannot be read.".formatted(name));
+    }
+    // Windows PowerShell redirects output in UTF-16, whose mark begins with a byte that UTF-8
+    // lacks.
+    boolean wide = bytes.length > 1 && (bytes[0] & 0xFE) == 0xFE;
+    String text = new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+    if (bytes.length > LARGEST_LIST || text.indexOf('\0') >= 0) {
+      throw new UsageException(
+          "'%s' is not a list of jars. Name a jar itself without '@'.".formatted(name));
+    }
+    return text.replaceFirst("^\uFEFF", "");
+  }
+
+  private static List<String> entries(String list) {
+    return list.lines()
+        .flatMap(line -> Stream.of(line.split(File.pathSeparator, -1)))
+        .map(String::strip)
+        .filter(entry -> !entry.isEmpty())
+        .toList();
+  }
+
+  private List<Path> expanded(String entry) throws UsageException {
+    return isWildcard(entry)
+        ? jarsIn(path(entry.substring(0, entry.length() - 1)), entry)
+        : List.of(path(entry));
+  }
+
+  private static boolean isWildcard(String entry) {
+    return entry.equals("*") || entry.endsWith("/*") || entry.endsWith(File.separator + "*");
+  }
+
+  /** Java leaves their order open; results must not depend on the file system. */
+  private static List<Path> jarsIn(Path folder, String entry) throws UsageException {
+    try {
+      return FileNames.list(folder).stream()
+          .filter(file -> isJar(FileNames.name(file)))
+          .sorted()
+          .toList();
+    } catch (IOException unreadable) {
+      throw new UsageException(
+          "The folder of '%s', which --classpath names, %s."
+              .formatted(entry, Files.isDirectory(folder) ? "cannot be read" : "does not exist"));
+    }
+  }
+
+  /** Build tools also list POMs, and the output folders of the sources that are read anyway. */
+  private static boolean isLibrary(Path file, Path root) {
+    String name = FileNames.name(file);
+    boolean ownOutput = !isJar(name) && !Files.isRegularFile(file) && real(file).startsWith(root);
+    return !ownOutput && !name.endsWith(".pom");
+  }
+
+  private static Path real(Path file) {
+    try {
+      return file.toRealPath();
+    } catch (IOException absent) {
+      return file;
+    }
+  }
+
+  private static boolean isJar(String name) {
+    return name.toLowerCase(Locale.ROOT).endsWith(".jar");
+  }
+
+  private Path path(String name) throws UsageException {
+    try {
+      return surroundings.workingFolder().resolve(name).normalize();
+    } catch (InvalidPathException unusable) {
+      throw new UsageException("'%s', which --classpath names, is not a path.".formatted(name));
+    }
+  }
+
+  /** Returns the folder that the launchers keep their archive in. */
+  private Optional<Path> cacheFolder() {
+    if (surroundings.has("EOSLINT_CACHE")) {
+      return "off".equals(surroundings.environment().get("EOSLINT_CACHE"))
+          ? Optional.empty()
+          : folderIn("EOSLINT_CACHE");
+    }
+    return (File.separatorChar == '\\' ? folderIn("LOCALAPPDATA") : Optional.<Path>empty())
+        .or(() -> folderIn("XDG_CACHE_HOME"))
+        .or(() -> folderIn("HOME").map(home -> home.resolve(".cache")))
+        .map(caches -> caches.resolve("eoslint"));
+  }
+
+  private Optional<Path> folderIn(String variable) {
+    try {
+      return Optional.ofNullable(surroundings.environment().get(variable))
+          .filter(value -> !value.isEmpty())
+          .map(surroundings.workingFolder()::resolve);
+    } catch (InvalidPathException unusable) {
+      return Optional.empty();
+    }
+  }
+}
