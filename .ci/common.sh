@@ -6,7 +6,7 @@ home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$home/pom.xml")
 # Outside of the checkout, whose .git and .mvn would become the root of the sample projects.
 scratch=$(mktemp -d)
-trap 'rm -rf "$scratch"' EXIT
+trap 'stop_gradle; rm -rf "$scratch"' EXIT
 readonly home version scratch
 readonly release=$home/target/ci/release
 readonly output=$scratch/output
@@ -49,6 +49,31 @@ require() {
     expect 0 micromamba create --yes --prefix "$prefix" --override-channels --channel conda-forge "$2"
   fi
   PATH=$PATH:$prefix/bin
+}
+
+# use_gradle MAJOR: makes 'gradle' run this release from conda-forge, on our JDK and with a home of its own.
+use_gradle() {
+  stop_gradle
+  gradle_home=$home/target/ci/gradle-$1
+  if [[ ! -x $gradle_home/bin/gradle ]]; then
+    command -v micromamba >/dev/null || fail "'micromamba' is not on the PATH"
+    expect 0 micromamba create --yes --prefix "$gradle_home" --override-channels --channel conda-forge \
+      --no-deps "gradle=$1"
+  fi
+}
+
+gradle() {
+  "$gradle_home/bin/gradle" --gradle-user-home "$release/gradle-home" --console=plain "$@"
+}
+
+stop_gradle() {
+  [[ ! -x ${gradle_home:-}/bin/gradle ]] || gradle --stop >/dev/null || true
+}
+
+# lacks FILE REGEX
+lacks() {
+  grep -E -- "$2" "$1" >&2 || return 0
+  fail "$1 matches '$2'"
 }
 
 commit() {

@@ -41,13 +41,15 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
     Files.deleteIfExists(values.path("state"));
     Map<Path, ReportFormat> files = new LinkedHashMap<>();
     List<ReportFormat> printed = readReports(files);
-    LintRequest request = new GradleRequest(values, linter, surroundings).read();
+    GradleRequest build = new GradleRequest(values, linter, surroundings);
+    LintRequest request = build.read();
     // Before the analysis, so that an edit during it counts as a change.
     String inputs = inputs(request);
     Comparison comparison =
         new Comparison(!values.isOn("noBaseline"), values.value("changedSince"));
     LintResult result = new Checker(linter.get(), request).run(comparison).withFixesBuilt();
 
+    new RunDetails(build.arguments(), surroundings).ofVersions(result);
     LintSettings settings = request.settings();
     console(settings, Duration.ofNanos(System.nanoTime() - start))
         .write(result, surroundings.out());

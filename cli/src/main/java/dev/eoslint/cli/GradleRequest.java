@@ -28,12 +28,18 @@ record GradleRequest(GradleValues values, Supplier<Linter> linter, Surroundings 
       List.of(Confidence.HIGH.word(), Confidence.MEDIUM.word(), Confidence.LOW.word());
 
   private static final Usage OPTIONS =
-      new Usage("check", "", List.of(), List.of(SettingsOptions.SECTION));
+      new Usage(
+          "check",
+          "",
+          List.of(),
+          List.of(
+              new Usage.OptionSection(
+                  "Options", List.of(CheckCommand.NO_BASELINE, RunDetails.VERBOSE)),
+              SettingsOptions.SECTION));
 
   /** Starts from the request of {@code eoslint check FOLDER}, so that both find the same. */
   LintRequest read() throws UsageException, SettingsException, IOException {
-    LintRequest plain =
-        new RequestReader(linter, surroundings).read(Arguments.read(OPTIONS, commandLine()));
+    LintRequest plain = new RequestReader(linter, surroundings).read(arguments());
     return new LintRequest(plain.root(), plain.inputs(), over(plain.settings()), modules())
         .withHome(plain.home());
   }
@@ -48,8 +54,15 @@ record GradleRequest(GradleValues values, Supplier<Linter> linter, Surroundings 
     return "'" + name + "' in eoslint { }";
   }
 
-  private List<String> commandLine() throws UsageException {
+  /** Returns the command line that selects the same files and prints the same details. */
+  Arguments arguments() throws UsageException {
     List<String> words = new ArrayList<>();
+    if (values.isOn("verbose")) {
+      words.add("--verbose");
+    }
+    if (values.isOn("noBaseline")) {
+      words.add("--no-baseline");
+    }
     for (String file : values.all("config")) {
       if (!Files.isRegularFile(Path.of(file))) {
         throw new UsageException(
@@ -59,7 +72,7 @@ record GradleRequest(GradleValues values, Supplier<Linter> linter, Surroundings 
     }
     values.all("excludes").forEach(pattern -> words.add("--exclude=" + pattern));
     words.addAll(values.all("folders"));
-    return words;
+    return Arguments.read(OPTIONS, words);
   }
 
   private LintSettings over(LintSettings inFile) throws UsageException {

@@ -38,8 +38,10 @@ public abstract class CheckTask extends EoslintTask {
     override("showGaps", value);
   }
 
-  /** Lists all stale baseline entries. */
-  @Option(option = "verbose", description = "Lists all stale baseline entries.")
+  /** Also prints the root, the settings file and the versions in use. */
+  @Option(
+      option = "verbose",
+      description = "Also prints the root, the settings file and the versions in use.")
   public void useVerbose(boolean value) {
     override("verbose", value);
   }

@@ -50,6 +50,7 @@ public abstract class EoslintTask extends DefaultTask {
 
   /** Starts the JVM. */
   @Inject
+  @SuppressWarnings("JavaxInjectOnAbstractMethod") // Gradle implements it.
   protected abstract ExecOperations getProcesses();
 
   void override(String name, Object value) {

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.project.BuildFiles;
+import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.SourceRequest;
@@ -105,15 +106,15 @@ final class EarlierRequest {
 
   /**
    * The build tool has resolved only the current dependencies. They hold for the earlier revision
-   * too, unless the module's POM showed another Kafka version then.
+   * too, unless the module's build file showed another Kafka version then.
    */
   private List<ResolvedModule> modules() {
     if (request.modules().isEmpty()) {
       return List.of();
     }
-    List<Path> poms =
+    List<Path> buildFiles =
         files.stream()
-            .filter(file -> Folders.name(file).equals("pom.xml"))
+            .filter(EarlierRequest::isBuildFile)
             .map(file -> FileNames.resolve(copy, file))
             .toList();
     BuildFiles before =
@@ -121,7 +122,7 @@ final class EarlierRequest {
             SourceTree.read(
                 new SourceRequest(
                     copy,
-                    poms,
+                    buildFiles,
                     request.settings().excludes(),
                     TriggerWords.of(List.of(), List.of()),
                     false)));
@@ -134,6 +135,11 @@ final class EarlierRequest {
         .toList();
   }
 
+  private static boolean isBuildFile(String file) {
+    String name = Folders.name(file);
+    return name.equals("pom.xml") || name.equals("gradle.properties") || FileKind.GRADLE.isOf(name);
+  }
+
   private ResolvedModule inCopy(ResolvedModule module) {
     return new ResolvedModule(
         inCopy(module.folder()),
@@ -142,7 +148,8 @@ final class EarlierRequest {
         inCopy(module.output()),
         module.dependencies(),
         module.managedVersions(),
-        module.classPath());
+        module.classPath(),
+        inCopy(module.usedModules()));
   }
 
   private List<Path> inCopy(List<Path> paths) {

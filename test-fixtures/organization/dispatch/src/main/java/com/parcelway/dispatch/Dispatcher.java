@@ -1,0 +1,19 @@
+package com.parcelway.dispatch;
+
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Component;
+
+@Component
+class Dispatcher {
+  private final KafkaTemplate<String, String> template;
+
+  Dispatcher(KafkaTemplate<String, String> template) {
+    this.template = template;
+  }
+
+  @KafkaListener(topics = "parcels-packed")
+  void dispatch(String parcel) {
+    template.send("parcels-dispatched", parcel);
+  }
+}

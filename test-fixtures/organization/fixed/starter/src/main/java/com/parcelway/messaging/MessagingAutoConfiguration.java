@@ -1,0 +1,53 @@
+package com.parcelway.messaging;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.kafka.KafkaAutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.core.ProducerFactory;
+import org.springframework.kafka.listener.CommonContainerStoppingErrorHandler;
+import org.springframework.kafka.listener.CommonErrorHandler;
+import org.springframework.kafka.transaction.KafkaTransactionManager;
+
+@AutoConfiguration(before = KafkaAutoConfiguration.class)
+public class MessagingAutoConfiguration {
+
+  @Bean
+  @ConditionalOnMissingBean
+  public ProducerFactory<String, String> producerFactory(
+      @Value("${spring.kafka.bootstrap-servers}") String servers, @Value("${POD_NAME}") String pod) {
+    Map<String, Object> settings = new HashMap<>();
+    settings.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
+    settings.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
+    settings.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
+    DefaultKafkaProducerFactory<String, String> factory = new DefaultKafkaProducerFactory<>(settings);
+    factory.setTransactionIdPrefix("parcelway-" + pod + "-");
+    return factory;
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  public KafkaTemplate<String, String> kafkaTemplate(ProducerFactory<String, String> factory) {
+    return new KafkaTemplate<>(factory);
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  public KafkaTransactionManager<String, String> kafkaTransactionManager(
+      ProducerFactory<String, String> factory) {
+    return new KafkaTransactionManager<>(factory);
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  public CommonErrorHandler errorHandler() {
+    return new CommonContainerStoppingErrorHandler();
+  }
+}

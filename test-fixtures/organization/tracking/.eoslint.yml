@@ -1,0 +1,2 @@
+peers:
+  - ../maps/dispatch.json

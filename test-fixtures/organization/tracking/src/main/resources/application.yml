@@ -1,0 +1,6 @@
+spring:
+  kafka:
+    bootstrap-servers: kafka:9092
+    consumer:
+      group-id: tracking
+      auto-offset-reset: earliest
