@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.library.ClassPath;
 import dev.eoslint.analyzer.library.Jar;
 import dev.eoslint.analyzer.library.Jars;
 import dev.eoslint.analyzer.library.Library;
+import dev.eoslint.analyzer.library.Organizations;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
@@ -24,8 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,11 +38,6 @@ final class LibrarySelection {
 
   /** Following records into a general library of more classes leads to no verdict. */
   private static final int LARGEST_FOLLOWED = 2_000;
-
-  /** Hosts of many authors, and countries whose names have two levels. */
-  private static final Pattern ORGANIZATION =
-      Pattern.compile(
-          "(?:(?:com|io|org)\\.(?:github|gitlab|apache|eclipse)|(?!io)[a-z]{2}\\.(?:co|com|org|gov|gouv|ac|net|admin))\\.\\w+|\\w+\\.\\w+|\\w*");
 
   private final ApplicationModule module;
   private final ClassPath classPath;
@@ -82,7 +76,7 @@ final class LibrarySelection {
                       .withPackage(used)
                       .filter(
                           jar ->
-                              isSameOrganization(used, declared.packageName())
+                              Organizations.areSame(used, declared.packageName())
                                   || (file.matters() && jar.size() <= SMALL))
                       .forEach(wanted::add));
     }
@@ -119,7 +113,8 @@ final class LibrarySelection {
                   read.put(jar, library);
                   List<String> own = jar.packages().toList();
                   library.usedPackages().stream()
-                      .filter(used -> own.stream().anyMatch(each -> isSameOrganization(used, each)))
+                      .filter(
+                          used -> own.stream().anyMatch(each -> Organizations.areSame(used, each)))
                       .flatMap(classPath::withPackage)
                       .forEach(open::add);
                 });
@@ -190,14 +185,5 @@ final class LibrarySelection {
                                     .formatted(FileNames.name(file), problem),
                                 "Fetch or build it again, or take it off the class path."))
                     .stream());
-  }
-
-  private static boolean isSameOrganization(String one, String other) {
-    return organizationOf(one).equals(organizationOf(other));
-  }
-
-  private static String organizationOf(String packageName) {
-    Matcher start = ORGANIZATION.matcher(packageName);
-    return start.lookingAt() ? start.group() : packageName;
   }
 }

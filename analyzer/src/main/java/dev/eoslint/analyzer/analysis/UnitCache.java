@@ -69,11 +69,14 @@ final class UnitCache {
   private static UnitFacts withInventory(
       UnitFacts facts, AnalysisUnit unit, Workspace workspace, SourceTree tracked) {
     try {
-      return facts.withEndpoints(
+      SourceTree classPath = workspace.files().readingFrom(tracked).treeOf(unit.classPath());
+      JavaFrontend frontend = new JavaFrontend(tracked);
+      return facts.withInventory(
           Inventory.of(
               workspace.files().of(unit.members()).filter(file -> !file.isInLibrary()),
-              workspace.files().readingFrom(tracked).treeOf(unit.classPath()),
-              new JavaFrontend(tracked)));
+              classPath,
+              frontend),
+          LibraryConsumers.gaps(classPath, frontend, facts.model().flows()));
     } catch (RuntimeException | StackOverflowError fault) {
       return facts.withNotice(
           Notice.ofFault(

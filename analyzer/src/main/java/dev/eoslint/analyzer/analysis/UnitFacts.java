@@ -52,7 +52,14 @@ record UnitFacts(
         endpoints);
   }
 
-  UnitFacts withEndpoints(List<Endpoint> inventory) {
-    return new UnitFacts(model, claimed, gaps, notices, parsed, unseenTypes, inventory);
+  UnitFacts withInventory(List<Endpoint> inventory, List<CoverageGap> ofLibraries) {
+    return new UnitFacts(
+        model,
+        claimed,
+        Stream.concat(gaps.stream(), ofLibraries.stream()).toList(),
+        notices,
+        parsed,
+        unseenTypes,
+        inventory);
   }
 }

@@ -79,9 +79,9 @@ public final class Jar implements AutoCloseable {
     String name = entry.getName();
     String folder = name.substring(0, name.lastIndexOf('/') + 1);
     if (name.endsWith(CLASS)) {
-      if (readableFolders.computeIfAbsent(
+      if (!name.endsWith("-info" + CLASS)
+          && readableFolders.computeIfAbsent(
               folder, first -> !NotRead.covers(first) && !IGNORED.matcher(first).matches())
-          && !name.endsWith("-info" + CLASS)
           && PLAIN_NAME.matcher(name).matches()) {
         count(entry);
         int nested = name.indexOf('$', folder.length() + 1);

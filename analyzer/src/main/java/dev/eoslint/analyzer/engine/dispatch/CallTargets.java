@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -27,6 +28,7 @@ public final class CallTargets {
   private final List<LibrarySemantics> semantics;
   private final FrameworkModel framework;
   private final Set<String> preferring;
+  private final Map<TypeSymbol, Boolean> functional = new HashMap<>();
   private final Map<Question, List<TypeSymbol>> running = new HashMap<>();
 
   public CallTargets(
@@ -94,6 +96,33 @@ public final class CallTargets {
   /** Returns whether an object can be of just {@code type} and has code for {@code call}. */
   public boolean runs(TypeSymbol type, EvaluatedCall call, State state) {
     return isConcrete(type) && hasBody(choose(type, call, state));
+  }
+
+  /**
+   * Returns whether an object of a library's interface can be a lambda, beside the library's own
+   * {@code implementations}. That is how a library takes the application's handlers, and its own
+   * classes then only decorate them.
+   */
+  public boolean mayBeLambda(TypeSymbol type, List<TypeSymbol> implementations) {
+    return Site.libraryOf(type.file().path()).isPresent()
+        && !implementations.isEmpty()
+        && !implementations.contains(type)
+        && implementations.stream().noneMatch(framework::manages)
+        && functional.computeIfAbsent(type, this::isUsedAsFunction);
+  }
+
+  private boolean isUsedAsFunction(TypeSymbol type) {
+    long abstractMethods =
+        type.lineage().stream()
+            .flatMap(each -> each.declaration().methods().stream())
+            .filter(method -> method.body().isEmpty())
+            .count();
+    return isInterface(type)
+        && abstractMethods == 1
+        && (type.declaration().annotation("FunctionalInterface").isPresent()
+            || project.filesReferringTo(type, file -> true).stream()
+                .map(file -> project.sources().text(file).content())
+                .anyMatch(text -> text.contains("->") || text.contains("::")));
   }
 
   private boolean isProvided(TypeSymbol type) {

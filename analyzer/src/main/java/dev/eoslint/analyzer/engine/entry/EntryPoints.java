@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.entry;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -47,6 +48,11 @@ public final class EntryPoints {
     Predicate<SourceFile> unseen = own.and(file -> !entries.files.containsKey(file));
     List<TypeSymbol> withClients = entries.include(filter.filesOf(project).stream(), filter);
     entries.include(users.direct(entries.types(), unseen), filter.withoutHints());
+    // No method of a library is an entry point, so the application's calls of it must be found,
+    // however indirect.
+    for (List<TypeSymbol> inJars = ofLibraries(entries.types()); !inJars.isEmpty(); ) {
+      inJars = ofLibraries(entries.include(users.virtual(inJars, unseen), filter.withoutHints()));
+    }
     // Callers further out matter only if they add something, such as a transaction around the call.
     Predicate<SourceFile> hinted = unseen.and(filter.hinted(project));
     List<TypeSymbol> added =
@@ -59,6 +65,10 @@ public final class EntryPoints {
         new PollLoops(entries.callers, method -> entries.includeUsers(users.of(method, own)))
             .around(withClients));
     return entries;
+  }
+
+  private static List<TypeSymbol> ofLibraries(List<TypeSymbol> types) {
+    return types.stream().filter(type -> Site.libraryOf(type.file().path()).isPresent()).toList();
   }
 
   /** Returns the types of {@code found}. Those that are new only have their poll loops to add. */

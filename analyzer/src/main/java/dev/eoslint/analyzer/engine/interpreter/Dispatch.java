@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Finds the code that a call on an object runs, by what the object is, and runs it. */
 final class Dispatch {
@@ -142,6 +143,15 @@ final class Dispatch {
   private AbstractValue onOpaque(
       AbstractValue.Opaque receiver, TypeSymbol type, EvaluatedCall call, ExecutionContext at) {
     List<TypeSymbol> running = implementations(receiver, type, call, at);
+    if (interpreter.callTargets().mayBeLambda(type, running)) {
+      return onPaths(
+          Stream.concat(running.stream(), Stream.of(type)).toList(),
+          (each, path) ->
+              each.equals(type)
+                  ? withoutBody(receiver, type, call, path)
+                  : onCandidate(each, receiver, call, path),
+          at);
+    }
     return switch (running.size()) {
       case 0 -> withoutBody(receiver, type, call, at);
       case 1 -> onCandidate(running.get(0), receiver, call, at);
