@@ -63,6 +63,16 @@ public abstract class AnalysisMojo extends AbstractMojo {
   private @Nullable String kafkaVersion;
 
   /**
+   * Whether the jars of the dependencies are resolved, and those read that configure Kafka or get
+   * records; what the settings file says, else <code>true</code>. With <code>false</code>, no jar
+   * is downloaded.
+   *
+   * @since 0.1.0
+   */
+  @Parameter(property = "eoslint.readLibraries")
+  private @Nullable Boolean readLibraries;
+
+  /**
    * Runs only these rules.
    *
    * @since 0.1.0
@@ -85,6 +95,7 @@ public abstract class AnalysisMojo extends AbstractMojo {
         Optional.ofNullable(includeTests),
         ParameterWord.read("minimumConfidence", minimumConfidence, CONFIDENCES, Confidence::of),
         version(),
+        Optional.ofNullable(readLibraries),
         new RuleSelection(select, ignore),
         comparison);
   }

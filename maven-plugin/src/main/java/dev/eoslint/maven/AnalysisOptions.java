@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param includeTests whether test sources are analysed
  * @param minimumConfidence findings of less confidence are not reported
  * @param kafkaVersion the version of the Kafka clients
+ * @param readLibraries whether the jars of dependencies are fetched and read
  * @param rules the rules to run
  * @param comparison what makes a finding known
  */
@@ -26,6 +27,7 @@ record AnalysisOptions(
     Optional<Boolean> includeTests,
     Optional<Confidence> minimumConfidence,
     Optional<KafkaVersion> kafkaVersion,
+    Optional<Boolean> readLibraries,
     RuleSelection rules,
     Comparison comparison) {
 
@@ -43,6 +45,9 @@ record AnalysisOptions(
     if (minimumConfidence.isPresent()) {
       all = all.withMinimumConfidence(minimumConfidence.get());
     }
+    if (readLibraries.isPresent()) {
+      all = all.withLibraries(all.libraries().withRead(readLibraries.get()));
+    }
     return kafkaVersion.isPresent() ? all.withKafkaVersion(kafkaVersion.get()) : all;
   }
 
@@ -50,13 +55,14 @@ record AnalysisOptions(
   @Override
   public String toString() {
     return ("config %s, excludes %s, includeTests %s, minimumConfidence %s, kafkaVersion %s,"
-            + " select %s, ignore %s, noBaseline %s, changedSince %s")
+            + " readLibraries %s, select %s, ignore %s, noBaseline %s, changedSince %s")
         .formatted(
             config.orElse("unset"),
             excludes,
             includeTests.map(Object::toString).orElse("unset"),
             minimumConfidence.map(Confidence::word).orElse("unset"),
             kafkaVersion.map(KafkaVersion::toString).orElse("unset"),
+            readLibraries.map(Object::toString).orElse("unset"),
             rules.select(),
             rules.ignore(),
             !comparison.baseline(),

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.check.Checker;
 import dev.eoslint.analyzer.fixer.FixOutcome;
 import dev.eoslint.analyzer.fixer.Fixer;
+import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
@@ -30,15 +31,21 @@ final class Analyzer {
   private final Linter linter = new Linter(BuiltInRules.ruleSet());
   private final Reactor reactor;
   private final Path startFolder;
+  private final BuildLibraries libraries;
 
   /**
    * Creates an analyzer.
    *
    * @param startFolder the folder that the path of a settings file is relative to
    */
-  Analyzer(Reactor reactor, Path startFolder) {
+  Analyzer(Reactor reactor, Path startFolder, BuildLibraries libraries) {
     this.reactor = reactor;
     this.startFolder = startFolder;
+    this.libraries = libraries;
+  }
+
+  Analyzer(Reactor reactor, Path startFolder) {
+    this(reactor, startFolder, BuildLibraries.NONE);
   }
 
   static Analyzer of(Build build) throws MojoExecutionException {
@@ -47,7 +54,7 @@ final class Analyzer {
 
   static Analyzer of(Build build, Path startFolder) throws MojoExecutionException {
     try {
-      return new Analyzer(build.reactor(), startFolder);
+      return new Analyzer(build.reactor(), startFolder, build.libraries());
     } catch (IOException unreadable) {
       throw new MojoExecutionException(
           "The folder of a module cannot be read: " + unreadable.getMessage(), unreadable);
@@ -144,10 +151,12 @@ final class Analyzer {
         options
             .over(settingsFile(options.config(), folders))
             .withExcludes(folders.inService(options.excludes()));
+    LibrarySettings reading =
+        libraries.cache().map(settings.libraries()::withCache).orElse(settings.libraries());
     return folders.request(
         List.of(folders.service()),
-        options.rules().over(settings, linter.catalogue()),
-        reactor.resolved());
+        options.rules().over(settings.withLibraries(reading), linter.catalogue()),
+        reading.read() ? libraries.addedTo(reactor.resolved()) : reactor.resolved());
   }
 
   private Checker checker(LintRequest request) {
@@ -176,6 +185,7 @@ final class Analyzer {
   /** A build that lies in a folder which its surroundings ignore is not seen from the root. */
   private boolean sees(LintResult result) {
     return result.sources().files().stream()
+        .filter(file -> !file.isInLibrary())
         .anyMatch(file -> reactor.folders().stream().anyMatch(file.location()::startsWith));
   }
 

@@ -5,8 +5,10 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.MojoExecution;
@@ -73,6 +75,39 @@ final class Build {
     }
     return new Reactor(
         modules, new ModuleResolver(session, resolver).resolveAll(), parentFolders());
+  }
+
+  /**
+   * Returns the jars of all modules, also of those that are not built: a part of the build must
+   * find what the whole finds.
+   *
+   * @throws IOException when the folder of a module cannot be found
+   */
+  BuildLibraries libraries() throws IOException {
+    Map<Path, List<MavenProject>> projects = new HashMap<>();
+    for (MavenProject project : session.getAllProjects()) {
+      projects
+          .computeIfAbsent(project.getBasedir().toPath().toRealPath(), first -> new ArrayList<>())
+          .add(project);
+    }
+    ClassPathResolver jars =
+        new ClassPathResolver(
+            session.getRepositorySession(), resolver, ModuleResolver.artifactsOf(session));
+    return new BuildLibraries(
+        folder ->
+            projects.getOrDefault(folder, List.of()).stream()
+                .flatMap(project -> jars.of(project).stream())
+                .distinct()
+                .toList(),
+        cacheFolder());
+  }
+
+  /** The local repository outlives {@code mvn clean}, and build servers keep it between runs. */
+  private Optional<Path> cacheFolder() {
+    Path repository = session.getRepositorySession().getLocalRepository().getBasedir().toPath();
+    return "off".equals(session.getSystemProperties().getProperty("env.EOSLINT_CACHE"))
+        ? Optional.empty()
+        : Optional.of(repository.toAbsolutePath().resolve(".cache/eoslint"));
   }
 
   /** A parent from a repository has no file, or one that ends in {@code .pom}. */

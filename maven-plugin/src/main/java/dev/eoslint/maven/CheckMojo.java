@@ -33,9 +33,9 @@ import org.sonatype.plexus.build.incremental.BuildContext;
  * common folder of the modules upwards, that holds a settings file, <code>.git</code> or <code>.mvn
  * </code> and is no service of a larger project, or else the folder of the outermost local parent
  * POM. It is analyzed once, by the first module that runs the goal, from the sources as they lie on
- * disk; nothing needs to be compiled and no jar is downloaded. So a producer in one module and its
- * consumer in another are seen together, also when Maven builds modules in parallel or only some of
- * them.
+ * disk; nothing needs to be compiled. Maven downloads the jars of dependencies, unless <code>
+ * readLibraries</code> is false. So a producer in one module and its consumer in another are seen
+ * together, also when Maven builds modules in parallel or only some of them.
  *
  * <p>Each module then reports the findings in its own files, and fails on them. Findings in a
  * module that does not know this plugin are reported by the first module that runs the goal. A

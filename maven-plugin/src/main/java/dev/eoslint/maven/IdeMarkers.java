@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.WatchedPaths;
 import dev.eoslint.analyzer.source.path.FileNames;
+import dev.eoslint.reports.JarPlaces;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,6 +75,7 @@ final class IdeMarkers {
         Stream.concat(
                 result.findings().stream().map(Marker::of),
                 result.coverage().failingGaps().stream().map(Marker::of))
+            .map(Marker::inProject)
             .toList();
     Path realModule = realModule();
     Set<File> marked = new HashSet<>();
@@ -153,6 +155,18 @@ final class IdeMarkers {
           gap.site(),
           BuildContext.SEVERITY_WARNING,
           words(gap.reason(), gap.remedy(), "[coverage-gap]"));
+    }
+
+    /** An IDE marks only the files of a project, so the POM stands for the jars that it brings. */
+    Marker inProject() {
+      return JarPlaces.folderOf(site)
+          .map(
+              folder ->
+                  new Marker(
+                      Site.startOf(folder + POM),
+                      severity,
+                      site.library().isPresent() ? site + ": " + text : text))
+          .orElse(this);
     }
 
     private static String words(String... parts) {

@@ -40,10 +40,14 @@ final class ModuleResolver {
   ModuleResolver(MavenSession session, ProjectDependenciesResolver resolver) {
     this.session = session;
     this.resolver = resolver;
-    this.reactorArtifacts =
-        session.getAllProjects().stream()
-            .map(project -> project.getGroupId() + ":" + project.getArtifactId())
-            .collect(Collectors.toSet());
+    this.reactorArtifacts = artifactsOf(session);
+  }
+
+  /** Returns the modules of the reactor as {@code group:artifact}. */
+  static Set<String> artifactsOf(MavenSession session) {
+    return session.getAllProjects().stream()
+        .map(project -> project.getGroupId() + ":" + project.getArtifactId())
+        .collect(Collectors.toSet());
   }
 
   /** Describes all modules of the reactor, including those that are not built this time. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -17,6 +18,7 @@ final class AnalysisOptionsTest {
       LintSettings.defaults()
           .withExcludes(List.of("legacy/**"))
           .withIncludeTests(true)
+          .withLibraries(LibrarySettings.DEFAULT.withRead(false))
           .withMinimumConfidence(Confidence.LOW)
           .withKafkaVersion(KafkaVersion.of(3, 9));
 
@@ -26,6 +28,7 @@ final class AnalysisOptionsTest {
             new AnalysisOptions(
                     Optional.empty(),
                     List.of(),
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
@@ -44,12 +47,14 @@ final class AnalysisOptionsTest {
                 Optional.of(false),
                 Optional.of(Confidence.HIGH),
                 Optional.of(KafkaVersion.of(4, 0)),
+                Optional.of(true),
                 RuleSelection.NONE,
                 Comparison.BASELINE)
             .over(FILE);
 
     assertThat(settings.excludes()).containsExactly("legacy/**", "demo/**");
     assertThat(settings.includeTests()).isFalse();
+    assertThat(settings.libraries().read()).isTrue();
     assertThat(settings.minimumConfidence()).isEqualTo(Confidence.HIGH);
     assertThat(settings.kafkaVersion()).contains(KafkaVersion.of(4, 0));
   }

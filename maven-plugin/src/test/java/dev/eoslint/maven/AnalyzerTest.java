@@ -8,10 +8,12 @@ import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.maven.BuildModule.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.maven.plugin.MojoExecutionException;
@@ -51,6 +53,42 @@ final class AnalyzerTest {
   void findsWhatTheModulesHold() throws Exception {
     assertThat(rulesFound(analyze("pricing", Optional.empty())))
         .containsExactly("hardcoded-transactional-id");
+  }
+
+  @Test
+  void asksForJarsOnlyIfTheyAreReadAndTheirModuleReportsAMissingOne() throws Exception {
+    Path module = root.resolve("pricing");
+    List<Path> asked = new ArrayList<>();
+    Analyzer analyzer =
+        new Analyzer(
+            new Reactor(
+                List.of(new BuildModule("pricing", module, Role.REPORTS)),
+                List.of(
+                    new ResolvedModule(
+                        module,
+                        List.of(module.resolve("src/main/java")),
+                        List.of(),
+                        module.resolve("target"),
+                        Map.of(),
+                        Map.of())),
+                List.of()),
+            module,
+            new BuildLibraries(
+                each -> {
+                  asked.add(each);
+                  return List.of(folder.resolve("starter-1.jar"));
+                },
+                Optional.empty()));
+    AnalysisOptions options = options(Optional.empty(), RuleSelection.NONE);
+
+    assertThat(analyzer.analyze(options).reportedBy("pricing").coverage().gaps())
+        .anyMatch(gap -> gap.reason().contains("'starter-1.jar' does not exist"));
+
+    write(".eoslint.yml", "readLibraries: false");
+
+    assertThat(analyzer.analyze(options).reportedBy("pricing").coverage().gaps())
+        .noneMatch(gap -> gap.reason().contains("starter-1.jar"));
+    assertThat(asked).containsExactly(module);
   }
 
   @Test
@@ -125,6 +163,7 @@ final class AnalyzerTest {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
+                    Optional.empty(),
                     RuleSelection.NONE,
                     Comparison.BASELINE));
 
@@ -177,6 +216,7 @@ final class AnalyzerTest {
     return new AnalysisOptions(
         config,
         List.of(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),

@@ -40,6 +40,7 @@ final class IdeMarkersTest {
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           RuleSelection.NONE,
           Comparison.BASELINE);
 

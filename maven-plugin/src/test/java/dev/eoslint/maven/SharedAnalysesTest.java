@@ -120,6 +120,7 @@ final class SharedAnalysesTest {
         includeTests,
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         RuleSelection.NONE,
         Comparison.BASELINE);
   }

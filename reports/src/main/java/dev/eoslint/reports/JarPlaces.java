@@ -1,0 +1,40 @@
+package dev.eoslint.reports;
+
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.RelatedSite;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The places that are no files of the project: {@code module/name.jar!/entry}, and {@code
+ * module/name.jar} for a jar as a whole. Reports name them, and never link to them.
+ */
+public final class JarPlaces {
+
+  private static final Pattern VERSION = Pattern.compile("-\\d[^/]*(?=\\.jar(!/|$))");
+
+  private JarPlaces() {}
+
+  static boolean contains(Site site) {
+    return site.library().isPresent() || site.hasExtension(".jar");
+  }
+
+  /** Returns the folder of the module that has the jar of a place: empty, or ending in a slash. */
+  public static Optional<String> folderOf(Site site) {
+    String path = site.file();
+    int inJar = site.library().isPresent() ? path.indexOf(".jar!/") : path.length();
+    return contains(site)
+        ? Optional.of(path.substring(0, path.lastIndexOf('/', inJar) + 1))
+        : Optional.empty();
+  }
+
+  /** Returns the label of a place with its position, for a format that has only links. */
+  static String inWords(RelatedSite place) {
+    return place.label() + " (" + place.site().file() + ":" + place.site().startLine() + ")";
+  }
+
+  /** Returns a path that stays the same when its jar is upgraded, for a file that is committed. */
+  static String withoutVersion(String path) {
+    return VERSION.matcher(path).replaceFirst("");
+  }
+}
