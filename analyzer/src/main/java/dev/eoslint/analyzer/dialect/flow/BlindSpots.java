@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.flow;
 
 import dev.eoslint.analyzer.dialect.flow.Event.Risk;
+import dev.eoslint.analyzer.dialect.spi.ClassPathHint;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.FlowFacts;
 import dev.eoslint.analyzer.facts.Operation;
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a flow does that the analysis cannot follow. Each is a gap or a stated assumption. */
-record BlindSpots(FlowCode code, Search search, FlowFacts flows) {
+record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPathHint hint) {
 
   private static final String DECLARE =
       "Declare what it does under 'effects' in the settings, or include its sources.";
@@ -54,14 +55,15 @@ record BlindSpots(FlowCode code, Search search, FlowFacts flows) {
               site,
               "'%s' is not in the sources and can send or commit with what it is given."
                   .formatted(call),
-              "Include its sources, or make these calls in the pipeline itself."));
+              "Include its sources, or make these calls in the pipeline itself."
+                  + hint.forCode(unseen.type(), flow.origin().qualifiedName())));
     } else if (hasEffect(unseen, site)) {
       flow.noteUnseenWork(
           Grounds.open(
                   Doubt.DUPLICATE,
                   site,
                   "'%s' is not in the sources and may have an effect.".formatted(call),
-                  DECLARE)
+                  DECLARE + hint.forCode(unseen.type(), flow.origin().qualifiedName()))
               .and(Grounds.assumed(site, "'%s' has done its work when it returns.".formatted(call)))
               .and(search.of(event)));
     } else if (risk == Risk.COMPUTES || call.contains(".")) {

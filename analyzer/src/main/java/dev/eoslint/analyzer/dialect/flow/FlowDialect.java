@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.flow;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
+import dev.eoslint.analyzer.dialect.spi.ClassPathHint;
 import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
@@ -60,19 +61,19 @@ public final class FlowDialect implements Dialect {
 
       @Override
       public void conclude() {
-        FlowDialect.finish(journals.all(), facts);
+        FlowDialect.finish(journals.all(), facts, new ClassPathHint(module));
       }
     };
   }
 
-  private static void finish(List<Journal> journals, FactCollector facts) {
+  private static void finish(List<Journal> journals, FactCollector facts, ClassPathHint hint) {
     Ownership ownership = new Ownership(facts);
     List<FlowCode> flows =
         journals.stream().flatMap(each -> ownership.divide(each).stream()).toList();
     Hazards hazards = new Hazards(facts.hazards());
     for (FlowCode code : flows) {
       try {
-        complete(code, hazards, facts);
+        complete(code, hazards, facts, hint);
       } catch (RuntimeException fault) {
         // The findings of the unit do not depend on its verdicts.
         facts.addGap(
@@ -86,7 +87,8 @@ public final class FlowDialect implements Dialect {
     ownership.addUnstatedPipelines();
   }
 
-  private static void complete(FlowCode code, Hazards hazards, FactCollector facts) {
+  private static void complete(
+      FlowCode code, Hazards hazards, FactCollector facts, ClassPathHint hint) {
     FlowFact flow = code.flow();
     code.reached().forEach(flow::reaches);
     code.journal().givenUp().map(FlowFacts::givenUp).ifPresent(flow::note);
@@ -98,7 +100,7 @@ public final class FlowDialect implements Dialect {
       new LoopEvidence(code, code.loop().get(), search, facts).addTo(flow);
     }
     if (flow.origin().kind() != Flow.Kind.PRODUCER) {
-      new BlindSpots(code, search, facts.flows()).addTo(flow);
+      new BlindSpots(code, search, facts.flows(), hint).addTo(flow);
       flow.note(new MemoryState(code).find());
 
       flow.note(hazards.ofWhole(code));

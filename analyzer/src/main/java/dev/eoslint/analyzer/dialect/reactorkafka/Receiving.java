@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.dialect.reactor.Publisher;
 import dev.eoslint.analyzer.dialect.reactor.PublisherSource;
 import dev.eoslint.analyzer.dialect.reactor.RecordChain;
 import dev.eoslint.analyzer.dialect.reactor.Subscription;
+import dev.eoslint.analyzer.dialect.spi.ClassPathHint;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -285,6 +286,11 @@ final class Receiving implements LibrarySemantics, PublisherSource {
     calls.keySet().forEach(site -> gap(site).ifPresent(facts::addGap));
   }
 
+  /** Only the organization matters, which the folders below the source root spell. */
+  private static String packageAt(Site site) {
+    return site.file().replaceFirst("^(.*?/)?java/", "").replace('/', '.');
+  }
+
   private Optional<CoverageGap> gap(Site call) {
     List<Reception> seen =
         receptions.stream().filter(reception -> reception.source.site().equals(call)).toList();
@@ -306,6 +312,7 @@ final class Receiving implements LibrarySemantics, PublisherSource {
                 call,
                 CoverageGap.Kind.UNRESOLVED_FACTORY,
                 "The settings of this receiver were not checked: what creates it is missing or ambiguous.",
-                "Include the module that creates the receiver, or review its options manually."));
+                "Include the module that creates the receiver, or review its options manually."
+                    + new ClassPathHint(module).forSetup(packageAt(call))));
   }
 }

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.spring.listener;
 
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.inject.Execution;
+import dev.eoslint.analyzer.dialect.spi.ClassPathHint;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
@@ -42,12 +43,14 @@ final class ListenerConsumers {
   private final Configurations configurations;
   private final AutoConfiguration boot;
   private final FactCollector facts;
+  private final ClassPathHint hint;
   private final boolean leavesAutoCommit;
 
   ListenerConsumers(ModuleContext module, AutoConfiguration boot) {
     this.configurations = module.configurations();
     this.boot = boot;
     this.facts = module.facts();
+    this.hint = new ClassPathHint(module);
     this.leavesAutoCommit =
         module
             .modules()
@@ -129,7 +132,7 @@ final class ListenerConsumers {
         .orElseGet(() -> Stream.of(resolve(topic, at)));
   }
 
-  private static CoverageGap unresolved(
+  private CoverageGap unresolved(
       Listener listener, ListenerContainers.Container container, Execution at) {
     String missing =
         at.state().object(container.factory(), HeapObject.LibraryObject.class).isPresent()
@@ -141,7 +144,8 @@ final class ListenerConsumers {
         "The settings of listener '%s' were not checked: its %s is missing or ambiguous."
             .formatted(listener.method().displayName(), missing),
         "Include the module that defines the %s, or review its settings manually."
-            .formatted(missing));
+                .formatted(missing)
+            + hint.forSetup(listener.method().owner().qualifiedName()));
   }
 
   /** A container that Boot makes transactional is so only in the profiles that set a prefix. */

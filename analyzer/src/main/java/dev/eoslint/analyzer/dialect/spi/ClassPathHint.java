@@ -1,0 +1,52 @@
+package dev.eoslint.analyzer.dialect.spi;
+
+import dev.eoslint.analyzer.library.LikelyArtifacts;
+import dev.eoslint.analyzer.project.AnalysisUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What ends the remedy of a gap that a class path could close: nothing if one is known, or if no
+ * dependency would be read. The committed map leaves it out, and finds it by its first words.
+ */
+public final class ClassPathHint {
+
+  private final LikelyArtifacts artifacts;
+
+  public ClassPathHint(ModuleContext module) {
+    boolean lacking =
+        !module.classPath().isKnown() && module.unit().kind() == AnalysisUnit.Kind.APPLICATION;
+    this.artifacts = new LikelyArtifacts(lacking ? externalArtifacts(module) : List.of());
+  }
+
+  private static List<String> externalArtifacts(ModuleContext module) {
+    Set<String> inTree =
+        module.unit().classPath().stream()
+            .flatMap(part -> part.names().stream())
+            .collect(Collectors.toSet());
+    return module.modules().dependenciesOf(module.unit().main()).artifacts().stream()
+        .filter(artifact -> !inTree.contains(artifact.substring(artifact.indexOf(':') + 1)))
+        .toList();
+  }
+
+  /** Returns the hint for a call that the code named {@code user} makes on {@code type}. */
+  public String forCode(Optional<String> type, String user) {
+    return type.stream().allMatch(LikelyArtifacts::wouldBeRead)
+        ? naming(type.flatMap(name -> artifacts.holding(name, user)).stream().toList())
+        : "";
+  }
+
+  /** Returns the hint for a factory or client that the code named {@code user} relies on. */
+  public String forSetup(String user) {
+    return naming(artifacts.settingUpKafka(user));
+  }
+
+  private String naming(List<String> likely) {
+    return artifacts.isEmpty()
+        ? ""
+        : " It may be in %s: to have that read, use --classpath or the Maven or Gradle plugin."
+            .formatted(likely.isEmpty() ? "a dependency" : String.join(" or ", likely));
+  }
+}
