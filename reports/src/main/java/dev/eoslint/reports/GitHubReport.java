@@ -51,13 +51,13 @@ final class GitHubReport implements Report {
 
   /** The text repeats the position because the log does not show a command's properties. */
   private static String command(String level, Entry entry, SitePaths paths) {
-    return "::%s file=%s,%s,title=%s::%s\n"
-        .formatted(
-            level,
-            property(paths.inRepository(entry.site())),
-            range(entry.site()),
-            property(entry.name()),
-            data(entry.text(paths)));
+    String place =
+        JarPlaces.contains(entry.site())
+            ? ""
+            : "file=%s,%s,"
+                .formatted(property(paths.inRepository(entry.site())), range(entry.site()));
+    return "::%s %stitle=%s::%s\n"
+        .formatted(level, place, property(entry.name()), data(entry.text(paths)));
   }
 
   /** GitHub accepts columns only within one line. */

@@ -79,9 +79,12 @@ final class JUnitReport implements Report {
       String file = paths.inRepository(entry.site());
       // Servers merge cases of one name and track them by it, so it is unique but has no line.
       int occurrence = occurrences.merge(entry.name(), 1, Integer::sum);
-      addCase(suite, file, occurrence == 1 ? entry.name() : entry.name() + " (" + occurrence + ")")
-          .attribute("file", file)
-          .attribute("line", entry.site().startLine())
+      XmlElement element =
+          addCase(
+              suite, file, occurrence == 1 ? entry.name() : entry.name() + " (" + occurrence + ")");
+      (JarPlaces.contains(entry.site())
+              ? element
+              : element.attribute("file", file).attribute("line", entry.site().startLine()))
           .addChild(test.status().name().toLowerCase(Locale.ROOT))
           .attribute("type", entry.name())
           .attribute("message", entry.message())

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSummary;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.guarantee.Advice;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
@@ -123,14 +124,20 @@ record MapMarkdownReport(int format) implements Report {
         Stream.of(
                 items("Promised", pipeline.promises(), it -> it.guarantee().label() + "."),
                 items("Limit", grounds.weaknesses(), Grounds.Weakness::text),
-                items("Not known", grounds.gaps(), it -> it.reason() + " " + it.remedy()))
+                items(
+                    "Not known",
+                    grounds.gaps(),
+                    it -> it.reason() + " " + withoutHint(it.remedy())))
             .flatMap(Function.identity())
             .distinct()
             .collect(joining());
     return notes.isEmpty()
         ? ""
         : "\n%s in %s:\n\n%s"
-            .formatted(code(pipeline.name()), code(run.fromHome(pipeline.site().file())), notes);
+            .formatted(
+                code(pipeline.name()),
+                code(JarPlaces.withoutVersion(run.fromHome(pipeline.site().file()))),
+                notes);
   }
 
   /** Sorted by text, so that moving code does not reorder them. */
@@ -165,7 +172,8 @@ record MapMarkdownReport(int format) implements Report {
   /** The reason of a gap can hold a position, as that of a syntax error does. */
   private static String notChecked(LintResult result) {
     String causes =
-        GapCause.of(result.coverage().gaps()).stream()
+        GapCause.of(result.coverage().gaps().stream().map(MapMarkdownReport::withoutHint).toList())
+            .stream()
             .sorted(Comparator.comparing(GapCause::kind).thenComparing(GapCause::remedy))
             .map(
                 cause ->
@@ -178,7 +186,9 @@ record MapMarkdownReport(int format) implements Report {
                             .map(
                                 gap ->
                                     "  - "
-                                        + code(result.summary().fromHome(gap.site().file()))
+                                        + code(
+                                            JarPlaces.withoutVersion(
+                                                result.summary().fromHome(gap.site().file())))
                                         + "\n")
                             .distinct()
                             .collect(joining()))
@@ -190,13 +200,23 @@ record MapMarkdownReport(int format) implements Report {
             + causes;
   }
 
+  private static CoverageGap withoutHint(CoverageGap gap) {
+    return new CoverageGap(gap.site(), gap.kind(), gap.reason(), withoutHint(gap.remedy()));
+  }
+
+  /** The guess at a dependency is advice for one run, and would make committed maps stale. */
+  private static String withoutHint(String remedy) {
+    return remedy.replaceFirst(" It may be in .*--classpath.*", "");
+  }
+
   private static String filesNotChecked(LintResult result) {
     String gaps =
         result.coverage().failingGaps().stream()
             .map(
                 gap ->
                     "- "
-                        + code(result.summary().fromHome(gap.site().file()))
+                        + code(
+                            JarPlaces.withoutVersion(result.summary().fromHome(gap.site().file())))
                         + ": "
                         + Wording.of(gap.kind())
                         + "\n")

@@ -107,8 +107,10 @@ public final class MavenConsoleLines {
 
   private String position(Site site) {
     String file =
-        FileNames.toString(
-            FileNames.resolve(result.root(), site.file()).toAbsolutePath().normalize());
+        JarPlaces.contains(site)
+            ? site.file()
+            : FileNames.toString(
+                FileNames.resolve(result.root(), site.file()).toAbsolutePath().normalize());
     return Printable.oneLine(file) + ":[" + site.startLine() + "," + site.startColumn() + "]";
   }
 }

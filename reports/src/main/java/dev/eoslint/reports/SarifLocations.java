@@ -13,6 +13,9 @@ final class SarifLocations {
   /** The name of the folder that all URIs are relative to. */
   static final String ROOT = "SRCROOT";
 
+  /** Stands in for {@link #ROOT} in a place in a jar, which no viewer finds in the repository. */
+  private static final String LIBRARIES = "LIBRARIES";
+
   /** The most characters of context, which keeps files in which a line is a book out. */
   private static final int LONGEST_CONTEXT = 600;
 
@@ -92,7 +95,7 @@ final class SarifLocations {
   private void writeArtifact(String file) throws IOException {
     json.writeObjectFieldStart("artifactLocation");
     json.writeStringField("uri", RelativeUri.of(prefix + file));
-    json.writeStringField("uriBaseId", ROOT);
+    json.writeStringField("uriBaseId", JarPlaces.contains(Site.startOf(file)) ? LIBRARIES : ROOT);
     json.writeEndObject();
   }
 

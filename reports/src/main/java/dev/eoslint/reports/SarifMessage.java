@@ -50,7 +50,11 @@ final class SarifMessage {
     for (RelatedSite place : related) {
       String label = SPECIAL_IN_LINK.matcher(place.label()).replaceAll("\\\\$0");
       links.append(id == 1 ? " See: " : ", ");
-      links.append('[').append(label).append("](").append(id).append(')');
+      if (JarPlaces.contains(place.site())) {
+        links.append(withoutLinks(JarPlaces.inWords(place)));
+      } else {
+        links.append('[').append(label).append("](").append(id).append(')');
+      }
       id++;
     }
     return related.isEmpty() ? "" : links.append('.').toString();

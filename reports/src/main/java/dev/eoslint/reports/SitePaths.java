@@ -36,6 +36,9 @@ final class SitePaths {
 
   /** Returns a printable {@code path:line:column}, relative to {@code folder} if it is below it. */
   static String positionFrom(Path folder, Path root, Site site) {
+    if (JarPlaces.contains(site)) {
+      return Printable.oneLine(site.toString());
+    }
     Path file = FileNames.resolve(root, site.file()).toAbsolutePath().normalize();
     Path shown = file.startsWith(folder) ? folder.relativize(file) : file;
     return Printable.path(FileNames.toString(shown))

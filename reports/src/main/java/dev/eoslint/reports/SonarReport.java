@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Generic issues for SonarQube 10.3 and later. Paths are absolute because the scanner resolves
@@ -93,10 +94,18 @@ final class SonarReport implements Report {
       json.writeStartObject();
       json.writeStringField("ruleId", finding.rule());
       json.writeFieldName("primaryLocation");
-      writeLocation(finding.site(), Wording.of(finding));
+      // The scanner takes only places in the files that it has indexed.
+      String inJars =
+          finding.related().stream()
+              .filter(place -> JarPlaces.contains(place.site()))
+              .map(place -> " See: " + JarPlaces.inWords(place) + ".")
+              .collect(Collectors.joining());
+      writeLocation(finding.site(), Wording.of(finding) + inJars);
       json.writeArrayFieldStart("secondaryLocations");
       for (RelatedSite place : finding.related()) {
-        writeLocation(place.site(), place.label());
+        if (!JarPlaces.contains(place.site())) {
+          writeLocation(place.site(), place.label());
+        }
       }
       json.writeEndArray();
       json.writeEndObject();

@@ -47,7 +47,7 @@ final class Sources {
    * order mark if there is one; empty when they cannot be read.
    */
   Optional<String> bytesAsUtf8(String path) {
-    return tree.file(path).flatMap(Sources::bytesAsUtf8);
+    return tree.file(path).filter(file -> !file.isInLibrary()).flatMap(Sources::bytesAsUtf8);
   }
 
   private static Optional<String> bytesAsUtf8(SourceFile file) {

@@ -38,6 +38,7 @@ record Steps(Counterexample counterexample, Site home) {
                 Stream.of(home), counterexample.steps().stream().map(Counterexample.Step::site))
             .map(Site::file)
             .anyMatch(file -> !file.equals(site.file()) && Folders.name(file).equals(name));
-    return (ambiguous ? site.file() : name) + ":" + site.startLine();
+    String jar = site.library().map(" in "::concat).orElse("");
+    return ambiguous ? site.file() + ":" + site.startLine() : name + ":" + site.startLine() + jar;
   }
 }
