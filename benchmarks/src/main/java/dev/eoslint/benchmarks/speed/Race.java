@@ -29,9 +29,23 @@ final class Race {
    */
   static Map<String, Series> run(List<Competitor> competitors, Path tree, int rounds)
       throws IOException, InterruptedException {
+    return run(competitors, tree, rounds, () -> {});
+  }
+
+  /** What is done before each round, and not measured. */
+  @FunctionalInterface
+  interface Preparation {
+    void run() throws IOException;
+  }
+
+  /** Measures like {@link #run(List, Path, int)}, with a preparation for each round. */
+  static Map<String, Series> run(
+      List<Competitor> competitors, Path tree, int rounds, Preparation preparation)
+      throws IOException, InterruptedException {
     measure(competitors.get(0), tree, new Series());
     Map<String, Series> measured = new LinkedHashMap<>();
     for (int round = 0; round < rounds; round++) {
+      preparation.run();
       for (Competitor competitor : competitors) {
         measure(
             competitor, tree, measured.computeIfAbsent(competitor.name(), name -> new Series()));

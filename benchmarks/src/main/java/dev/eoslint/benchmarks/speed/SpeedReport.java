@@ -14,6 +14,10 @@ final class SpeedReport {
   static final String SCAN = "byte scan";
   static final String PMD = "PMD, one rule";
 
+  static final String WITHOUT_JARS = "without jars";
+  static final String COLD = "jars, cold cache";
+  static final String WARM = "jars, warm cache";
+
   private SpeedReport() {}
 
   /**
@@ -36,6 +40,17 @@ final class SpeedReport {
 
   /** Returns the times of all programs, and their ratios. */
   static String race(Map<String, Series> measured) {
+    return times(measured) + ratio(measured, EOSLINT, SCAN, 1) + ratio(measured, PMD, EOSLINT, 1);
+  }
+
+  /** Returns the times with and without a class path, and their ratios. */
+  static String libraries(Map<String, Series> measured) {
+    return times(measured)
+        + ratio(measured, COLD, WITHOUT_JARS, 2)
+        + ratio(measured, WARM, WITHOUT_JARS, 2);
+  }
+
+  private static String times(Map<String, Series> measured) {
     TextTable times = new TextTable(1, "program", "median s", "fastest s", "slowest s", "peak MiB");
     measured.forEach(
         (name, series) ->
@@ -45,10 +60,11 @@ final class SpeedReport {
                 decimal(series.fastest(), 3),
                 decimal(series.slowest(), 3),
                 decimal(series.peakMebibytes(), 0)));
-    return times.render() + "\n" + ratio(measured, EOSLINT, SCAN) + ratio(measured, PMD, EOSLINT);
+    return times.render() + "\n";
   }
 
-  private static String ratio(Map<String, Series> measured, String slower, String faster) {
+  private static String ratio(
+      Map<String, Series> measured, String slower, String faster, int digits) {
     Series numerator = measured.get(slower);
     Series denominator = measured.get(faster);
     return numerator == null || denominator == null
@@ -57,7 +73,7 @@ final class SpeedReport {
             + " / "
             + faster
             + ": "
-            + decimal(Statistics.medianRatio(numerator.seconds(), denominator.seconds()), 1)
+            + decimal(Statistics.medianRatio(numerator.seconds(), denominator.seconds()), digits)
             + "x\n";
   }
 
