@@ -121,7 +121,8 @@ public final class SampleProject {
           List.of(),
           List.of(),
           texts.size(),
-          !texts.isEmpty());
+          !texts.isEmpty(),
+          sources);
     }
 
     List<Problem> problems(String word) {
