@@ -60,7 +60,9 @@ final class ClassPathResolverTest {
         request -> {
           graph.getChildren().forEach(node -> fetch(node, request.getResolutionFilter()));
           DependencyResolutionResult result =
-              stub(DependencyResolutionResult.class, (method, arguments) -> graph);
+              stub(
+                  DependencyResolutionResult.class,
+                  (method, arguments) -> method.equals("getDependencyGraph") ? graph : List.of());
           if (asked.contains("gone")) {
             throw new DependencyResolutionException(result, "offline", new IOException());
           }
