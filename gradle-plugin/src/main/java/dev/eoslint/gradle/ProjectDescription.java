@@ -40,7 +40,9 @@ record ProjectDescription(Project project) {
                   lines.addAll("testRoots", real(each.getAllSource().getSrcDirs()));
                 }
               }
-              addDependencies(runtime(main).getIncoming().getResolutionResult(), lines);
+              // What a container provides is only on the first. A version on the second wins.
+              addDependencies(configuration(main.getCompileClasspathConfigurationName()), lines);
+              addDependencies(runtime(main), lines);
             });
     return lines.toList();
   }
@@ -75,7 +77,11 @@ record ProjectDescription(Project project) {
   }
 
   private Configuration runtime(SourceSet main) {
-    return project.getConfigurations().getByName(main.getRuntimeClasspathConfigurationName());
+    return configuration(main.getRuntimeClasspathConfigurationName());
+  }
+
+  private Configuration configuration(String name) {
+    return project.getConfigurations().getByName(name);
   }
 
   private boolean holdsTests(String sourceSet) {
@@ -86,7 +92,8 @@ record ProjectDescription(Project project) {
             .anyMatch(word -> TEST_WORDS.contains(word.toLowerCase(Locale.ROOT)));
   }
 
-  private void addDependencies(ResolutionResult graph, Lines lines) {
+  private void addDependencies(Configuration classPath, Lines lines) {
+    ResolutionResult graph = classPath.getIncoming().getResolutionResult();
     lines.addAll("dependencies", versions(graph));
     for (DependencyResult direct : graph.getRoot().getDependencies()) {
       if (!direct.isConstraint()

@@ -1,0 +1,200 @@
+package dev.eoslint.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The side of the Gradle plugin that needs no Gradle; {@code .ci/gradle} tries the other. */
+final class GradleRunTest {
+  private static final String PASSING = "failOn=never";
+
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+  private ScratchProject project;
+  private Path outside;
+  private Path module;
+
+  @BeforeEach
+  void createBuild(@TempDir Path folder) throws IOException {
+    project = ScratchProject.create(folder);
+    outside = folder.toRealPath();
+    module = project.root().resolve("orders");
+    project.write("orders/build.gradle", "plugins { id 'java' }\n");
+    jar("client.jar", "first.txt");
+    describe();
+  }
+
+  @Test
+  void failsOnFindingsAndWritesTheReports() throws IOException {
+    assertThat(run("check", "formats=gitlab").orElseThrow()).startsWith("eoslint found 1 warning");
+    assertThat(printed()).contains("gradle eoslintExplain --rule=" + ScratchProject.HARDCODED);
+    assertThat(outside.resolve("eoslint.sarif")).content().contains(ScratchProject.HARDCODED);
+    assertThat(outside.resolve("reports/eoslint-gitlab.json")).isRegularFile();
+    assertThat(run("up-to-date", "formats=gitlab")).isPresent();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        ScratchProject.RELAY,
+        ScratchProject.MANIFEST,
+        ScratchProject.BASELINE,
+        ".eoslint.yml",
+        "orders/build.gradle",
+        "orders/src/main/resources/application.yml",
+        "../client.jar",
+        "../client-sources.jar",
+        "../eoslint.sarif"
+      })
+  void isNotUpToDateAfterAChangeTo(String name) throws IOException {
+    assertThat(run("check", PASSING)).isEmpty();
+    assertThat(run("up-to-date", PASSING)).isEmpty();
+
+    Path file = project.root().resolve(name).normalize();
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, "\n");
+
+    assertThat(run("up-to-date", PASSING)).isPresent();
+  }
+
+  @Test
+  void staysUpToDateAfterAChangeToWhatIsNotRead() throws IOException {
+    assertThat(run("check", PASSING)).isEmpty();
+
+    project.write("README.md", "Orders");
+    project.write("orders/build/resources/main/application.yml", "a: b");
+    project.write("orders/src/test/java/RelayTest.java", "class RelayTest {}");
+
+    assertThat(run("up-to-date", PASSING)).isEmpty();
+    assertThat(run("up-to-date", "failOn=error")).isPresent();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"changedSince=HEAD", "formats=github"})
+  void isNeverUpToDateWith(String property) throws IOException, InterruptedException {
+    project.git("init", "-q");
+    project.commit();
+
+    assertThat(run("check", PASSING, property)).isEmpty();
+    assertThat(run("up-to-date", PASSING, property)).isPresent();
+  }
+
+  @Test
+  void takesTheVersionAndTheSourcesFromGradle() throws IOException {
+    project.write(
+        "orders/build.gradle", "dependencies { api 'org.apache.kafka:kafka-clients:4.0.0' }");
+    project.move(ScratchProject.RELAY, "orders/generated/Relay.java");
+    describe(
+        "sourceRoots=" + module.resolve("generated"),
+        "dependencies=org.apache.kafka:kafka-clients:3.9.1");
+
+    assertThat(run("check", "verbose=true")).isPresent();
+    assertThat(printed())
+        .containsPattern("Kafka clients: 3\\.9\\S* in .*orders")
+        .doesNotContain("Kafka clients: 4");
+  }
+
+  @Test
+  void propertiesOverrideTheSettingsFileInBothDirections() throws IOException {
+    project.write(".eoslint.yml", "includeTests: true\n");
+    project.move(ScratchProject.RELAY, "orders/src/test/java/Relay.java");
+    project.write("orders/src/main/java/Empty.java", "class Empty {}");
+
+    assertThat(run("check")).isPresent();
+    assertThat(run("check", "includeTests=false")).isEmpty();
+  }
+
+  @Test
+  void baselineAcceptsTheFindings() throws IOException {
+    assertThat(run("baseline")).isEmpty();
+
+    assertThat(run("check")).isEmpty();
+    assertThat(run("check", "noBaseline=true")).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          check   | failOn=eror            | 'failOn' in eoslint { }. Did you mean 'error'?
+          check   | minimumConfidence=sure | 'minimumConfidence' in eoslint { }
+          check   | kafkaVersion=new       | 'kafkaVersion' in eoslint { }
+          check   | formats=pdf            | 'formats' in eoslint { }
+          check   | formats=json=../../eoslint.sarif | reports both go to
+          check   | config=none.yml        | There is no settings file
+          fix     | ignore=no-such-rule    | 'gradle eoslintExplain' lists all rules.
+          explain | rule=no-such-rule      | 'gradle eoslintExplain' lists all rules.
+          map     | mapFormats=sarif       | 'mapFormats' in eoslint { }
+          map     | checkMap=true          | does not exist
+          """)
+  void saysWhatIsWrong(String task, String property, String message) throws IOException {
+    assertThat(run(task, property).orElseThrow()).contains(message);
+  }
+
+  private void jar(String name, String entry) throws IOException {
+    try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(outside.resolve(name)))) {
+      jar.putNextEntry(new ZipEntry(entry));
+    }
+  }
+
+  private void describe(String... more) throws IOException {
+    write(
+        "module.txt",
+        List.of(
+            "folder=" + module,
+            "output=" + module.resolve("build"),
+            "jars=" + outside.resolve("client.jar")),
+        more);
+  }
+
+  private Optional<String> run(String task, String... properties) throws IOException {
+    Path request =
+        write(
+            "request.txt",
+            List.of(
+                "folders=" + module,
+                "request=" + outside.resolve("request.txt"),
+                "modules=" + outside.resolve("module.txt"),
+                "cache=" + outside.resolve("cache"),
+                "reports=" + outside.resolve("reports"),
+                "sarifFile=" + outside.resolve("eoslint.sarif"),
+                "state=" + outside.resolve("passed.txt")),
+            properties);
+    Surroundings surroundings =
+        new Surroundings(InputStream.nullInputStream(), output, output, Map.of(), module, false);
+    return new GradleRun(new GradleValues(List.of(request)), ScratchProject::linter, surroundings)
+        .failure(task);
+  }
+
+  private Path write(String name, List<String> lines, String... more) throws IOException {
+    return Files.write(
+        outside.resolve(name),
+        Stream.concat(lines.stream(), Stream.of(more))
+            .map(line -> line.split("=", 2))
+            .map(parts -> parts[0] + "=" + URLEncoder.encode(parts[1], StandardCharsets.UTF_8))
+            .toList());
+  }
+
+  private String printed() {
+    return output.toString(StandardCharsets.UTF_8);
+  }
+}
