@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.model.CoverageGap;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -72,6 +73,21 @@ final class JarsTest {
     assertThat(off.coverage().gaps())
         .map(CoverageGap::kind)
         .containsExactly(CoverageGap.Kind.UNSEEN_CODE);
+  }
+
+  @Test
+  void whatTheSettingsSayOfAClassWinsOverItsCode() throws IOException, SettingsException {
+    Path file =
+        Files.writeString(
+            service.resolve("eoslint.yml"),
+            "effects:\n  - type: vendor.pay.Charges\n    kind: payment\n    repeats: [charge]\n");
+    Service orders = new Service();
+    orders.listening(
+        "vendor.pay.Charges charges; vendor.pay.Unknown other;",
+        "charges.charge(order); other.tell(order);");
+    orders.writeTo(service);
+
+    assertThat(Outcome.lint(service, file, Outcome.with(sdk)).findings()).isEmpty();
   }
 
   @Test

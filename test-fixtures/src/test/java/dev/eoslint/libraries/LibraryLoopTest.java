@@ -3,7 +3,9 @@ package dev.eoslint.libraries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.SettingsException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -67,6 +69,22 @@ final class LibraryLoopTest {
         .containsExactly("WARNING external-effect-without-idempotency-key");
     assertThat(Outcome.of(result).verdicts()).containsExactly("Bus.loop at-least-once");
     assertThat(result.coverage().gaps()).isEmpty();
+  }
+
+  @Test
+  void anUnmetPromiseStandsWhereTheApplicationStartsIt() throws IOException, SettingsException {
+    Path project = lint("Bus", "void start() { Bus.run(order -> {}); }").root();
+    Files.writeString(project.resolve("eoslint.yml"), "guarantees:\n  Bus.loop: exactly-once\n");
+
+    assertThat(
+            Outcome.lint(
+                    project,
+                    project.resolve("eoslint.yml"),
+                    Outcome.with(folder.resolve("repository/bus.jar")))
+                .findings())
+        .singleElement()
+        .matches(finding -> finding.rule().equals("unmet-guarantee"))
+        .matches(finding -> finding.site().library().isEmpty());
   }
 
   @Test

@@ -5,6 +5,8 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.lint.SettingsException;
+import dev.eoslint.analyzer.lint.SettingsFile;
 import dev.eoslint.rules.BuiltInRules;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,6 +33,13 @@ record Outcome(List<String> findings, List<String> verdicts) {
     return LINTER.lint(
         new LintRequest(
             project, List.of(project), LintSettings.defaults().withLibraries(libraries)));
+  }
+
+  static LintResult lint(Path project, Path settingsFile, LibrarySettings libraries)
+      throws SettingsException {
+    LintSettings settings = SettingsFile.read(settingsFile, LINTER.catalogue());
+    return LINTER.lint(
+        new LintRequest(project, List.of(project), settings.withLibraries(libraries)));
   }
 
   /** Returns the settings for these jars, followed by those of Kafka and Spring. */

@@ -5,21 +5,28 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Where the jars of the applications are.
  *
  * @param ofModules what a build tool has resolved, by the folder of each module
  * @param common the jars of the applications that a run reports on, if no build tool tells theirs
+ * @param declared the classes whose effects the settings state, and which are therefore not read
  * @param cache the folder for what is derived from jars
  */
 public record ClassPaths(
-    Map<String, List<Path>> ofModules, List<Path> common, Optional<Path> cache) {
-  public static final ClassPaths NONE = new ClassPaths(Map.of(), List.of(), Optional.empty());
+    Map<String, List<Path>> ofModules,
+    List<Path> common,
+    Set<String> declared,
+    Optional<Path> cache) {
+  public static final ClassPaths NONE =
+      new ClassPaths(Map.of(), List.of(), Set.of(), Optional.empty());
 
   public ClassPaths {
     ofModules = Map.copyOf(ofModules);
     common = List.copyOf(common);
+    declared = Set.copyOf(declared);
   }
 
   /** Returns the jars of an application, with those of the modules that it is built with. */

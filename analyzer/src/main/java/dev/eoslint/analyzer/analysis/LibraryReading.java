@@ -50,7 +50,11 @@ final class LibraryReading implements AutoCloseable {
         selections.put(
             unit.main(),
             new LibrarySelection(
-                unit.main(), jars.classPath(listed), jars, files.treeOf(unit.classPath())));
+                unit.main(),
+                jars.classPath(listed),
+                jars,
+                files.treeOf(unit.classPath()),
+                classPaths.declared()));
       }
     }
     add(selections.values().stream().map(LibrarySelection::initial));

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,8 +37,11 @@ final class LibrarySelection {
   /** A library this small holds names or data, and costs little. */
   private static final int SMALL = 200;
 
-  /** Following records into a general library of more classes leads to no verdict. */
-  private static final int LARGEST_FOLLOWED = 2_000;
+  private static final int LARGEST_SDK = 2_000;
+
+  private static final Pattern REMOTE_CLIENTS =
+      Pattern.compile(
+          "(java\\.net\\.http|okhttp3|retrofit2|feign|io\\.grpc|org\\.apache\\.(http|hc)|(jakarta|javax)\\.ws\\.rs\\.client|org\\.springframework\\.(web\\.client|web\\.reactive|jdbc))(\\..*)?");
 
   private final ApplicationModule module;
   private final ClassPath classPath;
@@ -47,8 +51,17 @@ final class LibrarySelection {
   private final Set<String> entries = new HashSet<>();
   private final Set<String> names = new HashSet<>();
 
-  /** Takes the sources of the modules that the application is built from. */
-  LibrarySelection(ApplicationModule module, ClassPath classPath, Jars jars, SourceTree sources) {
+  /**
+   * Takes the sources of the modules that the application is built from, and the classes that are
+   * not to be read.
+   */
+  LibrarySelection(
+      ApplicationModule module,
+      ClassPath classPath,
+      Jars jars,
+      SourceTree sources,
+      Set<String> declared) {
+    declared.forEach(type -> entries.add(type.replace('.', '/') + ".java"));
     this.module = module;
     this.classPath = classPath;
     this.jars = jars;
@@ -95,8 +108,22 @@ final class LibrarySelection {
     return add(
         types.stream()
             .flatMap(type -> classPath.withPackage(ClassPath.packageOf(type)))
-            .filter(jar -> jar.size() <= LARGEST_FOLLOWED)
+            .distinct()
+            .filter(jar -> jar.size() <= SMALL || (jar.size() <= LARGEST_SDK && isSdk(jar)))
             .collect(Collectors.toSet()));
+  }
+
+  /**
+   * Following records into a large library that only computes, such as a template engine, takes
+   * long and leads to no verdict.
+   */
+  private boolean isSdk(Jar jar) {
+    return !chosen.contains(jar)
+        && jars.read(jar, classPath)
+            .filter(
+                library ->
+                    library.usedPackages().stream().anyMatch(REMOTE_CLIENTS.asMatchPredicate()))
+            .isPresent();
   }
 
   /** A library brings along those of its own organization that it uses. */

@@ -92,7 +92,11 @@ final class UnitSelection {
 
   private Stream<SourceFile> visibleFiles(AnalysisUnit unit) {
     return Stream.concat(
-        workspace.files().of(unit.classPath()),
+        // Reading every class of a library would decompile it.
+        workspace
+            .files()
+            .of(unit.classPath())
+            .filter(file -> !file.isInLibrary() || file.matters()),
         workspace
             .files()
             .of(workspace.modules().enclosing(unit.main()))

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.library;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,25 +22,27 @@ import org.objectweb.asm.Opcodes;
  *
  * @param text the names with dots, one on each line
  * @param packages the packages of the types that it refers to
+ * @param inherited the simple names of what it and its nested classes extend or implement
  * @param sourceFile the name of the file that it was compiled from, if the class file tells
  */
-record ClassWords(String text, Set<String> packages, Optional<String> sourceFile) {
+record ClassWords(
+    String text, Set<String> packages, Set<String> inherited, Optional<String> sourceFile) {
   private static final int UTF8 = 1;
-
-  /** The search for subtypes asks for these, which no class file spells. */
-  private static final String KEYWORDS = "extends implements\n";
 
   private static final Pattern TYPE_IN_DESCRIPTOR = Pattern.compile("L(?=[a-z]\\w*+/)");
   private static final Pattern PACKAGE = Pattern.compile("(?<![\\w/])(?:[a-z]\\w*+/)++(?=[A-Z])");
 
   static ClassWords of(Archive jar, List<String> entries) throws IOException {
-    StringBuilder words = new StringBuilder(KEYWORDS);
+    StringBuilder words = new StringBuilder();
+    Set<String> inherited = new HashSet<>();
     SourceName source = new SourceName();
     for (String entry : entries) {
       byte[] bytes = jar.read(entry).orElseThrow(() -> new NoSuchFileException(entry));
       try {
         ClassReader reader = new ClassReader(bytes);
         appendConstants(reader, bytes, words);
+        superTypesOf(reader)
+            .forEach(type -> inherited.add(type.substring(type.lastIndexOf('.') + 1)));
         reader.accept(source, ClassReader.SKIP_CODE);
       } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
         throw new IOException("No class file: " + entry, malformed);
@@ -53,6 +56,7 @@ record ClassWords(String text, Set<String> packages, Optional<String> sourceFile
             .results()
             .map(folder -> Jar.packageOf(folder.group()))
             .collect(Collectors.toCollection(TreeSet::new)),
+        inherited,
         source.name);
   }
 
@@ -60,15 +64,16 @@ record ClassWords(String text, Set<String> packages, Optional<String> sourceFile
   static List<String> superTypes(Archive jar, String entry) {
     try {
       return jar.read(entry).map(ClassReader::new).stream()
-          .flatMap(
-              type ->
-                  Stream.concat(
-                      Stream.ofNullable(type.getSuperName()), Stream.of(type.getInterfaces())))
-          .map(ClassWords::dotted)
+          .flatMap(ClassWords::superTypesOf)
           .toList();
     } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException malformed) {
       return List.of();
     }
+  }
+
+  private static Stream<String> superTypesOf(ClassReader type) {
+    return Stream.concat(Stream.ofNullable(type.getSuperName()), Stream.of(type.getInterfaces()))
+        .map(ClassWords::dotted);
   }
 
   private static String dotted(String names) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Turns the class files of one top-level class into Java, with Vineflower. */
 final class Decompilation {
   /** The decompiler's time grows faster than a method, and can be bounded only by size. */
-  private static final int MAX_BYTES = 512 << 10;
+  private static final int MAX_BYTES = 128 << 10;
 
   /** The body of such a method is left empty, which would pass for code without an effect. */
   private static final String FAILED = "$VF: Couldn't be decompiled";

@@ -111,7 +111,10 @@ public final class Library {
       files.put(
           own,
           LibraryFile.compiled(
-              jar.location(), words.text(), () -> decompiled(name, entries, words)));
+              jar.location(),
+              words.text(),
+              words.inherited(),
+              () -> decompiled(name, entries, words)));
     } else if (compiledFrom.equals(own)) {
       files.put(own, LibraryFile.of(jar.location(), written.get()));
     }

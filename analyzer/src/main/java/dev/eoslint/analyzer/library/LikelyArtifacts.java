@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -13,11 +12,6 @@ import java.util.stream.Stream;
 public final class LikelyArtifacts {
 
   private static final int MOST_NAMED = 3;
-
-  /** Hosts of many authors, and countries whose names have two levels. */
-  private static final Pattern ORGANIZATION =
-      Pattern.compile(
-          "(?:(?:com|io|org)\\.(?:github|gitlab|apache|eclipse)|(?!io)[a-z]{2}\\.(?:co|com|org|gov|gouv|ac|net|admin))\\.\\w+|\\w+\\.\\w+|\\w*");
 
   /** These words tell artifacts apart only where no others do. */
   private static final Pattern COMMON =
@@ -78,7 +72,7 @@ public final class LikelyArtifacts {
   public Optional<String> holding(String type, String user) {
     List<Artifact> related = artifacts.stream().filter(each -> isRelated(each, type)).toList();
     // Of its own organization, an application also gets generated code and transitive dependencies.
-    if (related.size() == 1 && !organizationOf(type).equals(organizationOf(user))) {
+    if (related.size() == 1 && !Organizations.areSame(type, user)) {
       Artifact only = related.get(0);
       if (type.startsWith(only.group() + ".") || only.words().isEmpty()) {
         return Optional.of(only.toString());
@@ -95,9 +89,7 @@ public final class LikelyArtifacts {
   public List<String> settingUpKafka(String user) {
     List<Artifact> code = artifacts.stream().filter(each -> !each.says(NO_SETUP)).toList();
     List<Artifact> own =
-        code.stream()
-            .filter(each -> organizationOf(each.group()).equals(organizationOf(user)))
-            .toList();
+        code.stream().filter(each -> Organizations.areSame(each.group(), user)).toList();
     return Stream.of(
             code.stream()
                 .filter(each -> each.id().contains("kafka"))
@@ -114,7 +106,7 @@ public final class LikelyArtifacts {
 
   /** Some old libraries, such as {@code org.freemarker}, leave the domain out of their packages. */
   private static boolean isRelated(Artifact artifact, String type) {
-    return organizationOf(artifact.group()).equals(organizationOf(type))
+    return Organizations.areSame(artifact.group(), type)
         || (type.startsWith(artifact.id() + ".") && artifact.group().endsWith(artifact.id()));
   }
 
@@ -137,10 +129,5 @@ public final class LikelyArtifacts {
     return Stream.of(name.split("[._-]|(?<=[a-z])(?=[A-Z])", -1))
         .map(word -> word.toLowerCase(Locale.ROOT))
         .toList();
-  }
-
-  private static String organizationOf(String name) {
-    Matcher start = ORGANIZATION.matcher(name);
-    return start.lookingAt() ? start.group() : name;
   }
 }

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
-import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Problem;
@@ -20,16 +19,16 @@ import java.util.stream.Stream;
  * suppress them and where their editor shows them. One that no code of the application meets is
  * dropped.
  */
-record LibraryProblems(KafkaApplication application, RuleDescription rule) {
-  List<Problem> inOwnCode(List<Problem> problems) {
-    return problems.stream().flatMap(problem -> inOwnCode(problem).stream()).toList();
+record LibraryProblems(List<Flow> flows) {
+  List<Problem> inOwnCode(List<Problem> problems, RuleDescription rule) {
+    return problems.stream().flatMap(problem -> inOwnCode(problem, rule).stream()).toList();
   }
 
-  private Optional<Problem> inOwnCode(Problem problem) {
+  private Optional<Problem> inOwnCode(Problem problem, RuleDescription rule) {
     Optional<String> library = problem.site().library();
     return library.isEmpty()
         ? Optional.of(problem)
-        : placeFor(problem).map(place -> moved(problem, place, library.get()));
+        : placeFor(problem).map(place -> moved(problem, rule, place, library.get()));
   }
 
   /** The nearest of the application's own places comes first: the call, then the pipeline. */
@@ -66,7 +65,7 @@ record LibraryProblems(KafkaApplication application, RuleDescription rule) {
    */
   private Stream<Site> usesOf(Site place) {
     List<Site> sends =
-        application.flows().stream()
+        flows.stream()
             .flatMap(
                 flow ->
                     flow.outputs().stream()
@@ -83,7 +82,7 @@ record LibraryProblems(KafkaApplication application, RuleDescription rule) {
                                     : startOf(flow).stream()))
             .toList();
     return sends.isEmpty()
-        ? application.flows().stream()
+        ? flows.stream()
             .filter(flow -> bearsOn(place, flow))
             .flatMap(flow -> startOf(flow).stream())
         : sends.stream();
@@ -91,6 +90,7 @@ record LibraryProblems(KafkaApplication application, RuleDescription rule) {
 
   private static boolean bearsOn(Site place, Flow flow) {
     return flow.entry().equals(place)
+        || flow.origin().declaration().contains(place)
         || flow.consumer().filter(consumer -> setsUp(place, consumer)).isPresent()
         || flow.reached().stream().anyMatch(code -> code.contains(place))
         || flow.claims().stream().anyMatch(claim -> claim.site().equals(place))
@@ -130,7 +130,7 @@ record LibraryProblems(KafkaApplication application, RuleDescription rule) {
     return place.library().isEmpty();
   }
 
-  private Problem moved(Problem problem, Site place, String library) {
+  private Problem moved(Problem problem, RuleDescription rule, Site place, String library) {
     List<RelatedSite> related =
         Stream.concat(
                 Stream.of(new RelatedSite(problem.site(), "the cause, in " + library)),
@@ -142,7 +142,7 @@ record LibraryProblems(KafkaApplication application, RuleDescription rule) {
             : List.of();
     // What a bean does that may not exist is no certain error.
     Optional<String> doubt =
-        application.flows().stream()
+        flows.stream()
             .flatMap(flow -> flow.grounds().assumptions().stream())
             .filter(
                 each -> !each.site().equals(problem.site()) && each.site().contains(problem.site()))

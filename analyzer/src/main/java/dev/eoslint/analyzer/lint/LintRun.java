@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.analysis.AnalysisCache;
 import dev.eoslint.analyzer.analysis.ClassPaths;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.analysis.ReadOptions;
+import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.fix.Fixes;
 import dev.eoslint.analyzer.lint.suppression.SuppressionReader;
 import dev.eoslint.analyzer.model.Client;
@@ -62,6 +63,7 @@ final class LintRun {
   private final Map<String, List<Problem>> problems = new HashMap<>();
 
   private final Set<Notice> notices = new TreeSet<>();
+  private LibraryProblems libraryProblems = new LibraryProblems(List.of());
 
   private Redaction redaction = new Redaction(SecretMask.NONE);
 
@@ -103,6 +105,7 @@ final class LintRun {
                 settings.kafkaVersion(), settings.runtime(), progress, cache, classPaths()));
     progress.checkCancelled();
     redaction = new Redaction(SecretSearch.of(read.application(), sources));
+    libraryProblems = new LibraryProblems(read.application().flows());
     List<Finding> judged = judge(read.application());
     notices.addAll(sources.notices());
     notices.addAll(read.notices());
@@ -157,7 +160,11 @@ final class LintRun {
       }
     }
     return libraries.read()
-        ? new ClassPaths(ofModules, libraries.classPath(), libraries.cache())
+        ? new ClassPaths(
+            ofModules,
+            libraries.classPath(),
+            settings.clients().stream().map(DeclaredClient::type).collect(Collectors.toSet()),
+            libraries.cache())
         : ClassPaths.NONE;
   }
 
@@ -217,11 +224,7 @@ final class LintRun {
       Rule rule = rules.get(description.name());
       if (rule != null) {
         judged.addAll(
-            judge(
-                description,
-                () ->
-                    new LibraryProblems(application, description)
-                        .inOwnCode(counterexamples.addedTo(rule.judge(application), rule))));
+            judge(description, () -> counterexamples.addedTo(rule.judge(application), rule)));
       }
     }
     return judged;
@@ -234,7 +237,7 @@ final class LintRun {
   /** A rule that fails is left out; the others still have their say. */
   private List<Finding> judge(RuleDescription description, Supplier<List<Problem>> rule) {
     try {
-      List<Problem> found = rule.get();
+      List<Problem> found = libraryProblems.inOwnCode(rule.get(), description);
       problems.put(description.name(), found);
       return findings.findings(description, found);
     } catch (RuntimeException | StackOverflowError fault) {

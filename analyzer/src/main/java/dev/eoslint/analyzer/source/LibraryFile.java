@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.source;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -13,8 +14,11 @@ public final class LibraryFile {
   private final Path jar;
   private final Deferred<byte[]> text;
   private final Supplier<byte[]> words;
+  private final Optional<Set<String>> inherited;
 
-  private LibraryFile(Path jar, Supplier<byte[]> text, Optional<byte[]> words) {
+  private LibraryFile(
+      Path jar, Supplier<byte[]> text, Optional<byte[]> words, Optional<Set<String>> inherited) {
+    this.inherited = inherited;
     this.jar = jar;
     this.text = new Deferred<>(text);
     this.words = () -> words.orElseGet(this.text);
@@ -22,15 +26,24 @@ public final class LibraryFile {
 
   /** Returns a file whose text is at hand. */
   public static LibraryFile of(Path jar, byte[] content) {
-    return new LibraryFile(jar, () -> content, Optional.empty());
+    return new LibraryFile(jar, () -> content, Optional.empty(), Optional.empty());
   }
 
-  /** Returns a Java file whose text is asked for at most once. */
-  public static LibraryFile compiled(Path jar, String words, Supplier<String> source) {
+  /**
+   * Returns a Java file whose text is asked for at most once, with the simple names of the types
+   * that it inherits from.
+   */
+  public static LibraryFile compiled(
+      Path jar, String words, Set<String> inherited, Supplier<String> source) {
     return new LibraryFile(
         jar,
         () -> source.get().getBytes(StandardCharsets.UTF_8),
-        Optional.of(words.getBytes(StandardCharsets.UTF_8)));
+        Optional.of(words.getBytes(StandardCharsets.UTF_8)),
+        Optional.of(inherited));
+  }
+
+  Optional<Set<String>> inherited() {
+    return inherited;
   }
 
   Path jar() {

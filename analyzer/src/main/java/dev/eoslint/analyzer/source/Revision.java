@@ -140,4 +140,11 @@ final class Revision {
       return FileBytes.EMPTY;
     }
   }
+
+  /** Returns the simple names of the types that a compiled class inherits from. */
+  Optional<Set<String>> inherited() {
+    return origin.content() instanceof FoundFile.InJar entry
+        ? entry.file().inherited()
+        : Optional.empty();
+  }
 }

@@ -256,6 +256,19 @@ public final class SourceTree {
             && sought.stream().anyMatch(text -> revisionOf(file).mayContain(text, buffer));
   }
 
+  /**
+   * Returns a test, for one thread, that all Java files pass in which a type inherits from one of
+   * this name.
+   */
+  public Predicate<SourceFile> perhapsInheriting(String simpleName) {
+    Predicate<SourceFile> byKeywords = perhapsContaining(List.of("extends", "implements"));
+    return file ->
+        revisionOf(file)
+            .inherited()
+            .map(names -> names.contains(simpleName))
+            .orElseGet(() -> byKeywords.test(file));
+  }
+
   /** Returns the Java files that contain {@code word}, and a few others, sorted by path. */
   public List<SourceFile> javaFilesPerhapsContaining(String word) {
     if (reads != null) {

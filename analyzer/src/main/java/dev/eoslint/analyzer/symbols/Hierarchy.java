@@ -19,8 +19,6 @@ import java.util.stream.Stream;
  */
 final class Hierarchy {
 
-  private static final List<String> INHERITING = List.of("extends", "implements");
-
   private final JavaProject project;
 
   private final Map<String, List<Candidate>> children = new HashMap<>();
@@ -70,7 +68,7 @@ final class Hierarchy {
 
   private List<Candidate> findChildren(String name, Predicate<SourceFile> among) {
     List<Candidate> found = new ArrayList<>();
-    Predicate<SourceFile> inherits = project.sources().perhapsContaining(INHERITING);
+    Predicate<SourceFile> inherits = project.sources().perhapsInheriting(name);
     for (SourceFile file : project.sources().javaFilesPerhapsContaining(name)) {
       if (among.test(file) && inherits.test(file)) {
         project.frontend().declarations(file).types().stream()
