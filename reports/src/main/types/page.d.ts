@@ -45,6 +45,8 @@ interface Effect extends Verdict {
 interface Pipeline extends Verdict {
   id: string;
   name: string;
+  /** The repository that it comes from, unless that is this one. */
+  peer?: string;
   framework: string;
   module: string;
   location: Place;
@@ -102,6 +104,7 @@ interface DiagramNode {
   detail: string;
   verdict?: Guarantee;
   mechanism: string;
+  ofPeer?: boolean;
   box: Box;
 }
 
@@ -126,6 +129,7 @@ interface PageData {
     tool: { version: string };
     summary: { complete: boolean; verdicts: Record<Guarantee, number> };
     pipelines: Pipeline[];
+    peerPipelines?: Pipeline[];
     routes: Route[];
   };
   diagrams: Diagram[];

@@ -34,6 +34,7 @@ final class Diagnostics {
   private static final String GAP = "coverage-gap";
   private static final String SETTINGS = "invalid-settings";
   private static final String BASELINE = "invalid-baseline";
+  private static final String PEER = "invalid-peer";
   private static final String STALE_ENTRY = "stale-baseline-entry";
 
   private final Analysis analysis;
@@ -58,7 +59,7 @@ final class Diagnostics {
     return byFile;
   }
 
-  /** Returns what there is to say about the settings file and the baseline. */
+  /** Returns what there is to say about the settings file, the peers and the baseline. */
   Map<Path, List<Diagnostic>> ofSetup() {
     Map<Path, List<Diagnostic>> byFile = new HashMap<>();
     for (Notice error : analysis.setupErrors()) {
@@ -74,6 +75,17 @@ final class Diagnostics {
                   DiagnosticSeverity.Error,
                   baseline ? BASELINE : SETTINGS,
                   lines(error.message(), consequence)));
+    }
+    for (Notice error : analysis.result().guarantees().neighborhood().notices()) {
+      if (error.level() == Notice.Level.INCOMPLETE) {
+        listOf(error.site(), byFile)
+            .add(
+                diagnostic(
+                    analysis.rangeOf(error.site()),
+                    DiagnosticSeverity.Error,
+                    PEER,
+                    lines(error.message(), "Until this is corrected, that peer is left out.")));
+      }
     }
     for (Notice entry : analysis.result().known().staleEntries()) {
       int line = entry.site().startLine() - 1;

@@ -1,6 +1,9 @@
 package dev.eoslint.lsp;
 
 import dev.eoslint.analyzer.baseline.BaselineFile;
+import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.peer.PeerPaths;
+import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.source.WatchedPaths;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
@@ -33,6 +36,21 @@ final class DiskState {
       }
     } catch (IOException gone) {
       state.stamps.clear();
+    }
+    return state;
+  }
+
+  /** Returns the state of the maps of peers, which may lie where no editor watches. */
+  static DiskState ofPeers(Path root, LintSettings settings) {
+    DiskState state = new DiskState();
+    for (RuntimeFacts.PeerEntry entry : settings.runtime().peers()) {
+      for (Path file : PeerPaths.find(root, entry)) {
+        try {
+          state.stamps.put(file, new Stamp(Files.size(file), Files.getLastModifiedTime(file)));
+        } catch (IOException gone) {
+          state.stamps.remove(file);
+        }
+      }
     }
     return state;
   }

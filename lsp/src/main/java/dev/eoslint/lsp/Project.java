@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -36,6 +37,7 @@ final class Project {
   private final LintSession session;
   private ProjectSettings settings = ProjectSettings.DEFAULTS;
   private Map<Path, Revision> seen = Map.of();
+  private DiskState peers;
   private boolean diskChanged;
   private @Nullable Analysis latest;
 
@@ -44,6 +46,7 @@ final class Project {
     this.folders = folders;
     this.root = folders.root();
     this.session = linter.openSession();
+    this.peers = DiskState.ofPeers(root, settings.values());
   }
 
   Optional<Analysis> latest() {
@@ -56,6 +59,17 @@ final class Project {
       session.fileChanged(path);
       diskChanged = true;
     }
+  }
+
+  /**
+   * Takes note of the maps of peers that have changed since the last call or run, and returns them.
+   */
+  Set<Path> pollPeers() {
+    DiskState before = peers;
+    peers = DiskState.ofPeers(root, settings.values());
+    Set<Path> changed = peers.changesSince(before);
+    diskChanged |= !changed.isEmpty();
+    return changed;
   }
 
   /** Drops what the session has kept, which cannot be trusted after a fault. */
@@ -72,7 +86,11 @@ final class Project {
   void update(ProjectScope scope, Map<Path, Revision> everythingOpen, BooleanSupplier cancelled) {
     Map<Path, Revision> open = new HashMap<>(everythingOpen);
     open.keySet().removeIf(file -> !file.startsWith(root));
-    if (latest == null || diskChanged || !open.equals(seen) || !scope.equals(latest.scope())) {
+    if (!pollPeers().isEmpty()
+        || latest == null
+        || diskChanged
+        || !open.equals(seen)
+        || !scope.equals(latest.scope())) {
       latest = analyze(scope, open, latest == null ? () -> false : cancelled);
       seen = open;
       diskChanged = false;
@@ -93,6 +111,7 @@ final class Project {
   private Analysis analyze(
       ProjectScope scope, Map<Path, Revision> open, BooleanSupplier cancelled) {
     settings = settings.reload(folders, open, linter.catalogue());
+    peers = DiskState.ofPeers(root, settings.values());
     Map<Path, Revision> revisions = new HashMap<>();
     open.forEach(
         (file, revision) ->

@@ -72,6 +72,7 @@ final class Projects {
           changed.addAll(now.changesSince(before));
           return now;
         });
+    byFolders.values().forEach(project -> changed.addAll(project.pollPeers()));
     return changed;
   }
 

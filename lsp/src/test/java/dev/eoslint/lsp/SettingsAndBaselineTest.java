@@ -122,4 +122,28 @@ final class SettingsAndBaselineTest extends EditorTestBase {
       assertThat(inService.settled().diagnostics(service.consumer())).isEmpty();
     }
   }
+
+  @Test
+  void followsTheMapOfAPeerOutsideTheProject(@TempDir Path elsewhere) throws IOException {
+    Path map = elsewhere.toRealPath().resolve("billing.json");
+    String content =
+        """
+        {"schemaVersion": 1, "tool": {"name": "eoslint"}, "project": "com.acme:billing",
+         "summary": {"complete": true}, "pipelines": [],
+         "services": [{"module": "", "names": [], "deployed": false, "writes": [], "transactionalIds": [],
+           "reads": [{"topic": "shipments", "naming": "constant", "group": "billing",
+             "isolationLevel": "read_uncommitted", "pipelines": [], "servers": [],
+             "location": {"path": "Bills.java", "startLine": 1, "startColumn": 1, "endLine": 1, "endColumn": 1}}]}]}
+        """;
+    SampleProject.write(map, content);
+    editor.open(project.settings(), "peers: ['" + map + "']\n");
+    assertThat(editor.settled().codes(project.relay()))
+        .contains("transactional-topic-read-uncommitted");
+
+    SampleProject.write(map, content.substring(0, 60));
+    editor.report(map, FileChangeType.Changed);
+    assertThat(editor.settled().codes(project.relay()))
+        .doesNotContain("transactional-topic-read-uncommitted");
+    assertThat(editor.settled().codes(map)).containsExactly("invalid-peer");
+  }
 }

@@ -103,7 +103,11 @@ final class BuildAnalysis {
 
   /** What concerns the whole run belongs to no module, but must not be lost. */
   private Optional<BuildModule> reporterOf(Site site) {
-    return site.file().equals(".")
+    // The map of a peer can lie in any module, or outside the project.
+    boolean ofPeer =
+        result.guarantees().neighborhood().notices().stream()
+            .anyMatch(notice -> notice.site().equals(site));
+    return site.file().equals(".") || ofPeer
         ? reactor.firstReporter()
         : reactor.reporterOf(FileNames.resolve(result.root(), site.file()).normalize());
   }

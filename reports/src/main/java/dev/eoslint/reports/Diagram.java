@@ -33,6 +33,7 @@ record Diagram(List<PipelineVerdict> pipelines, List<Node> nodes, List<Edge> edg
    * @param id that of the pipeline or effect; unique within its kind
    * @param detail a second line; can be empty
    * @param mechanism what protects an effect; can be empty
+   * @param ofPeer whether it is a pipeline or an effect of another repository
    */
   record Node(
       Kind kind,
@@ -40,7 +41,8 @@ record Diagram(List<PipelineVerdict> pipelines, List<Node> nodes, List<Edge> edg
       String title,
       String detail,
       Optional<Guarantee> guarantee,
-      String mechanism) {}
+      String mechanism,
+      boolean ofPeer) {}
 
   /**
    * An arrow.
@@ -49,7 +51,7 @@ record Diagram(List<PipelineVerdict> pipelines, List<Node> nodes, List<Edge> edg
    */
   record Edge(Node from, Node to, Optional<Guarantee> guarantee, String mechanism) {}
 
-  /** Returns the connected parts of a map, the largest first. */
+  /** Returns the connected parts of a map, the largest first, and those of peers alone last. */
   static List<Diagram> allOf(GuaranteeMap map) {
     Map<Topic, List<PipelineVerdict>> users = new HashMap<>();
     Map<String, PipelineVerdict> left = new LinkedHashMap<>();
@@ -73,10 +75,14 @@ record Diagram(List<PipelineVerdict> pipelines, List<Node> nodes, List<Edge> edg
           }
         }
       }
-      connected.sort(Comparator.comparing(PipelineVerdict::id));
+      connected.sort(
+          Comparator.comparing((PipelineVerdict each) -> each.peer().isPresent())
+              .thenComparing(PipelineVerdict::id));
       diagrams.add(of(connected));
     }
-    diagrams.sort(Comparator.comparingInt(diagram -> -diagram.pipelines.size()));
+    diagrams.sort(
+        Comparator.comparing((Diagram each) -> each.pipelines.get(0).peer().isPresent())
+            .thenComparingInt(diagram -> -diagram.pipelines.size()));
     return diagrams;
   }
 
@@ -112,7 +118,8 @@ record Diagram(List<PipelineVerdict> pipelines, List<Node> nodes, List<Edge> edg
                 effect.system(),
                 effect.call(),
                 guarantee,
-                effect.mechanism());
+                effect.mechanism(),
+                pipeline.peer().isPresent());
         nodes.add(system);
         edges.add(new Edge(box, system, guarantee, effect.mechanism()));
       }
@@ -126,9 +133,10 @@ record Diagram(List<PipelineVerdict> pipelines, List<Node> nodes, List<Edge> edg
         Kind.PIPELINE,
         pipeline.id(),
         pipeline.name(),
-        pipeline.kind().label() + module,
+        pipeline.peer().map("peer %s: "::formatted).orElse("") + pipeline.kind().label() + module,
         Optional.of(pipeline.verdict().guarantee()),
-        "");
+        "",
+        pipeline.peer().isPresent());
   }
 
   /** A topic that its name does not identify gets a box for each {@code use}. */
@@ -139,6 +147,7 @@ record Diagram(List<PipelineVerdict> pipelines, List<Node> nodes, List<Edge> edg
         topic.name(),
         topic.resolved() ? "" : "name not resolved",
         Optional.empty(),
-        "");
+        "",
+        false);
   }
 }

@@ -6,7 +6,9 @@ import static dev.eoslint.reports.JsonFields.strings;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.peer.Neighborhood;
 import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.Peers;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.EffectVerdict;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
@@ -37,6 +39,10 @@ record MapJsonReport(String toolVersion) implements Report {
     json.writeStartObject();
     json.writeNumberField("schemaVersion", SCHEMA_VERSION);
     JsonFields.tool(json, toolVersion);
+    Neighborhood neighborhood = result.guarantees().neighborhood();
+    if (neighborhood.project().isPresent()) {
+      json.writeStringField("project", neighborhood.project().get());
+    }
     json.writeObjectFieldStart("summary");
     json.writeBooleanField("complete", !result.incomplete());
     json.writeNumberField("pipelines", map.pipelines().size());
@@ -47,7 +53,17 @@ record MapJsonReport(String toolVersion) implements Report {
     json.writeEndObject();
     json.writeEndObject();
     objects(json, "pipelines", map.pipelines(), fields::pipeline);
-    objects(json, "routes", map.routes(), fields::route);
+    objects(json, "services", neighborhood.services(), new ServiceFields(json)::service);
+    GuaranteeMap whole = result.guarantees().withPeers();
+    if (!neighborhood.peers().all().isEmpty()) {
+      objects(json, "peers", neighborhood.peers().all(), fields::peer);
+      objects(
+          json,
+          "peerPipelines",
+          whole.pipelines().stream().filter(each -> each.peer().isPresent()).toList(),
+          fields::pipeline);
+    }
+    objects(json, "routes", whole.routes(), route -> fields.route(route, whole));
     JsonFields.gaps(json, "coverageGaps", result.coverage().gaps());
     json.writeEndObject();
   }
@@ -57,6 +73,9 @@ record MapJsonReport(String toolVersion) implements Report {
     void pipeline(PipelineVerdict pipeline) throws IOException {
       json.writeStringField("id", pipeline.id());
       json.writeStringField("name", pipeline.name());
+      if (pipeline.peer().isPresent()) {
+        json.writeStringField("peer", pipeline.peer().get());
+      }
       json.writeStringField("kind", Wording.identifier(pipeline.kind()));
       json.writeStringField("framework", pipeline.framework());
       json.writeStringField("module", pipeline.module());
@@ -85,12 +104,25 @@ record MapJsonReport(String toolVersion) implements Report {
           });
     }
 
-    void route(Route route) throws IOException {
+    void peer(Peers.Peer peer) throws IOException {
+      json.writeStringField("name", peer.name());
+      json.writeBooleanField("complete", peer.complete());
+    }
+
+    void route(Route route, GuaranteeMap map) throws IOException {
       strings(json, "pipelines", route.pipelines());
       strings(json, "topics", route.topics());
       json.writeStringField("destination", route.destination());
       json.writeStringField("verdict", route.guarantee().label());
       json.writeStringField("weakestLink", route.weakestLink());
+      List<String> peers =
+          route.pipelines().stream()
+              .flatMap(id -> map.pipeline(id).flatMap(PipelineVerdict::peer).stream())
+              .distinct()
+              .toList();
+      if (!peers.isEmpty()) {
+        strings(json, "peers", peers);
+      }
     }
 
     private void topic(Topic topic) throws IOException {

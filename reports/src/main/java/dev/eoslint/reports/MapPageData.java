@@ -43,7 +43,7 @@ final class MapPageData {
         "summary", SummaryLine.of(result, Optional.empty(), Commands.COMMAND_LINE));
     json.writeFieldName("map");
     new MapJsonReport(toolVersion).write(result, json);
-    objects(json, "diagrams", Diagram.allOf(result.guarantees().map()), this::diagram);
+    objects(json, "diagrams", Diagram.allOf(result.guarantees().withPeers()), this::diagram);
     objects(json, "findings", result.findings(), finding -> finding(finding, ""));
     objects(
         json,
@@ -148,6 +148,9 @@ final class MapPageData {
     json.writeStringField("detail", node.detail());
     verdict(node.guarantee());
     json.writeStringField("mechanism", node.mechanism());
+    if (node.ofPeer()) {
+      json.writeBooleanField("ofPeer", true);
+    }
     box("box", box);
   }
 

@@ -53,12 +53,17 @@ record MapRow(String id, String target, String system, Guarantee guarantee, Stri
         : rows;
   }
 
+  /** Returns the name of a pipeline, marked if it comes from a peer. */
+  static String nameOf(PipelineVerdict pipeline) {
+    return pipeline.name() + pipeline.peer().map(" [peer %s]"::formatted).orElse("");
+  }
+
   /** Returns the stops of a route: its pipelines, and then the topic or call at its end. */
   static List<String> stopsOf(Route route, GuaranteeMap map) {
     List<PipelineVerdict> pipelines =
         route.pipelines().stream().map(map::pipeline).flatMap(Optional::stream).toList();
     return Stream.concat(
-            pipelines.stream().map(PipelineVerdict::name),
+            pipelines.stream().map(MapRow::nameOf),
             of(pipelines.get(pipelines.size() - 1)).stream()
                 .filter(row -> row.id.equals(route.destination()) && !row.target.isEmpty())
                 .map(MapRow::target))
@@ -69,7 +74,7 @@ record MapRow(String id, String target, String system, Guarantee guarantee, Stri
   static Optional<String> weakestLinkOf(Route route, GuaranteeMap map) {
     return route.guarantee() == Guarantee.EXACTLY_ONCE
         ? Optional.empty()
-        : map.pipeline(route.weakestLink()).map(PipelineVerdict::name);
+        : map.pipeline(route.weakestLink()).map(MapRow::nameOf);
   }
 
   /** Returns what follows the target of an effect: its system in parentheses. */

@@ -19,6 +19,7 @@ public final class MapSummary {
   public static String of(LintResult result) {
     List<CoverageGap> gaps = result.coverage().gaps();
     return ofVerdicts(result.guarantees().map())
+        + ofPeers(result)
         + (gaps.isEmpty() ? "" : " Not checked: " + SummaryLine.ofGaps(gaps) + ".")
         + (result.incomplete() ? " The analysis is incomplete." : "");
   }
@@ -32,6 +33,18 @@ public final class MapSummary {
             .filter(guarantee -> count(map, guarantee) > 0)
             .map(guarantee -> count(map, guarantee) + " " + guarantee.label())
             .collect(joining(", ", ": ", "."));
+  }
+
+  /** Returns a further sentence, or nothing without peers. */
+  static String ofPeers(LintResult result) {
+    int peers = result.guarantees().neighborhood().peers().all().size();
+    long pipelines =
+        result.guarantees().withPeers().pipelines().stream()
+            .filter(each -> each.peer().isPresent())
+            .count();
+    return peers == 0
+        ? ""
+        : " From " + counted(peers, "peer") + ": " + counted(pipelines, "pipeline") + ".";
   }
 
   static long count(GuaranteeMap map, Guarantee guarantee) {

@@ -45,7 +45,7 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
 
   @Override
   public void write(LintResult result, OutputStream out) throws IOException {
-    GuaranteeMap map = result.guarantees().map();
+    GuaranteeMap map = result.guarantees().withPeers();
     String text =
         Stream.of(
                 pipelines(map),
@@ -66,7 +66,10 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
     Map<String, String> modules = moduleLabels(map);
     List<List<String>> rows = new ArrayList<>();
     for (PipelineVerdict pipeline : map.pipelines()) {
-      String module = modules.getOrDefault(pipeline.module(), "");
+      String module =
+          pipeline.peer().isPresent()
+              ? Folders.name(pipeline.module())
+              : modules.getOrDefault(pipeline.module(), "");
       List<MapRow> writes = MapRow.of(pipeline);
       List<String> reads = pipeline.inputs().stream().map(Topic::name).toList();
       for (int line = 0; line < Math.max(reads.size(), writes.size()); line++) {
@@ -75,7 +78,7 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
         rows.add(
             List.of(
                 write.map(row -> row.guarantee().label()).orElse(""),
-                line == 0 ? pipeline.name() : "",
+                line == 0 ? MapRow.nameOf(pipeline) : "",
                 line < reads.size() ? reads.get(line) : line == 0 ? NOTHING : "",
                 write.map(MapTextReport::target).orElse(""),
                 write.map(MapRow::mechanism).orElse(""),
@@ -90,7 +93,11 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
    */
   private static Map<String, String> moduleLabels(GuaranteeMap map) {
     List<String> modules =
-        map.pipelines().stream().map(PipelineVerdict::module).distinct().toList();
+        map.pipelines().stream()
+            .filter(each -> each.peer().isEmpty())
+            .map(PipelineVerdict::module)
+            .distinct()
+            .toList();
     Map<String, Long> uses = modules.stream().collect(groupingBy(Folders::name, counting()));
     Map<String, String> labels = new HashMap<>();
     for (String module : modules) {

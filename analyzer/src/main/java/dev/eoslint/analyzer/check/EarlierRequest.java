@@ -6,6 +6,8 @@ import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.lint.SettingsException;
+import dev.eoslint.analyzer.lint.peer.PeerPaths;
+import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.project.BuildFiles;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.ResolvedModule;
@@ -17,6 +19,8 @@ import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,8 +44,10 @@ final class EarlierRequest {
     this.files = files;
   }
 
-  LintRequest create(Map<String, String> renames, RuleCatalogue catalogue) {
-    return new LintRequest(copy, inputs(renames), settings(catalogue), modules())
+  LintRequest create(Map<String, String> renames, Set<String> added, RuleCatalogue catalogue) {
+    LintSettings settings = settings(catalogue);
+    RuntimeFacts facts = settings.runtime().withPeers(peers(settings.runtime(), added));
+    return new LintRequest(copy, inputs(renames), settings.withRuntime(facts), modules())
         .withHome(inCopy(request.home()));
   }
 
@@ -64,6 +70,32 @@ final class EarlierRequest {
       // Failing would block the very change that repairs the file.
       return settings;
     }
+  }
+
+  /**
+   * A committed map is part of a revision. Any other is the same on both sides, so that what a
+   * neighbor has changed is not blamed on this change.
+   */
+  private List<RuntimeFacts.PeerEntry> peers(RuntimeFacts facts, Set<String> added) {
+    Set<Path> usable = new HashSet<>(current.guarantees().neighborhood().locations());
+    added.forEach(file -> usable.remove(FileNames.resolve(request.root(), file)));
+    List<RuntimeFacts.PeerEntry> entries = new ArrayList<>();
+    for (RuntimeFacts.PeerEntry entry : facts.peers()) {
+      Path folder = FileNames.resolve(copy, entry.folder());
+      Path original =
+          folder.startsWith(copy) ? request.root().resolve(copy.relativize(folder)) : folder;
+      for (Path file :
+          PeerPaths.find(
+              request.root(),
+              new RuntimeFacts.PeerEntry(
+                  FileNames.toString(original), entry.path(), entry.site()))) {
+        if (usable.contains(file)) {
+          Path then = Files.exists(inCopy(file)) ? inCopy(file) : file;
+          entries.add(new RuntimeFacts.PeerEntry(FileNames.toString(then), "", entry.site()));
+        }
+      }
+    }
+    return entries;
   }
 
   /** Returns the same inputs, and the files that may have been moved into them since. */

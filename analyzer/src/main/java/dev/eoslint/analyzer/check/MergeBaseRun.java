@@ -82,8 +82,9 @@ final class MergeBaseRun {
               FileNames.resolve(temporary.path(), FileNames.name(request.root())));
       List<String> files = base.exportTo(copy, RelevantFiles::includes);
       EarlierRequest earlier = new EarlierRequest(request, current, copy, files);
+      Set<String> added = request.settings().runtime().peers().isEmpty() ? Set.of() : base.added();
       return match(
-          linter.lint(earlier.create(renames, linter.catalogue()), progress), renames, keys);
+          linter.lint(earlier.create(renames, added, linter.catalogue()), progress), renames, keys);
     }
   }
 

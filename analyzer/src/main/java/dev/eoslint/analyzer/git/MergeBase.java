@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** The commit at which the checked-out history left another branch. */
@@ -78,5 +79,23 @@ public final class MergeBase {
   public List<String> exportTo(Path folder, Predicate<String> wanted)
       throws GitException, IOException {
     return new TreeExport(root, folder, wanted).export(commit);
+  }
+
+  /**
+   * Returns the files, relative to the root, that Git tracks now and the merge base does not have.
+   */
+  public Set<String> added() throws GitException {
+    return Set.copyOf(
+        new Git(root)
+            .records(
+                "diff-index",
+                "--cached",
+                "--relative",
+                "--find-renames",
+                "--diff-filter=A",
+                "--name-only",
+                "-z",
+                commit,
+                "--"));
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.lint.peer.Neighborhood;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
@@ -21,21 +22,28 @@ public final class Guarantees {
   private final List<PipelineVerdict> pipelines;
   private final Deferred<GuaranteeMap> map;
   private final Deferred<GuaranteeMap> earlier;
+  private final Neighborhood neighborhood;
+  private final Deferred<GuaranteeMap> withPeers;
 
-  Guarantees(List<PipelineVerdict> pipelines) {
-    this(pipelines, () -> Verdicts.map(pipelines), () -> GuaranteeMap.EMPTY);
+  Guarantees(List<PipelineVerdict> pipelines, Neighborhood neighborhood) {
+    this(pipelines, () -> Verdicts.map(pipelines), () -> GuaranteeMap.EMPTY, neighborhood);
   }
 
   private Guarantees(
-      List<PipelineVerdict> pipelines, Supplier<GuaranteeMap> map, Supplier<GuaranteeMap> earlier) {
+      List<PipelineVerdict> pipelines,
+      Supplier<GuaranteeMap> map,
+      Supplier<GuaranteeMap> earlier,
+      Neighborhood neighborhood) {
     this.pipelines = pipelines;
     this.map = new Deferred<>(map);
     this.earlier = new Deferred<>(earlier);
+    this.neighborhood = neighborhood;
+    this.withPeers = new Deferred<>(() -> neighborhood.around(map()));
   }
 
   /** Returns verdicts that are known already. */
   public static Guarantees of(GuaranteeMap map) {
-    return new Guarantees(map.pipelines(), () -> map, () -> GuaranteeMap.EMPTY);
+    return new Guarantees(map.pipelines(), () -> map, () -> GuaranteeMap.EMPTY, Neighborhood.NONE);
   }
 
   /** Returns the pipelines of the map, without the cost of its routes. */
@@ -49,12 +57,24 @@ public final class Guarantees {
   }
 
   /**
+   * Returns {@link #map} with the pipelines of the peers after its own, and the routes through all.
+   */
+  public GuaranteeMap withPeers() {
+    return withPeers.get();
+  }
+
+  /** Returns what this repository and its peers tell each other. */
+  public Neighborhood neighborhood() {
+    return neighborhood;
+  }
+
+  /**
    * Returns these verdicts, compared with those of an earlier revision.
    *
    * @param revision is asked only by {@link #weakened}, and may throw {@link UncheckedIOException}
    */
   public Guarantees since(Supplier<GuaranteeMap> revision) {
-    return new Guarantees(pipelines, map, revision);
+    return new Guarantees(pipelines, map, revision, neighborhood);
   }
 
   /**
@@ -74,7 +94,8 @@ public final class Guarantees {
     return new Guarantees(
         pipelines.stream().filter(each -> sites.test(each.site())).toList(),
         () -> map().restrictedTo(sites),
-        earlier);
+        earlier,
+        neighborhood);
   }
 
   @Override

@@ -31,7 +31,11 @@ record LibraryProblems(KafkaApplication application) {
 
   /** The nearest of the application's own places comes first: the call, then the pipeline. */
   private Optional<Site> placeFor(Problem problem) {
-    List<Site> related = problem.related().stream().map(RelatedSite::site).toList();
+    List<Site> related =
+        problem.related().stream()
+            .map(RelatedSite::site)
+            .filter(site -> !application.peers().contain(site))
+            .toList();
     return problem.path().stream()
         .map(RelatedSite::site)
         .filter(LibraryProblems::isOwn)

@@ -5,6 +5,9 @@ import dev.eoslint.analyzer.analysis.ClassPaths;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.analysis.ReadOptions;
 import dev.eoslint.analyzer.fix.Fixes;
+import dev.eoslint.analyzer.lint.peer.Neighborhood;
+import dev.eoslint.analyzer.lint.peer.OwnMap;
+import dev.eoslint.analyzer.lint.peer.PeerFiles;
 import dev.eoslint.analyzer.lint.suppression.SuppressionReader;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.CoverageGap;
@@ -30,6 +33,7 @@ import dev.eoslint.analyzer.source.SourceRequest;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.ignore.TreePath;
 import dev.eoslint.analyzer.verdict.NamedPipeline;
+import dev.eoslint.analyzer.verdict.ServiceSurvey;
 import dev.eoslint.analyzer.verdict.Verdicts;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +46,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One run over one tree, from its files to its result. */
 final class LintRun {
@@ -63,6 +69,7 @@ final class LintRun {
 
   private final Set<Notice> notices = new TreeSet<>();
 
+  private PeerFiles peerFiles = PeerFiles.NONE;
   private Redaction redaction = new Redaction(SecretMask.NONE);
 
   LintRun(
@@ -80,12 +87,23 @@ final class LintRun {
     this.findings = new FindingMaker(settings);
   }
 
+  /** Reads the maps of the peers. It comes first, as they are not among the files of the run. */
+  PeerFiles readPeers(PeerFiles earlier) {
+    peerFiles =
+        PeerFiles.read(
+            request.root().normalize(),
+            request.home().normalize(),
+            settings.runtime().peers(),
+            earlier);
+    return peerFiles;
+  }
+
   /** Returns which files the run needs. */
   SourceRequest scope() {
     return new SourceRequest(
         request.root(),
         selection.toRead(),
-        settings.excludes(),
+        settings.withExcludes(peerFiles.inRoot()).excludes(),
         reading.triggerWords(),
         settings.includeTests());
   }
@@ -103,17 +121,21 @@ final class LintRun {
                 settings.kafkaVersion(), settings.runtime(), progress, cache, classPaths()));
     progress.checkCancelled();
     redaction = new Redaction(SecretSearch.of(read.application(), sources));
-    List<Finding> judged = judge(read.application());
+    Neighborhood neighborhood = neighborhood(project, read.application());
+    KafkaApplication amongPeers = read.application().withPeers(neighborhood.peers());
+    List<Finding> judged = judge(amongPeers);
     notices.addAll(sources.notices());
     notices.addAll(read.notices());
     notices.addAll(IneffectiveSettings.in(settings, sources));
-    Supplier<Promises> promises = promises(read, sources, judged);
+    Supplier<Promises> promises = promises(amongPeers, read, sources, judged);
     Suppressions.Divided divided = divide(judged, sources);
     Judged verdicts = verdicts(promises);
     notices.removeIf(notice -> !notice.site().equals(NO_FILE) && !isOwnAndSelected(notice.site()));
     Coverage coverage =
         new CoverageSurvey(sources, selection::contains)
             .of(read, notices, verdicts.flows(), verdicts.reported());
+    // A peer that cannot be read concerns every path, and is no gap in this repository.
+    notices.addAll(neighborhood.notices());
     return new LintResult(
         sources.root(),
         divided.open().stream().filter(this::isReported).sorted().toList(),
@@ -128,12 +150,32 @@ final class LintRun {
         coverage,
         settings.docsUrl(),
         KnownFindings.NONE,
-        new Guarantees(verdicts.reported()),
+        new Guarantees(verdicts.reported(), neighborhood),
         Fixes.of(
             read.application(),
             sources,
             problems,
             divided.open().stream().filter(this::isEnabled).toList()));
+  }
+
+  private Neighborhood neighborhood(Project project, KafkaApplication application) {
+    Map<String, String> projects = project.buildFiles().ids();
+    UnaryOperator<String> mask = redaction::of;
+    return new Neighborhood(
+        Optional.ofNullable(projects.get(selection.home())).map(mask),
+        () ->
+            ServiceSurvey.of(
+                application,
+                mask,
+                folder -> Folders.inside(selection.home(), folder),
+                selection::contains),
+        peerFiles,
+        () ->
+            new OwnMap(
+                project.sources(),
+                request.home().normalize(),
+                projects,
+                ServiceSurvey.of(application, mask, UnaryOperator.identity(), file -> true)));
   }
 
   /** Returns the result of this run without the secrets that it has met. */
@@ -178,7 +220,10 @@ final class LintRun {
 
   /** Adds the findings on promises to {@code judged}. */
   private Supplier<Promises> promises(
-      ReadApplication read, SourceTree sources, List<Finding> judged) {
+      KafkaApplication application,
+      ReadApplication read,
+      SourceTree sources,
+      List<Finding> judged) {
     List<PromiseComment> comments = PromiseComment.in(sources);
     List<Notice> all = List.copyOf(notices);
     Supplier<Promises> promises =
@@ -188,7 +233,7 @@ final class LintRun {
                   new CoverageSurvey(sources, file -> true).gaps(read.gaps(), all);
               return new Promises(
                   new Verdicts(
-                      read.application(),
+                      application,
                       gaps,
                       redaction::of,
                       folder -> Folders.inside(selection.home(), folder)),
@@ -286,7 +331,8 @@ final class LintRun {
 
   /** What was not read could hold the other half of a problem. */
   private boolean unusedIsCertain() {
-    return notices.stream().noneMatch(notice -> notice.level() == Notice.Level.INCOMPLETE);
+    return Stream.concat(notices.stream(), peerFiles.notices().stream())
+        .noneMatch(notice -> notice.level() == Notice.Level.INCOMPLETE);
   }
 
   private boolean isReported(Finding finding) {

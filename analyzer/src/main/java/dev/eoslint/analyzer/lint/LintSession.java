@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.analysis.AnalysisCache;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
+import dev.eoslint.analyzer.lint.peer.PeerFiles;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.project.ProjectReader;
 import dev.eoslint.analyzer.source.DeepStack;
@@ -32,6 +33,7 @@ public final class LintSession {
   private final Set<Path> changed = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean resetWanted = new AtomicBoolean();
   private @Nullable Memory memory;
+  private PeerFiles peers = PeerFiles.NONE;
 
   /** What the runs over one set of files, with one table of effects, share. */
   private record Memory(
@@ -71,6 +73,7 @@ public final class LintSession {
   /** Lints like {@link Linter#lint(LintRequest, Progress)}. */
   public synchronized LintResult lint(LintRequest request, Progress progress) {
     LintRun run = runs.apply(request);
+    peers = run.readPeers(peers);
     Memory current = memoryFor(run.scope(), request.settings().clients());
     return DeepStack.call(
         () -> {

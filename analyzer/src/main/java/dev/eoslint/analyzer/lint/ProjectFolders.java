@@ -100,7 +100,8 @@ public record ProjectFolders(Path root, Path service) {
     return settings
         .withOnlyExcludes(below(folder, settings.excludes()))
         .withRuntime(
-            new RuntimeFacts(instances, facts.activeProfiles(), facts.transactionalTopics()))
+            new RuntimeFacts(
+                instances, facts.activeProfiles(), facts.transactionalTopics(), facts.peers()))
         .withOverrides(
             settings.overrides().stream()
                 .map(

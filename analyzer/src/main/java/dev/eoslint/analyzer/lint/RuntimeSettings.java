@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.model.ExternalTopic;
 import dev.eoslint.analyzer.model.RuntimeFacts;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Folders;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,11 +15,14 @@ import java.util.regex.Pattern;
 /** Reads the settings that state what the sources cannot show. */
 final class RuntimeSettings {
 
-  /** Source: {@code org.apache.kafka.common.internals.Topic}. */
-  static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}");
+  /** Source: {@code org.apache.kafka.common.internals.Topic}. A star makes it a pattern. */
+  static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._*-]{1,249}");
 
   /** A single profile, neither a list nor an expression. */
   static final Pattern PROFILE = Pattern.compile("[^\\s,&|!()]+");
+
+  /** No URL, and no character that Windows forbids in a path. */
+  private static final Pattern PATH = Pattern.compile("(?:[A-Za-z]:(?!//))?[^\\p{Cntrl}<>|\":]+");
 
   private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,8}");
 
@@ -26,6 +30,7 @@ final class RuntimeSettings {
   private final Map<String, RuntimeFacts.Instances> instances = new LinkedHashMap<>();
   private final List<RuntimeFacts.Profile> profiles = new ArrayList<>();
   private final List<ExternalTopic> topics = new ArrayList<>();
+  private final List<RuntimeFacts.PeerEntry> peers = new ArrayList<>();
 
   RuntimeSettings(SettingsSyntax syntax) {
     this.syntax = syntax;
@@ -59,12 +64,29 @@ final class RuntimeSettings {
             rest,
             entry,
             TOPIC,
-            "'transactionalTopics' takes a list of exact names such as '[payments]'.")
+            "'transactionalTopics' takes a list of names, in which * stands for any characters, such as '[payments, orders.*]'.")
         .ifPresent(name -> topics.add(new ExternalTopic(name, entry.valueSite())));
   }
 
+  void readPeer(String rest, ConfigEntry entry) {
+    name(
+            rest,
+            entry,
+            PATH,
+            "'peers' takes a list of files, folders or patterns such as '[maps/orders.json]'. Nothing is downloaded.")
+        .ifPresent(
+            path ->
+                peers.add(
+                    new RuntimeFacts.PeerEntry(folderOf(entry.site()), path, entry.valueSite())));
+  }
+
+  private static String folderOf(Site inSettings) {
+    String file = inSettings.file();
+    return file.substring(0, Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
+  }
+
   RuntimeFacts facts() {
-    return new RuntimeFacts(List.copyOf(instances.values()), profiles, topics);
+    return new RuntimeFacts(List.copyOf(instances.values()), profiles, topics, peers);
   }
 
   private Optional<String> name(String rest, ConfigEntry entry, Pattern form, String error) {

@@ -18,8 +18,11 @@ enum SettingKey {
   KAFKA_VERSION("kafkaVersion", "The version of the Kafka clients."),
   MINIMUM_CONFIDENCE("minimumConfidence", "Findings of lower confidence are hidden."),
   OVERRIDES("overrides", "Rule settings for some paths. The last match wins."),
+  PEERS("peers", "The JSON maps of other repositories: files, folders or patterns."),
   RULES("rules", "Turns rules on or off, or sets their severity."),
-  TRANSACTIONAL_TOPICS("transactionalTopics", "Topics that other projects write in transactions.");
+  TRANSACTIONAL_TOPICS(
+      "transactionalTopics",
+      "Topics that other projects write in transactions: names, or patterns with *.");
 
   private final String word;
   private final String description;
@@ -55,6 +58,7 @@ enum SettingKey {
           GUARANTEES,
           INSTANCES,
           OVERRIDES,
+          PEERS,
           RULES,
           TRANSACTIONAL_TOPICS ->
           false;

@@ -45,7 +45,7 @@ public final class SettingsSchema {
       case ACTIVE_PROFILES -> list(matching(RuntimeSettings.PROFILE.pattern()));
       case DOCS_URL -> matching("https?://.+");
       case EFFECTS -> list(effect());
-      case EXCLUDE -> list(STRING);
+      case EXCLUDE, PEERS -> list(STRING);
       case FAIL_ON -> oneOf(FailingLevel.words());
       case FAIL_ON_GAPS, INCLUDE_TESTS -> Map.of("type", "boolean");
       case GUARANTEES ->

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * @param flows the ways of records with the evidence for their verdicts, in the order of the
  *     entries
  * @param jobs the jobs that commit their output at checkpoints, in the order of their sites
+ * @param peers what the maps of other repositories say
  */
 public record KafkaApplication(
     ConfigKeys keys,
@@ -61,7 +62,8 @@ public record KafkaApplication(
     List<DeliveryHazard> hazards,
     List<ExternalTopic> externalTopics,
     List<Flow> flows,
-    List<CheckpointedJob> jobs) {
+    List<CheckpointedJob> jobs,
+    Peers peers) {
 
   /** Copies the lists. */
   public KafkaApplication {
@@ -81,6 +83,58 @@ public record KafkaApplication(
     externalTopics = List.copyOf(externalTopics);
     flows = List.copyOf(flows);
     jobs = List.copyOf(jobs);
+  }
+
+  /** Creates an application without peers. */
+  public KafkaApplication(
+      ConfigKeys keys,
+      KafkaVersions versions,
+      List<Producer> producers,
+      List<Consumer> consumers,
+      List<TransactionScope> transactions,
+      List<Pipeline> pipelines,
+      TransactionProtocol protocol,
+      ConsumerProtocol consuming,
+      PlainConsuming plainConsuming,
+      List<Resend> resends,
+      Sending sending,
+      List<Action.Send> plainSends,
+      StreamsUse streams,
+      List<Deployment> deployments,
+      List<BrokerCluster> clusters,
+      List<DeclaredTopic> topics,
+      List<TransactionVersion> transactionVersions,
+      List<CreatedTopic> createdTopics,
+      List<Setting> brokerSettings,
+      List<DeliveryHazard> hazards,
+      List<ExternalTopic> externalTopics,
+      List<Flow> flows,
+      List<CheckpointedJob> jobs) {
+    this(
+        keys,
+        versions,
+        producers,
+        consumers,
+        transactions,
+        pipelines,
+        protocol,
+        consuming,
+        plainConsuming,
+        resends,
+        sending,
+        plainSends,
+        streams,
+        deployments,
+        clusters,
+        topics,
+        transactionVersions,
+        createdTopics,
+        brokerSettings,
+        hazards,
+        externalTopics,
+        flows,
+        jobs,
+        Peers.NONE);
   }
 
   /** Creates an application without flows and jobs. */
@@ -175,6 +229,35 @@ public record KafkaApplication(
         brokerSettings,
         List.of(),
         List.of());
+  }
+
+  /** Returns this application among other peers. */
+  public KafkaApplication withPeers(Peers others) {
+    return new KafkaApplication(
+        keys,
+        versions,
+        producers,
+        consumers,
+        transactions,
+        pipelines,
+        protocol,
+        consuming,
+        plainConsuming,
+        resends,
+        sending,
+        plainSends,
+        streams,
+        deployments,
+        clusters,
+        topics,
+        transactionVersions,
+        createdTopics,
+        brokerSettings,
+        hazards,
+        externalTopics,
+        flows,
+        jobs,
+        others);
   }
 
   /** Returns the hazards of one kind. */

@@ -10,11 +10,13 @@ import java.util.function.UnaryOperator;
  * @param activeProfiles the profiles that are active together, later ones winning; empty to check
  *     each profile by itself
  * @param transactionalTopics the topics that other projects write in transactions
+ * @param peers where the maps of other repositories are
  */
 public record RuntimeFacts(
     List<Instances> instances,
     List<Profile> activeProfiles,
-    List<ExternalTopic> transactionalTopics) {
+    List<ExternalTopic> transactionalTopics,
+    List<PeerEntry> peers) {
 
   /** Nothing is stated. */
   public static final RuntimeFacts NONE = new RuntimeFacts(List.of(), List.of(), List.of());
@@ -23,6 +25,20 @@ public record RuntimeFacts(
     instances = List.copyOf(instances);
     activeProfiles = List.copyOf(activeProfiles);
     transactionalTopics = List.copyOf(transactionalTopics);
+    peers = List.copyOf(peers);
+  }
+
+  /** Creates facts without peers. */
+  public RuntimeFacts(
+      List<Instances> instances,
+      List<Profile> activeProfiles,
+      List<ExternalTopic> transactionalTopics) {
+    this(instances, activeProfiles, transactionalTopics, List.of());
+  }
+
+  /** Returns the same facts with other peers. */
+  public RuntimeFacts withPeers(List<PeerEntry> others) {
+    return new RuntimeFacts(instances, activeProfiles, transactionalTopics, others);
   }
 
   /** Returns the same facts with each site mapped. */
@@ -36,6 +52,9 @@ public record RuntimeFacts(
             .toList(),
         transactionalTopics.stream()
             .map(each -> new ExternalTopic(each.name(), mapping.apply(each.site())))
+            .toList(),
+        peers.stream()
+            .map(each -> new PeerEntry(each.folder(), each.path(), mapping.apply(each.site())))
             .toList());
   }
 
@@ -52,4 +71,13 @@ public record RuntimeFacts(
 
   /** An active profile, and where the settings name it. */
   public record Profile(String name, Site site) {}
+
+  /**
+   * An entry under {@code peers}.
+   *
+   * @param folder what the path is relative to: an absolute folder, or one relative to the root
+   * @param path a file, a folder or a pattern
+   * @param site where the settings say so
+   */
+  public record PeerEntry(String folder, String path, Site site) {}
 }

@@ -93,6 +93,20 @@ public final class BuildFiles {
         .findFirst();
   }
 
+  /** Returns the group and name of each project that states a name, by its folder. */
+  public Map<String, String> ids() {
+    Map<String, String> ids = new TreeMap<>();
+    projects.forEach(
+        (folder, found) ->
+            found.forEach(
+                project ->
+                    project
+                        .id()
+                        .filter(id -> !id.contains("$"))
+                        .ifPresent(id -> ids.putIfAbsent(folder, id))));
+    return ids;
+  }
+
   SourceLayout layout() {
     return new SourceLayout(
         projects.values().stream()

@@ -58,7 +58,8 @@ final class ResolvedProjects {
         project.projectDependencies(),
         libraries,
         List.copyOf(roots),
-        project.filters());
+        project.filters(),
+        project.id());
   }
 
   private List<Root> roots(List<Path> locations, Role role) {

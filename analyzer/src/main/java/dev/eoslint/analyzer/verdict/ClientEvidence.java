@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
+import dev.eoslint.analyzer.model.Servers;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.SettingValue;
 import dev.eoslint.analyzer.model.Site;
@@ -19,6 +20,7 @@ import dev.eoslint.analyzer.model.guarantee.Topic;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the settings of a flow's consumer and producers add to its verdict. */
@@ -72,9 +74,8 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
   }
 
   private Grounds transactionalInput(Consumer consumer) {
-    Optional<Topic> topic =
-        Topics.of(flow.inputs()).stream().filter(surroundings::isWrittenInTransactions).findFirst();
-    if (topic.isEmpty()) {
+    Optional<String> written = surroundings.transactionalInput(flow.inputs(), consumer);
+    if (written.isEmpty()) {
       return Grounds.NONE;
     }
     SettingValue isolation = assumed(consumer, ISOLATION, "read_uncommitted");
@@ -82,8 +83,7 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
         ? Grounds.broken(
                 Harm.DUPLICATE,
                 isolation.site(),
-                "'%s' is written in transactions, and read_uncommitted delivers the aborted attempts too."
-                    .formatted(topic.get().name()))
+                written.get() + ", and read_uncommitted delivers the aborted attempts too.")
             .and(isolation.caveats())
         : isolation.caveats(Doubt.DUPLICATE);
   }
@@ -118,14 +118,31 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
 
   /** Returns what else an output needs to be written exactly once. */
   Grounds ofTransactionalOutput(Flow.Output output) {
-    Grounds readers =
-        Grounds.assumed(flow.entry(), "The consumers of its output read with read_committed.");
+
     return Grounds.all(
         Stream.of(
             isolation(),
             positions(),
             output.producer().map(producer -> transactional(producer, output)).orElse(Grounds.NONE),
-            readers));
+            readers(output)));
+  }
+
+  /**
+   * As inside one repository, a reader of aborted records lowers its own verdict and its routes.
+   */
+  private Grounds readers(Flow.Output output) {
+    Servers servers = output.producer().map(Servers::of).orElse(Servers.UNKNOWN);
+    String exceptions =
+        Topics.of(output.topic())
+            .filter(Topic::resolved)
+            .flatMap(
+                topic ->
+                    surroundings.application().peers().readingUncommitted(topic.name(), servers))
+            .map(read -> " '%s' does not, on '%s'.".formatted(read.service(), read.what().topic()))
+            .distinct()
+            .collect(Collectors.joining());
+    return Grounds.assumed(
+        flow.entry(), "The consumers of its output read with read_committed." + exceptions);
   }
 
   /** Returns whether aborted records are kept out. */

@@ -3,11 +3,13 @@ package dev.eoslint.analyzer.verdict;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Claim;
+import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Servers;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Value;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,7 +66,6 @@ final class Surroundings {
         scope.sends().forEach(send -> waitsBySend.putIfAbsent(send.site(), scope.waits()));
       }
     }
-    application.externalTopics().forEach(topic -> transactionalTopics.add(topic.name()));
   }
 
   KafkaApplication application() {
@@ -79,8 +81,33 @@ final class Surroundings {
     return waitsBySend.getOrDefault(send, List.of());
   }
 
-  boolean isWrittenInTransactions(Topic topic) {
-    return topic.resolved() && transactionalTopics.contains(topic.name());
+  /**
+   * Returns why the input of {@code consumer} holds aborted records, as the start of a sentence.
+   */
+  Optional<String> transactionalInput(List<Value> inputs, Consumer consumer) {
+    for (Topic topic : Topics.of(inputs).stream().filter(Topic::resolved).toList()) {
+      if (transactionalTopics.contains(topic.name())
+          || application.externalTopics().stream().anyMatch(each -> each.matches(topic.name()))) {
+        return Optional.of("'%s' is written in transactions".formatted(topic.name()));
+      }
+      Optional<String> byPeer =
+          application
+              .peers()
+              .writingInTransactions(topic.name(), Servers.of(consumer))
+              .findFirst()
+              .map(
+                  write ->
+                      "'%s' is written in transactions by '%s'"
+                          .formatted(topic.name(), write.service()));
+      if (byPeer.isPresent()) {
+        return byPeer;
+      }
+    }
+    return (inputs.isEmpty() ? Stream.of(Value.unknown()) : inputs.stream())
+        .filter(
+            input -> application.externalTopics().stream().anyMatch(each -> each.matches(input)))
+        .findFirst()
+        .map(any -> "By the settings, the input is written in transactions");
   }
 
   /** A file that was not read can configure the framework that drives a flow. */

@@ -7,7 +7,9 @@ import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Peers;
 import dev.eoslint.analyzer.model.Producer;
+import dev.eoslint.analyzer.model.Service;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.model.Value;
@@ -16,6 +18,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -88,6 +91,16 @@ final class TransactionalIds {
           site,
           "Several producers can have the transactional id '%s' and fence each other."
               .formatted(id.display()),
+          OWN_ID);
+    }
+    Optional<Peers.Fact<Service.Id>> peer =
+        application.peers().sharing(Service.Id.of(producer, identity)).findFirst();
+    if (peer.isPresent()) {
+      return Grounds.open(
+          Doubt.LOSS,
+          site,
+          "'%s' also has the transactional id '%s', and the two can fence each other."
+              .formatted(peer.get().service(), id.display()),
           OWN_ID);
     }
     return id.hasPart(Value.PerInstance.class) || id.hasPart(Value.Random.class)

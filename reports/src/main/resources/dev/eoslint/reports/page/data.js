@@ -14,7 +14,8 @@ const MEANINGS = new Map([
   ['unknown', 'The sources do not decide.'],
 ]);
 
-const pipelinesById = new Map(data.map.pipelines.map((pipeline) => [pipeline.id, pipeline]));
+const allPipelines = [...data.map.pipelines, ...(data.map.peerPipelines ?? [])];
+const pipelinesById = new Map(allPipelines.map((pipeline) => [pipeline.id, pipeline]));
 
 /** @param {string} id */
 function pipelineOf(id) {
@@ -57,6 +58,20 @@ const routesOf = byPipeline(data.map.routes);
  */
 function writesOf(pipeline) {
   return [...pipeline.outputs, ...pipeline.effects];
+}
+
+/** @param {Pipeline} pipeline */
+function nameOf(pipeline) {
+  return pipeline.peer === undefined ? pipeline.name : `${pipeline.name} [peer ${pipeline.peer}]`;
+}
+
+/**
+ * Returns what the filter of modules calls the place of a pipeline.
+ *
+ * @param {Pipeline} pipeline
+ */
+function ownerOf(pipeline) {
+  return pipeline.peer === undefined ? pipeline.module : `peer ${pipeline.peer}`;
 }
 
 /** @param {Output | Effect} write */

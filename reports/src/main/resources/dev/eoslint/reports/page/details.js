@@ -13,6 +13,7 @@ function legend() {
     titledList('Boundaries', [
       sample('zone', 'Kafka’s exactly-once holds inside this outline.'),
       sample('kafka', 'No Kafka transaction reaches past this line.'),
+      ...(data.map.peerPipelines ? [sample('peer', 'This comes from the map of another repository.')] : []),
     ]),
     titledList('Keyboard', [
       key('Tab', 'next diagram'),
@@ -77,6 +78,8 @@ function pipelineDetails(vertex, effectId, open) {
     html('h2', {}, pipeline.name),
     html('p', { class: 'muted' }, `${vertex.detail}, ${pipeline.framework}`, position(pipeline.location)),
     html('p', {}, badge(pipeline.verdict), ' ', MEANINGS.get(pipeline.verdict)),
+    pipeline.peer !== undefined &&
+      html('p', { class: 'muted' }, `From the map of ${pipeline.peer}. Its files and evidence are in that repository.`),
     titledList(
       'Promises',
       pipeline.promises.map(({ guarantee, kept, location }) => [

@@ -102,7 +102,7 @@ function drawNode(node) {
   return svg(
     'g',
     {
-      class: `node ${node.kind}`,
+      class: `node ${node.kind}${node.ofPeer ? ' peer' : ''}`,
       transform: `translate(${x} ${y})`,
       role: 'button',
       tabindex: -1,

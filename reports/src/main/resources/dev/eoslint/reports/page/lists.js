@@ -3,7 +3,7 @@
  * @param {OpenPipeline} open
  */
 function pipelineLink(id, open) {
-  return button({ class: 'link' }, () => open(id), pipelineOf(id).name);
+  return button({ class: 'link' }, () => open(id), nameOf(pipelineOf(id)));
 }
 
 /**
@@ -74,7 +74,7 @@ function routeItem(route, open) {
     badge(route.verdict),
     ...stops.flatMap((stop, index) => [index === 0 ? ' ' : ' → ', stop]),
     route.verdict !== 'exactly-once' &&
-      html('div', { class: 'muted' }, `Weakest link: ${pipelineOf(route.weakestLink).name}`),
+      html('div', { class: 'muted' }, `Weakest link: ${nameOf(pipelineOf(route.weakestLink))}`),
   ];
 }
 
@@ -84,7 +84,7 @@ function routeItem(route, open) {
  * @param {OpenPipeline} open
  */
 function tableRows(open) {
-  return new Map(data.map.pipelines.map((pipeline) => [pipeline.id, html('tbody', {}, ...rowsOf(pipeline, open))]));
+  return new Map(allPipelines.map((pipeline) => [pipeline.id, html('tbody', {}, ...rowsOf(pipeline, open))]));
 }
 
 /**

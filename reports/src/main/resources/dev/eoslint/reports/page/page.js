@@ -57,7 +57,7 @@ function matches(pipeline) {
   const text = [pipeline.id, pipeline.framework, ...topics, ...writesOf(pipeline).map(targetOf)].join('\n');
   return (
     (chosenVerdicts.size === 0 || chosenVerdicts.has(pipeline.verdict)) &&
-    (moduleChoice.selectedIndex === 0 || moduleChoice.value === pipeline.module) &&
+    (moduleChoice.selectedIndex === 0 || moduleChoice.value === ownerOf(pipeline)) &&
     (!withFindings.checked || openFindingsOf(pipeline.id).length > 0) &&
     text.toLowerCase().includes(search.value.trim().toLowerCase())
   );
@@ -65,7 +65,7 @@ function matches(pipeline) {
 
 /** Hides the diagrams without a match. In the others, the rest stays as faded context. */
 function applyFilters() {
-  const ids = new Set(data.map.pipelines.filter(matches).map((pipeline) => pipeline.id));
+  const ids = new Set(allPipelines.filter(matches).map((pipeline) => pipeline.id));
   /** @param {Vertex} vertex */
   const isMatch = (vertex) => vertex.kind === 'pipeline' && ids.has(vertex.id);
   /** @param {Arrow} arrow */
@@ -81,7 +81,8 @@ function applyFilters() {
   for (const [id, row] of rows) {
     row.hidden = !ids.has(id);
   }
-  const all = counted(rows.size, 'pipeline');
+  const ofPeers = data.map.peerPipelines?.length;
+  const all = counted(rows.size, 'pipeline') + (ofPeers ? `, ${ofPeers} from peers` : '');
   part('#shown', HTMLElement).textContent = ids.size === rows.size ? all : `${ids.size} of ${all}`;
   part('#no-match', HTMLElement).hidden = ids.size > 0 || !currentView.filtered;
 }
@@ -173,7 +174,7 @@ function addFilters() {
     );
     part('#verdicts', HTMLElement).append(chip);
   }
-  const modules = [...new Set(data.map.pipelines.map((pipeline) => pipeline.module))].sort();
+  const modules = [...new Set(allPipelines.map(ownerOf))].sort();
   moduleChoice.append(...modules.map((module) => html('option', { value: module }, module || '(root)')));
   moduleChoice.hidden = modules.length < 2;
   [search, moduleChoice, withFindings].forEach((filter) => filter.addEventListener('input', changeFilters));

@@ -33,6 +33,7 @@ public final class HardcodedTransactionalId implements Rule {
         .filter(each -> identities.scaledDeployment(each).isEmpty())
         .filter(each -> !identities.isShared(each))
         .filter(each -> identities.reusedBy(each).isEmpty())
+        .filter(each -> identities.reusedByPeers(each).isEmpty())
         .flatMap(
             each ->
                 each.isOfJob()

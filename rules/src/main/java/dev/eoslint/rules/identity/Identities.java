@@ -4,20 +4,21 @@ import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.Deployment;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Peers;
 import dev.eoslint.analyzer.model.Producer;
+import dev.eoslint.analyzer.model.Service;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.rules.DevelopmentNames;
 import dev.eoslint.rules.setting.Keys;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,37 +31,8 @@ import java.util.stream.Stream;
  */
 final class Identities {
 
-  private static final Set<String> SHOWN =
-      Set.of(
-          "example",
-          "examples",
-          "sample",
-          "samples",
-          "demo",
-          "demos",
-          "doc",
-          "docs",
-          "tutorial",
-          "tutorials",
-          "exercise",
-          "exercises",
-          "solution",
-          "solutions",
-          "lab",
-          "labs",
-          "lesson",
-          "step",
-          "chapter",
-          "course",
-          "workshop",
-          "playground",
-          "quickstart",
-          "benchmark",
-          "benchmarks",
-          "test",
-          "tests");
-
   private final List<Identified> all = new ArrayList<>();
+  private final Peers peers;
   private final List<Shared> shared;
   private final List<Identified> ofGroups;
   private final Set<Site> sharedSites;
@@ -68,6 +40,7 @@ final class Identities {
   private final Map<Optional<ApplicationModule>, List<Deployment>> deployments;
 
   Identities(KafkaApplication application) {
+    this.peers = application.peers();
     application
         .producers()
         .forEach(
@@ -288,21 +261,34 @@ final class Identities {
             .toList();
     boolean stronger =
         same.stream().anyMatch(each -> isShared(each) || scaledDeployment(each).isPresent());
-    return stronger || isOnlyShown(identified.module())
+    return stronger || Environments.isOnlyShown(identified.module())
         ? Optional.empty()
         : same.stream()
             .filter(other -> isAnotherService(other.module(), identified.module()))
-            .filter(other -> !isOnlyShown(other.module()))
+            .filter(other -> !Environments.isOnlyShown(other.module()))
             .filter(other -> bothCreate(other, identified))
             .filter(other -> !onDifferentClusters(other.producer(), identified.producer()))
             .findFirst();
+  }
+
+  /**
+   * Returns the services of other repositories with the same id, unless a stronger rule speaks of
+   * it.
+   */
+  List<Peers.Fact<Service.Id>> reusedByPeers(Identified identified) {
+    return peers.all().isEmpty() || isShared(identified) || scaledDeployment(identified).isPresent()
+        ? List.of()
+        : peers.sharing(Service.Id.of(identified.producer(), identified.identity())).toList();
   }
 
   /** Returns a sink with the same prefix in a job that another main class or service starts. */
   private Optional<Identified> reusedByJob(Identified identified) {
     return byText.getOrDefault(identified.constant(), List.of()).stream()
         .filter(other -> other.isOfJob() && !isShared(other))
-        .filter(other -> !isOnlyShown(other.module()) && !isOnlyShown(identified.module()))
+        .filter(
+            other ->
+                !Environments.isOnlyShown(other.module())
+                    && !Environments.isOnlyShown(identified.module()))
         .filter(other -> !onDifferentClusters(other.producer(), identified.producer()))
         .filter(other -> areOfDifferentJobs(other, identified))
         .findFirst();
@@ -330,12 +316,6 @@ final class Identities {
   /** Modules of one name are versions of one service. */
   private static boolean isAnotherService(ApplicationModule left, ApplicationModule right) {
     return !left.equals(right) && Collections.disjoint(left.names(), right.names());
-  }
-
-  /** Modules that show something run one at a time. */
-  private static boolean isOnlyShown(ApplicationModule module) {
-    return Arrays.stream(module.root().toLowerCase(Locale.ROOT).split("[^a-z]+"))
-        .anyMatch(SHOWN::contains);
   }
 
   /** Returns whether a deployment file runs the module. */

@@ -18,6 +18,9 @@ final class JobPrefixes {
   private static final String HARM =
       "fence each other and abort each other's transactions, even those of a completed checkpoint.";
 
+  static final String OWN_PREFIX =
+      "Give each sink a constant prefix of its own, such as <job>-<sink>.";
+
   private JobPrefixes() {}
 
   /** Returns the problem of a sink that keeps the prefix which all such sinks have. */
@@ -70,7 +73,7 @@ final class JobPrefixes {
                     each ->
                         "Add %s, unique on the cluster and stable across restarts."
                             .formatted(each.spelling().prefix()))
-                .orElse("Give each sink a constant prefix of its own, such as <job>-<sink>."))
+                .orElse(OWN_PREFIX))
         .withRelated(sink.producer().creation(), "the sink");
   }
 

@@ -1,6 +1,9 @@
 package dev.eoslint.rules.identity;
 
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Peers;
+import dev.eoslint.analyzer.model.Servers;
+import dev.eoslint.analyzer.model.Service;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
@@ -26,6 +29,9 @@ import java.util.Optional;
     tags = {"producer", "transactions", "identity"})
 public final class TransactionalIdReusedAcrossFiles implements Rule {
 
+  private static final String OWN_ID =
+      "Build the id from the service name and a part that is unique to each instance.";
+
   @Override
   public List<Problem> judge(KafkaApplication application) {
     Identities identities = new Identities(application);
@@ -39,6 +45,9 @@ public final class TransactionalIdReusedAcrossFiles implements Rule {
             identities.isDeployed(identified.module())
                 && identities.isDeployed(other.get().module());
         problems.add(problem(identified, other.get(), deployed));
+      }
+      for (Peers.Fact<Service.Id> peer : identities.reusedByPeers(identified)) {
+        problems.add(problem(identified, peer, identities.isDeployed(identified.module())));
       }
     }
     return problems;
@@ -60,12 +69,32 @@ public final class TransactionalIdReusedAcrossFiles implements Rule {
             .withWhy(
                 "On one cluster, %s fence each other, which aborts their open transactions."
                     .formatted(services))
-            .withFix(
-                "Build the id from the service name and a part that is unique to each instance.");
+            .withFix(OWN_ID);
     return problem
         .withSeverity(deployed ? Severity.ERROR : Severity.WARNING)
         .withConfidence(deployed ? Confidence.HIGH : Confidence.MEDIUM)
         .withRelated(other.identity().site(), "the other service sets it here")
+        .withRelated(identified.producer().creation(), "the producer");
+  }
+
+  /** The files of two repositories do not show one cluster unless they name the same broker. */
+  private static Problem problem(
+      Identities.Identified identified, Peers.Fact<Service.Id> peer, boolean deployed) {
+    boolean certain =
+        deployed
+            && peer.deployed()
+            && !identified.isOfJob()
+            && peer.what().servers().shareRemoteWith(Servers.of(identified.producer()));
+    return Problem.at(
+            identified.identity().site(),
+            "%s is also used by the service '%s'."
+                .formatted(IdentityText.subject(identified.identity()), peer.service()))
+        .withWhy(
+            "On one cluster, the two services fence each other, which aborts their open transactions.")
+        .withFix(identified.isOfJob() ? JobPrefixes.OWN_PREFIX : OWN_ID)
+        .withSeverity(certain ? Severity.ERROR : Severity.WARNING)
+        .withConfidence(certain ? Confidence.HIGH : Confidence.MEDIUM)
+        .withRelated(peer.site(), peer.label("has the same id"))
         .withRelated(identified.producer().creation(), "the producer");
   }
 }

@@ -8,7 +8,6 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
-import dev.eoslint.rules.setting.TopicNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +32,7 @@ public final class PipelineReadsUncommitted implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    Set<String> transactional = Topics.writtenInTransactions(application).keySet();
+    TransactionalInputs inputs = new TransactionalInputs(application);
     Set<String> plain = Topics.writtenOnlyPlainly(application);
     List<Problem> problems = new ArrayList<>();
     for (Pipeline pipeline : application.pipelines()) {
@@ -42,8 +41,10 @@ public final class PipelineReadsUncommitted implements Rule {
       if (!plainInput && output.isPresent()) {
         isolations(pipeline, application)
             .map(isolation -> problem(isolation, pipeline, output.get()))
+            .map(problem -> withPeer(problem, inputs.firstOfPeer(pipeline.consumer())))
             .forEach(problems::add);
-      } else if (!plainInput && !readsAny(transactional, pipeline)) {
+      } else if (!plainInput && !inputs.canBeOf(pipeline.consumer())) {
+        // What is known of the topic says more than what the container does.
         // A container that sends nothing is reported only if the user asked for read_committed.
         pipeline
             .transaction()
@@ -64,11 +65,10 @@ public final class PipelineReadsUncommitted implements Rule {
             config -> Isolation.uncommitted(pipeline.consumer(), config, application).stream());
   }
 
-  /** What is known of the topic says more than what the container does. */
-  private static boolean readsAny(Set<String> topics, Pipeline pipeline) {
-    return pipeline.consumer().topics().stream()
-        .flatMap(topic -> TopicNames.of(topic).stream())
-        .anyMatch(topics::contains);
+  private static Problem withPeer(Problem problem, Optional<TransactionalInputs.Input> input) {
+    return input
+        .map(each -> problem.withRelated(each.writer().site(), each.writer().label()))
+        .orElse(problem);
   }
 
   private static Problem problem(

@@ -2,11 +2,10 @@ package dev.eoslint.rules.pipeline;
 
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Consumer;
-import dev.eoslint.analyzer.model.ExternalTopic;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Servers;
 import dev.eoslint.analyzer.model.TopologyOutput;
 import dev.eoslint.analyzer.model.TransactionScope;
-import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.rules.setting.ExactlyOnce;
 import dev.eoslint.rules.setting.TopicNames;
 import java.util.LinkedHashMap;
@@ -20,7 +19,10 @@ final class Topics {
 
   private Topics() {}
 
-  /** Returns the known topics that are written in a transaction, each with the first send to it. */
+  /**
+   * Returns the known topics that this project writes in a transaction, each with the first send to
+   * it.
+   */
   static Map<String, Action.Send> writtenInTransactions(KafkaApplication application) {
     Map<String, Action.Send> written = new LinkedHashMap<>();
     for (TransactionScope transaction : application.transactions()) {
@@ -32,20 +34,24 @@ final class Topics {
       Action.Send send = new Action.Send(output.site(), output.topic(), false, List.of());
       TopicNames.of(send.topic()).forEach(topic -> written.putIfAbsent(topic, send));
     }
-    for (ExternalTopic topic : application.externalTopics()) {
-      Value name = new Value.Known(topic.name(), List.of(topic.site()));
-      written.putIfAbsent(topic.name(), new Action.Send(topic.site(), name, false, List.of()));
-    }
     return written;
   }
 
   /**
-   * Returns the known topics that this project writes outside transactions, and never inside one.
+   * Returns the known topics that this project writes outside transactions, and nobody inside one.
    */
   static Set<String> writtenOnlyPlainly(KafkaApplication application) {
     Set<String> plain = new TreeSet<>();
     application.plainSends().forEach(send -> plain.addAll(TopicNames.of(send.topic())));
     plain.removeAll(writtenInTransactions(application).keySet());
+    plain.removeIf(
+        topic ->
+            application.externalTopics().stream().anyMatch(each -> each.matches(topic))
+                || application
+                    .peers()
+                    .writingInTransactions(topic, Servers.UNKNOWN)
+                    .findAny()
+                    .isPresent());
     return plain;
   }
 

@@ -1,9 +1,9 @@
 package dev.eoslint.rules.pipeline;
 
-import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.FixIntent;
 import dev.eoslint.analyzer.rule.Problem;
@@ -12,7 +12,6 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,6 +27,7 @@ import java.util.stream.Collectors;
     title = "Transactional topic read without read_committed",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "the consumer is in another repository",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "transactions", "isolation"})
@@ -35,32 +35,25 @@ public final class TransactionalTopicReadUncommitted implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    Map<String, Action.Send> written = Topics.writtenInTransactions(application);
+    TransactionalInputs inputs = new TransactionalInputs(application);
     Set<Site> inPipelines = consumersOfPipelines(application);
     List<Problem> problems = new ArrayList<>();
     for (Consumer consumer : application.consumers()) {
-      Optional<Action.Send> send = firstSendRead(consumer, written);
-      if (send.isPresent()
+      Optional<TransactionalInputs.Input> input = inputs.first(consumer);
+      if (input.isPresent()
           && (consumer.readsRecords() || consumer.subscribes())
           && !inPipelines.contains(consumer.creation())) {
         consumer.configs().stream()
             .flatMap(config -> Isolation.uncommitted(consumer, config, application).stream())
             .map(
                 isolation ->
-                    problem(isolation, consumer, send.get())
-                        .withIntent(intent(isolation, written.keySet(), application)))
+                    problem(isolation, consumer, input.get())
+                        .withIntent(intent(isolation, inputs, application)))
             .forEach(problems::add);
       }
     }
+    problems.addAll(PeerReaders.of(application));
     return problems;
-  }
-
-  private static Optional<Action.Send> firstSendRead(
-      Consumer consumer, Map<String, Action.Send> written) {
-    return consumer.topics().stream()
-        .flatMap(topic -> topic.text().stream())
-        .flatMap(topic -> Optional.ofNullable(written.get(topic)).stream())
-        .findFirst();
   }
 
   /** The consumer of a transactional pipeline has a rule of its own. */
@@ -73,24 +66,23 @@ public final class TransactionalTopicReadUncommitted implements Rule {
 
   /** The model holds equal consumers as one, so it cannot tell which listener reads which topic. */
   private static FixIntent intent(
-      Isolation isolation, Set<String> transactional, KafkaApplication application) {
+      Isolation isolation, TransactionalInputs inputs, KafkaApplication application) {
     Consumer consumer = isolation.consumer();
     long readers =
         application.pipelines().stream()
             .filter(pipeline -> pipeline.consumer().creation().equals(consumer.creation()))
             .count();
-    return readers > 1 && !Topics.readsOnly(consumer, transactional)
+    return readers > 1 && !inputs.areAllOf(consumer)
         ? isolation.intent().withRisk("The change also reaches the listeners of other topics.")
         : isolation.intent();
   }
 
-  private static Problem problem(Isolation isolation, Consumer consumer, Action.Send send) {
-    String topic = send.topic().display();
+  private static Problem problem(
+      Isolation isolation, Consumer consumer, TransactionalInputs.Input input) {
+    String topic =
+        input.topic() instanceof Value.Unknown ? "" : " on '" + input.topic().display() + "'";
     return isolation
-        .problem(
-            "%s on '%s'".formatted(consumer.framework().readerNoun(), topic),
-            "The topic is written in transactions, so this consumer processes records"
-                + " that were rolled back, and again when they are retried.")
-        .withRelated(send.site(), "sends to '" + topic + "' in a transaction");
+        .problem(consumer.framework().readerNoun() + topic, input.why())
+        .withRelated(input.writer().site(), input.writer().label());
   }
 }

@@ -2,11 +2,10 @@ package dev.eoslint.rules.setting;
 
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.Servers;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Value;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -19,9 +18,6 @@ import java.util.TreeSet;
  * same cluster.
  */
 public final class Clusters {
-
-  private static final Set<String> LOOPBACK =
-      Set.of("localhost", "127.0.0.1", "0.0.0.0", "host.docker.internal");
 
   /** Words in the names of variables that do not tell one cluster from another one. */
   private static final Set<String> COMMON_WORDS =
@@ -123,46 +119,6 @@ public final class Clusters {
   }
 
   private static boolean areDifferent(String left, String right) {
-    List<String> a = hosts(left);
-    List<String> b = hosts(right);
-    return !a.isEmpty()
-        && !b.isEmpty()
-        && a.stream().allMatch(host -> b.stream().noneMatch(other -> perhapsSame(host, other)));
-  }
-
-  private static List<String> hosts(String servers) {
-    List<String> hosts = new ArrayList<>();
-    for (String server : servers.split(",", -1)) {
-      String host =
-          server
-              .strip()
-              .toLowerCase(Locale.ROOT)
-              .replaceFirst("^[a-z_]+://", "")
-              .replaceFirst(":\\d*$", "");
-      if (!host.isEmpty()) {
-        hosts.add(host);
-      }
-    }
-    return hosts;
-  }
-
-  /**
-   * Brokers of one cluster are numbered, a host has short and long names, and an address says
-   * nothing of the name of its host.
-   */
-  private static boolean perhapsSame(String left, String right) {
-    return !isName(left)
-        || !isName(right)
-        || withoutNumbers(left).equals(withoutNumbers(right))
-        || left.startsWith(right + ".")
-        || right.startsWith(left + ".");
-  }
-
-  private static boolean isName(String host) {
-    return host.matches("[a-z0-9._-]*[a-z][a-z0-9._-]*") && !LOOPBACK.contains(host);
-  }
-
-  private static String withoutNumbers(String host) {
-    return host.replaceAll("\\d+", "").replaceAll("[-_]+", "-");
+    return Servers.parse(left).differFrom(Servers.parse(right));
   }
 }

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.model.guarantee;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What one pipeline guarantees.
@@ -18,6 +19,8 @@ import java.util.List;
  * @param verdict what holds for all outputs and effects together, with all their grounds
  * @param promises what the user demands of it
  * @param extent the code that it runs and the settings of its clients
+ * @param peer the repository from whose map it comes, and to which its sites are relative; empty
+ *     for a pipeline of this one
  */
 public record PipelineVerdict(
     String id,
@@ -32,7 +35,8 @@ public record PipelineVerdict(
     Verdict verdict,
     List<Advice> advice,
     List<Promise> promises,
-    List<Site> extent) {
+    List<Site> extent,
+    Optional<String> peer) {
 
   /** Copies the lists. */
   public PipelineVerdict {
@@ -42,6 +46,38 @@ public record PipelineVerdict(
     advice = List.copyOf(advice);
     promises = List.copyOf(promises);
     extent = List.copyOf(extent);
+  }
+
+  /** Creates the verdict of a pipeline of this repository. */
+  public PipelineVerdict(
+      String id,
+      String name,
+      Flow.Kind kind,
+      String framework,
+      String module,
+      Site site,
+      List<Topic> inputs,
+      List<OutputVerdict> outputs,
+      List<EffectVerdict> effects,
+      Verdict verdict,
+      List<Advice> advice,
+      List<Promise> promises,
+      List<Site> extent) {
+    this(
+        id,
+        name,
+        kind,
+        framework,
+        module,
+        site,
+        inputs,
+        outputs,
+        effects,
+        verdict,
+        advice,
+        promises,
+        extent,
+        Optional.empty());
   }
 
   /** Returns whether a finding or gap at {@code place} concerns this pipeline. */

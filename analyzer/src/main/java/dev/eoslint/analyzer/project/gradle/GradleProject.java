@@ -92,6 +92,7 @@ final class GradleProject {
         dependencies.projects(),
         dependencies.libraries(this::expand),
         sourceSets.roots(),
-        sourceSets.filters(this::variable));
+        sourceSets.filters(this::variable),
+        variable("name").map(name -> expand(variable("group").orElse("") + ":" + name)));
   }
 }

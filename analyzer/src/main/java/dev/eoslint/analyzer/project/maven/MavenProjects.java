@@ -109,7 +109,9 @@ public final class MavenProjects {
                 effective::expand)
             .withComplete(effective.showsAllDependencies()),
         build.roots(),
-        build.filters());
+        build.filters(),
+        Optional.ofNullable(pom.model().getArtifactId())
+            .map(name -> effective.expand(pom.coordinates())));
   }
 
   private void addWithImports(EffectivePom bom, Map<Pom, EffectivePom> boms) {

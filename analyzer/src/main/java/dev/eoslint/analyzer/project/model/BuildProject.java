@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.project.version.Libraries;
 import dev.eoslint.analyzer.source.SourceLayout;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -14,6 +15,7 @@ import java.util.Set;
  * @param aggregator whether it only groups other projects
  * @param projectDependencies the folders of the projects that its main code depends on directly
  * @param roots its source, resource, test and output folders, and those of the modules it lists
+ * @param id its group and name, as in {@code com.acme:orders}; empty if the build states no name
  */
 public record BuildProject(
     String folder,
@@ -22,7 +24,8 @@ public record BuildProject(
     List<String> projectDependencies,
     Libraries libraries,
     List<SourceLayout.Root> roots,
-    List<ResourceFilter> filters) {
+    List<ResourceFilter> filters,
+    Optional<String> id) {
 
   /** Returns a project whose build file could not be read. */
   public static BuildProject unknown(String folder) {
@@ -33,6 +36,7 @@ public record BuildProject(
         List.of(),
         new Libraries(Set.of(), Map.of()),
         List.of(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 }

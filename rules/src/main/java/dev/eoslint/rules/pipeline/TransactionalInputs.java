@@ -1,0 +1,121 @@
+package dev.eoslint.rules.pipeline;
+
+import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.model.Consumer;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Servers;
+import dev.eoslint.analyzer.model.Service;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.rule.RelatedSite;
+import dev.eoslint.rules.setting.TopicNames;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Tells which topics of a consumer are written in transactions: by this project, by a peer, or by
+ * the word of the settings.
+ */
+final class TransactionalInputs {
+
+  private static final String HARM =
+      "this consumer processes records that were rolled back, and again when they are retried.";
+
+  private final KafkaApplication application;
+  private final Map<String, Action.Send> written;
+
+  /**
+   * A topic that is written in transactions.
+   *
+   * @param why the harm of reading it uncommitted
+   * @param writer what shows it
+   */
+  record Input(Value topic, String why, RelatedSite writer) {}
+
+  TransactionalInputs(KafkaApplication application) {
+    this.application = application;
+    this.written = Topics.writtenInTransactions(application);
+  }
+
+  /** Returns the first such topic of a consumer. A known writer says more than the settings do. */
+  Optional<Input> first(Consumer consumer) {
+    List<Value> topics = consumer.topics().isEmpty() ? List.of(Value.unknown()) : consumer.topics();
+    return topics.stream()
+        .flatMap(topic -> byWriter(topic, consumer).stream())
+        .findFirst()
+        .or(() -> topics.stream().flatMap(topic -> bySettings(topic).stream()).findFirst());
+  }
+
+  /** Returns the first such topic that a peer writes. */
+  Optional<Input> firstOfPeer(Consumer consumer) {
+    return consumer.topics().stream()
+        .flatMap(topic -> byPeer(topic, consumer).stream())
+        .findFirst();
+  }
+
+  /** Returns whether all topics of a consumer are such. */
+  boolean areAllOf(Consumer consumer) {
+    return !consumer.topics().isEmpty()
+        && consumer.topics().stream().allMatch(topic -> includes(topic, consumer));
+  }
+
+  /** Returns whether one of the topics that a consumer can have is such. */
+  boolean canBeOf(Consumer consumer) {
+    return first(consumer).isPresent()
+        || consumer.topics().stream()
+            .flatMap(topic -> TopicNames.of(topic).stream())
+            .anyMatch(name -> includes(Value.known(name), consumer));
+  }
+
+  private boolean includes(Value topic, Consumer consumer) {
+    return byWriter(topic, consumer).or(() -> bySettings(topic)).isPresent();
+  }
+
+  private Optional<Input> byWriter(Value topic, Consumer consumer) {
+    return topic
+        .text()
+        .map(written::get)
+        .map(send -> sent(send.topic(), send.site()))
+        .or(() -> byPeer(topic, consumer));
+  }
+
+  private static Input sent(Value topic, Site site) {
+    return new Input(
+        topic,
+        "The topic is written in transactions, so " + HARM,
+        new RelatedSite(site, "sends to '" + topic.display() + "' in a transaction"));
+  }
+
+  private Optional<Input> byPeer(Value topic, Consumer consumer) {
+    return topic.text().stream()
+        .flatMap(name -> application.peers().writingInTransactions(name, Servers.of(consumer)))
+        .filter(write -> write.what().naming() == Service.Naming.CONSTANT)
+        .findFirst()
+        .map(
+            write ->
+                new Input(
+                    topic,
+                    "The service '%s' writes the topic in transactions, so %s"
+                        .formatted(write.service(), HARM),
+                    new RelatedSite(
+                        write.site(),
+                        write.label("sends to '" + topic.display() + "' in a transaction"))));
+  }
+
+  private Optional<Input> bySettings(Value topic) {
+    return application.externalTopics().stream()
+        .filter(each -> each.matches(topic))
+        .findFirst()
+        .map(
+            each ->
+                each.isPattern()
+                    ? new Input(
+                        topic,
+                        "By the settings, topics that match '%s' are written in transactions, so %s"
+                            .formatted(each.name(), HARM),
+                        new RelatedSite(
+                            each.site(), "requires read_committed for '" + each.name() + "'"))
+                    : sent(topic, each.site()));
+  }
+}
