@@ -48,7 +48,9 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
     GuaranteeMap map = result.guarantees().withPeers();
     String text =
         Stream.of(
-                pipelines(map),
+                pipelines(result.guarantees().map().pipelines()),
+                pipelines(
+                    map.pipelines().stream().filter(each -> each.peer().isPresent()).toList()),
                 table(
                     List.of("VERDICT", "WEAKEST LINK", "END TO END"),
                     map.routes().stream().map(route -> row(route, map)).toList()),
@@ -62,10 +64,10 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
     out.flush();
   }
 
-  private static String pipelines(GuaranteeMap map) {
-    Map<String, String> modules = moduleLabels(map);
+  private static String pipelines(List<PipelineVerdict> pipelines) {
+    Map<String, String> modules = moduleLabels(pipelines);
     List<List<String>> rows = new ArrayList<>();
-    for (PipelineVerdict pipeline : map.pipelines()) {
+    for (PipelineVerdict pipeline : pipelines) {
       String module =
           pipeline.peer().isPresent()
               ? Folders.name(pipeline.module())
@@ -78,26 +80,22 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
         rows.add(
             List.of(
                 write.map(row -> row.guarantee().label()).orElse(""),
-                line == 0 ? MapRow.nameOf(pipeline) : "",
+                line == 0 ? pipeline.peer().orElse("") : "",
+                line == 0 ? pipeline.name() : "",
                 line < reads.size() ? reads.get(line) : line == 0 ? NOTHING : "",
                 write.map(MapTextReport::target).orElse(""),
                 write.map(MapRow::mechanism).orElse(""),
                 line == 0 ? module : ""));
       }
     }
-    return table(List.of("VERDICT", "PIPELINE", "READS", "WRITES", "BY", "MODULE"), rows);
+    return table(List.of("VERDICT", "PEER", "PIPELINE", "READS", "WRITES", "BY", "MODULE"), rows);
   }
 
   /**
    * A module goes by the name of its folder, unless another has that too. A sole one needs none.
    */
-  private static Map<String, String> moduleLabels(GuaranteeMap map) {
-    List<String> modules =
-        map.pipelines().stream()
-            .filter(each -> each.peer().isEmpty())
-            .map(PipelineVerdict::module)
-            .distinct()
-            .toList();
+  private static Map<String, String> moduleLabels(List<PipelineVerdict> pipelines) {
+    List<String> modules = pipelines.stream().map(PipelineVerdict::module).distinct().toList();
     Map<String, Long> uses = modules.stream().collect(groupingBy(Folders::name, counting()));
     Map<String, String> labels = new HashMap<>();
     for (String module : modules) {

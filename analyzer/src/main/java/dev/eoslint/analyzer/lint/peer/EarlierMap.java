@@ -89,7 +89,8 @@ record EarlierMap(MapReader reader) {
   /** Other frameworks make their ids in ways that these maps do not show. */
   private Stream<Service.Id> ids(JsonNode pipeline) {
     Map<String, Service.Id.Kind> kinds =
-        Map.of("kafka-clients", Service.Id.Kind.ID, "Spring Kafka", Service.Id.Kind.PREFIX);
+        Map.of(
+            "kafka-clients", Service.Id.Kind.ID, "Spring for Apache Kafka", Service.Id.Kind.PREFIX);
     Service.Id.Kind kind = kinds.get(pipeline.text("framework"));
     if (kind == null) {
       return Stream.empty();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,9 @@ import java.util.stream.Stream;
 
 /** A JSON value with its line. A value of the wrong type throws {@link DamagedMapException}. */
 record JsonNode(String name, int line, JsonToken type, String scalar, List<JsonNode> children) {
+
+  /** More than the largest map has. A file of nothing but tiny values would fill the memory. */
+  private static final int MOST_TOKENS = 4_000_000;
 
   private static final int DEEPEST = 32;
   private static final int LONGEST_TEXT = 1000;
@@ -35,7 +39,10 @@ record JsonNode(String name, int line, JsonToken type, String scalar, List<JsonN
       Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
 
   static JsonNode parse(byte[] content) {
-    try (JsonParser parser = new JsonFactory().createParser(content)) {
+    StreamReadConstraints bounds =
+        StreamReadConstraints.builder().maxTokenCount(MOST_TOKENS).build();
+    try (JsonParser parser =
+        JsonFactory.builder().streamReadConstraints(bounds).build().createParser(content)) {
       if (parser.nextToken() == null) {
         throw DamagedMapException.at(1, "the file is empty");
       }

@@ -86,7 +86,7 @@ public final class Neighborhood {
         file.map()
             .project()
             .map(OwnMap::nameIn)
-            .map(Neighborhood::shortened)
+            .map(each -> shortened(each.replaceFirst("-parent$", "")))
             .filter(OwnMap::isTelling)
             .filter(each -> !pipelines.containsKey(each))
             .orElse(stem);

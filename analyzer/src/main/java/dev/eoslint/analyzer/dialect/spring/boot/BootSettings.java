@@ -214,7 +214,7 @@ public final class BootSettings {
   private static ClientConfig consumer(SpringProperties view, SpringEnvironment environment) {
     return new ClientConfig(
             ClientRole.CONSUMER,
-            settings(view, "spring.kafka.consumer", CONSUMER_FIELDS, List.of(ISOLATION)),
+            settingsOf(ClientRole.CONSUMER, view),
             deadIsolation(view),
             List.of(CONTAINER_AUTO_COMMIT, BOOT_ISOLATION),
             isComplete(view, environment),
