@@ -60,7 +60,11 @@ public final class Neighborhood {
     for (PeerFiles.Loaded file : files.maps()) {
       PeerMap map = file.map();
       if (ownMap.get().is(file)) {
-        note(file, "This is a map of this repository, and so not a peer.");
+        // Every shared folder has one. It is worth a word only if no name in the build shows it.
+        if (!map.project().equals(project)
+            || project.map(OwnMap::nameIn).filter(OwnMap::isTelling).isEmpty()) {
+          note(file, "This is taken for a map of this repository, and so is not a peer.");
+        }
       } else if (seen.add(List.of(map.project(), map.services(), map.pipelines()))) {
         String name = nameOf(file);
         pipelines.put(name, map.pipelines());
