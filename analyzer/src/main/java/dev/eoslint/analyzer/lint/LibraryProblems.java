@@ -33,7 +33,11 @@ record LibraryProblems(List<Flow> flows) {
 
   /** The nearest of the application's own places comes first: the call, then the pipeline. */
   private Optional<Site> placeFor(Problem problem) {
-    List<Site> related = problem.related().stream().map(RelatedSite::site).toList();
+    List<Site> related =
+        problem.related().stream()
+            .map(RelatedSite::site)
+            .filter(site -> !application.peers().contain(site))
+            .toList();
     return problem.path().stream()
         .map(RelatedSite::site)
         .filter(LibraryProblems::isOwn)
@@ -158,8 +162,8 @@ record LibraryProblems(List<Flow> flows) {
             : problem.severity(),
         problem.confidence(),
         doubt.map(text -> (problem.why() + " This assumes: " + text).strip()).orElse(problem.why()),
-        ("The cause is in %s: change it there, or replace that part with code or settings of your own. %s"
-                .formatted(library, problem.fix()))
+        "The cause is in %s: change it there, or replace that part with code or settings of your own. %s"
+            .formatted(library, problem.fix())
             .strip(),
         Optional.empty(),
         problem.counterexample());
