@@ -18,9 +18,12 @@ enum SettingKey {
   KAFKA_VERSION("kafkaVersion", "The version of the Kafka clients."),
   MINIMUM_CONFIDENCE("minimumConfidence", "Findings of lower confidence are hidden."),
   OVERRIDES("overrides", "Rule settings for some paths. The last match wins."),
+  PEERS("peers", "The JSON maps of other repositories: files, folders or patterns."),
   READ_LIBRARIES("readLibraries", "Whether the jars of the class path are read, if one is known."),
   RULES("rules", "Turns rules on or off, or sets their severity."),
-  TRANSACTIONAL_TOPICS("transactionalTopics", "Topics that other projects write in transactions.");
+  TRANSACTIONAL_TOPICS(
+      "transactionalTopics",
+      "Topics that other projects write in transactions: names, or patterns with *.");
 
   private final String word;
   private final String description;
@@ -62,6 +65,7 @@ enum SettingKey {
           GUARANTEES,
           INSTANCES,
           OVERRIDES,
+          PEERS,
           RULES,
           TRANSACTIONAL_TOPICS ->
           false;

@@ -66,7 +66,8 @@ final class ResolvedProjects {
         Stream.concat(project.projectDependencies().stream(), used).distinct().toList(),
         libraries,
         List.copyOf(roots),
-        project.filters());
+        project.filters(),
+        project.id());
   }
 
   private List<Root> roots(List<Path> locations, Role role) {
