@@ -6,9 +6,9 @@ import org.springframework.stereotype.Component;
 
 @Component
 class Dispatcher {
-  private final KafkaTemplate<String, String> template;
+  private final KafkaTemplate<Object, Object> template;
 
-  Dispatcher(KafkaTemplate<String, String> template) {
+  Dispatcher(KafkaTemplate<Object, Object> template) {
     this.template = template;
   }
 

@@ -21,27 +21,27 @@ public class MessagingAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean
-  public ProducerFactory<String, String> producerFactory(
+  public ProducerFactory<Object, Object> producerFactory(
       @Value("${spring.kafka.bootstrap-servers}") String servers, @Value("${POD_NAME}") String pod) {
     Map<String, Object> settings = new HashMap<>();
     settings.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     settings.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
     settings.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
-    DefaultKafkaProducerFactory<String, String> factory = new DefaultKafkaProducerFactory<>(settings);
+    DefaultKafkaProducerFactory<Object, Object> factory = new DefaultKafkaProducerFactory<>(settings);
     factory.setTransactionIdPrefix("parcelway-" + pod + "-");
     return factory;
   }
 
   @Bean
   @ConditionalOnMissingBean
-  public KafkaTemplate<String, String> kafkaTemplate(ProducerFactory<String, String> factory) {
+  public KafkaTemplate<Object, Object> kafkaTemplate(ProducerFactory<Object, Object> factory) {
     return new KafkaTemplate<>(factory);
   }
 
   @Bean
   @ConditionalOnMissingBean
-  public KafkaTransactionManager<String, String> kafkaTransactionManager(
-      ProducerFactory<String, String> factory) {
+  public KafkaTransactionManager<Object, Object> kafkaTransactionManager(
+      ProducerFactory<Object, Object> factory) {
     return new KafkaTransactionManager<>(factory);
   }
 
