@@ -75,6 +75,21 @@ final class GradleRunTest {
   }
 
   @Test
+  void isNotUpToDateAfterAPeerOutsideTheProjectAppearsOrChanges() throws IOException {
+    project.write(".eoslint.yml", "peers: [../maps]\n");
+    Path peer = Files.createDirectory(outside.resolve("maps")).resolve("billing.json");
+    assertThat(run("check", PASSING)).isEmpty();
+
+    assertThat(run("map", "mapFormats=json=" + peer)).isEmpty();
+    assertThat(run("up-to-date", PASSING)).isPresent();
+    assertThat(run("check", PASSING)).isEmpty();
+    assertThat(run("up-to-date", PASSING)).isEmpty();
+
+    Files.writeString(peer, Files.readString(peer).replace("orders-tx", "billing-tx"));
+    assertThat(run("up-to-date", PASSING)).isPresent();
+  }
+
+  @Test
   void staysUpToDateAfterAChangeToWhatIsNotRead() throws IOException {
     assertThat(run("check", PASSING)).isEmpty();
 

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.check;
 
 import dev.eoslint.analyzer.library.SourcesJars;
 import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.peer.PeerFiles;
 import dev.eoslint.analyzer.project.EnclosingProject;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.source.BaselineName;
@@ -41,18 +42,23 @@ public final class InputDigest {
    */
   public static String of(LintRequest request, List<Path> origins) {
     SourceTree sources = sources(request);
+    PeerFiles peers =
+        PeerFiles.read(
+            request.root(), request.home(), request.settings().runtime().peers(), PeerFiles.NONE);
     Stream<Path> files =
         Stream.of(
                 origins.stream(),
                 Stream.of(BaselineName.in(request.folders().baselineFolder())),
                 sources.files().stream().map(SourceFile::location),
+                peers.locations().stream(),
                 jars(request))
             .flatMap(each -> each);
     return digest(
         Stream.of(
                 Stream.of(request.root(), request.home()).map(FileNames::toString),
                 sources.files().stream().filter(SourceFile::test).map(SourceFile::path),
-                sources.notices().stream().map(notice -> notice.site() + notice.message()),
+                Stream.concat(sources.notices().stream(), peers.notices().stream())
+                    .map(notice -> notice.site() + notice.message()),
                 files.map(InputDigest::line))
             .flatMap(each -> each));
   }

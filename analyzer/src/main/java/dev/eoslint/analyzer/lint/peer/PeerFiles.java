@@ -135,6 +135,11 @@ public final class PeerFiles {
     return List.copyOf(inRoot);
   }
 
+  /** Returns the files that were read; {@link #notices} tells of the others. */
+  public List<Path> locations() {
+    return List.copyOf(parsed.keySet());
+  }
+
   List<Loaded> maps() {
     return maps;
   }
