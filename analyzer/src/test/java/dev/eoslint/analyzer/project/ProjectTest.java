@@ -140,6 +140,28 @@ final class ProjectTest {
   }
 
   @Test
+  void gradleCompletesTheProjectOfTheScriptWithTheModulesThatItUses() {
+    tree.with("settings.gradle", "include 'app', 'lib'")
+        .with("app/build.gradle", "")
+        .with("lib/build.gradle", "");
+
+    Project project =
+        read(
+            ofGradle("app", List.of(root.resolve("lib"), root.resolve("undescribed"))),
+            ofGradle("lib", List.of()));
+
+    assertThat(project.buildFiles().projectsIn("app"))
+        .singleElement()
+        .satisfies(app -> assertThat(app.projectDependencies()).containsExactly("lib"));
+  }
+
+  private ResolvedModule ofGradle(String name, List<Path> used) {
+    Path folder = root.resolve(name);
+    return new ResolvedModule(
+        folder, List.of(), List.of(), folder.resolve("build"), Map.of(), Map.of(), List.of(), used);
+  }
+
+  @Test
   void bootFiltersApplicationFilesBetweenAtSigns() {
     tree.withPom(
         "",
