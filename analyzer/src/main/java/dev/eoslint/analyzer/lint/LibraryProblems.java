@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.Peers;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Problem;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * suppress them and where their editor shows them. One that no code of the application meets is
  * dropped.
  */
-record LibraryProblems(List<Flow> flows) {
+record LibraryProblems(List<Flow> flows, Peers peers) {
   List<Problem> inOwnCode(List<Problem> problems, RuleDescription rule) {
     return problems.stream().flatMap(problem -> inOwnCode(problem, rule).stream()).toList();
   }
@@ -36,7 +37,7 @@ record LibraryProblems(List<Flow> flows) {
     List<Site> related =
         problem.related().stream()
             .map(RelatedSite::site)
-            .filter(site -> !application.peers().contain(site))
+            .filter(site -> !peers.contain(site))
             .toList();
     return problem.path().stream()
         .map(RelatedSite::site)

@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.KafkaVersions;
+import dev.eoslint.analyzer.model.Peers;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.project.Project;
@@ -69,7 +70,7 @@ final class LintRun {
   private final Map<String, List<Problem>> problems = new HashMap<>();
 
   private final Set<Notice> notices = new TreeSet<>();
-  private LibraryProblems libraryProblems = new LibraryProblems(List.of());
+  private LibraryProblems libraryProblems = new LibraryProblems(List.of(), Peers.NONE);
 
   private PeerFiles peerFiles = PeerFiles.NONE;
   private Redaction redaction = new Redaction(SecretMask.NONE);
@@ -125,7 +126,7 @@ final class LintRun {
     redaction = new Redaction(SecretSearch.of(read.application(), sources));
     Neighborhood neighborhood = neighborhood(project, read.application());
     KafkaApplication amongPeers = read.application().withPeers(neighborhood.peers());
-    libraryProblems = new LibraryProblems(read.application().flows());
+    libraryProblems = new LibraryProblems(amongPeers.flows(), amongPeers.peers());
     List<Finding> judged = judge(amongPeers);
     notices.addAll(sources.notices());
     notices.addAll(read.notices());
