@@ -8,8 +8,11 @@ import dev.eoslint.fixtures.Repository;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A library gives the same findings and verdicts as a jar that it gives as sources in the tree. */
@@ -40,6 +43,24 @@ final class LibraryParityTest {
     Path fixture = FIXTURES.resolve(name);
 
     assertSameAsJar(fixture, SplitProject.belowEntryPoints(fixture));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"starter, at-most-once", "fixed/starter, exactly-once"})
+  void aStarterAsAJar(String version, String verdict) throws IOException {
+    Path organization = FIXTURES.resolve("organization");
+    Map<String, String> files = new TreeMap<>();
+    for (String sources : List.of("dispatch/src", "starter/src", version + "/src")) {
+      SplitProject.filesOf(organization.resolve(sources))
+          .forEach((path, text) -> files.put(sources.replace("fixed/", "") + "/" + path, text));
+    }
+    files.put("settings.gradle", "include 'dispatch', 'starter'");
+    files.put("dispatch/build.gradle", "dependencies { implementation project(':starter') }");
+    Path tree = new SplitProject(files, Map.of()).writeTo(folder.resolve("tree"));
+
+    assertThat(Outcome.of(Outcome.lint(tree, LibrarySettings.DEFAULT)).verdicts())
+        .containsExactly("Dispatcher.dispatch " + verdict);
+    assertSameAsJar(tree, SplitProject.atModule(tree, "starter"));
   }
 
   private void assertSameAsJar(Path fixture, SplitProject split) throws IOException {

@@ -68,7 +68,7 @@ record SplitProject(Map<String, String> application, Map<String, String> library
     return project;
   }
 
-  private static Map<String, String> filesOf(Path fixture) throws IOException {
+  static Map<String, String> filesOf(Path fixture) throws IOException {
     Map<String, String> files = new TreeMap<>();
     try (Stream<Path> all = Files.walk(fixture)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {

@@ -16,10 +16,25 @@ public final class ConditionalBeans {
   }
 
   public static boolean isConditional(MethodSymbol method) {
+    return conditions(method).findAny().isPresent();
+  }
+
+  /** Returns whether nothing but another bean of its type keeps {@code method} from running. */
+  static boolean onlyBacksOff(MethodSymbol method) {
+    return conditions(method)
+        .allMatch(
+            condition ->
+                condition.simpleName().equals(BackingOff.ON_MISSING_BEAN)
+                    && condition.members().isEmpty());
+  }
+
+  private static Stream<Annotation> conditions(MethodSymbol method) {
     return Stream.concat(
             method.declaration().annotations().stream(),
             method.owner().declaration().annotations().stream())
-        .map(Annotation::simpleName)
-        .anyMatch(name -> name.equals("Profile") || name.startsWith("Conditional"));
+        .filter(
+            annotation ->
+                annotation.simpleName().equals("Profile")
+                    || annotation.simpleName().startsWith("Conditional"));
   }
 }

@@ -263,6 +263,15 @@ public final class SpringBeans {
             : exact);
   }
 
+  /** Returns whether a condition may leave the application without a bean like this one. */
+  public boolean mayLack(Bean bean) {
+    boolean soleDefault =
+        bean.site().library().isEmpty()
+            && ConditionalBeans.onlyBacksOff(bean.method())
+            && ofType(Set.of(bean.type().name())).size() == 1;
+    return bean.isConditional() && !soleDefault;
+  }
+
   /** Returns the only candidate, or else the only primary one. */
   public static Optional<Bean> unique(List<Bean> candidates) {
     return only(candidates).or(() -> only(candidates.stream().filter(Bean::isPrimary).toList()));

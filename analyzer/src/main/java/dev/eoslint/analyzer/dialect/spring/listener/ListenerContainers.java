@@ -125,7 +125,7 @@ final class ListenerContainers {
         setInCode
             ? container.factory().references().stream()
                 .anyMatch(id -> at.state().statuses(id).contains(Management.NONE))
-            : beans.candidates(BOOT_MANAGER).stream().anyMatch(SpringBeans.Bean::isConditional);
+            : beans.candidates(BOOT_MANAGER).stream().anyMatch(beans::mayLack);
     return container.transactional() && conditional
         ? Grounds.open(
             Grounds.Doubt.LOSS_AND_DUPLICATE,
