@@ -61,6 +61,13 @@ final class Service {
             .formatted(members, body));
   }
 
+  void dependingOn(String group, String artifact) {
+    String dependencies =
+        "<dependencies><dependency><groupId>%s</groupId><artifactId>%s</artifactId></dependency></dependencies>"
+            .formatted(group, artifact);
+    files.put("pom.xml", files.get("pom.xml").replace("</project>", dependencies + "</project>"));
+  }
+
   void setting(String properties) {
     files.put("src/main/resources/application.properties", properties + "\n");
   }

@@ -181,7 +181,8 @@ public final class ApplicationReader {
         !sources.mattering(FileKind.JAVA).isEmpty()
             || !aboutKafka.isEmpty()
             || !application.flows().isEmpty(),
-        analyzed.withLibraries());
+        analyzed.withLibraries(),
+        new UnreadLibraries(sources, modules, options.classPaths()));
   }
 
   /** A module on which a dialect fails stays a library, whose code its users still analyze. */

@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.analysis;
 
+import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +29,11 @@ public record ClassPaths(
     ofModules = Map.copyOf(ofModules);
     common = List.copyOf(common);
     declared = Set.copyOf(declared);
+  }
+
+  /** Returns whether any jars are known for the application of these modules. */
+  boolean covers(Collection<ApplicationModule> parts) {
+    return !common.isEmpty() || parts.stream().anyMatch(part -> ofModules.containsKey(part.root()));
   }
 
   /** Returns the jars of an application, with those of the modules that it is built with. */

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A tree after it was understood.
@@ -17,6 +18,7 @@ import java.util.List;
  * @param analyzedFiles how many files were parsed
  * @param usesKafka whether anything in the tree uses Kafka
  * @param withLibraries the tree with the files that were taken from jars
+ * @param lacksLibraries whether jars that were not read may cause findings in a file
  */
 public record ReadApplication(
     KafkaApplication application,
@@ -25,7 +27,8 @@ public record ReadApplication(
     List<Endpoint> endpoints,
     int analyzedFiles,
     boolean usesKafka,
-    SourceTree withLibraries) {
+    SourceTree withLibraries,
+    Predicate<String> lacksLibraries) {
 
   public ReadApplication {
     notices = List.copyOf(notices);

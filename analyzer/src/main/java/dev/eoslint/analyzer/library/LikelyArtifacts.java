@@ -1,11 +1,13 @@
 package dev.eoslint.analyzer.library;
 
+import dev.eoslint.analyzer.model.ApplicationModule;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Guesses from names alone which dependency holds some code. In doubt, it names none. */
@@ -36,6 +38,10 @@ public final class LikelyArtifacts {
       return wordsOf(id).stream().filter(word -> !ofGroup.contains(word)).toList();
     }
 
+    boolean isKafkaStarter() {
+      return id.contains("kafka") && id.contains("starter");
+    }
+
     boolean says(Pattern word) {
       return wordsOf(id).stream().anyMatch(word.asMatchPredicate());
     }
@@ -56,6 +62,17 @@ public final class LikelyArtifacts {
             .map(parts -> new Artifact(parts[0], parts[1]))
             .filter(artifact -> wouldBeRead(artifact.group()))
             .toList();
+  }
+
+  /** Takes the declared dependencies, of which those on the modules {@code inTree} are left out. */
+  public static LikelyArtifacts outside(
+      Collection<ApplicationModule> inTree, Collection<String> dependencies) {
+    Set<String> names =
+        inTree.stream().flatMap(module -> module.names().stream()).collect(Collectors.toSet());
+    return new LikelyArtifacts(
+        dependencies.stream()
+            .filter(artifact -> !names.contains(artifact.substring(artifact.indexOf(':') + 1)))
+            .toList());
   }
 
   /** Returns whether a class path would make eoslint read a package or type. */
@@ -92,8 +109,10 @@ public final class LikelyArtifacts {
         code.stream().filter(each -> Organizations.areSame(each.group(), user)).toList();
     return Stream.of(
             code.stream()
-                .filter(each -> each.id().contains("kafka"))
-                .filter(each -> own.contains(each) || each.id().contains("starter")),
+                .filter(
+                    each ->
+                        each.isKafkaStarter()
+                            || (own.contains(each) && each.id().contains("kafka"))),
             own.stream().filter(each -> each.says(MESSAGING)),
             own.stream()
                 .filter(each -> each.words().stream().allMatch(FOUNDATION.asMatchPredicate())))
@@ -102,6 +121,16 @@ public final class LikelyArtifacts {
         .findFirst()
         .filter(likely -> likely.size() <= MOST_NAMED)
         .orElse(List.of());
+  }
+
+  /** Returns whether there is a Kafka starter, or code of the organization of these Java files. */
+  public boolean mayAddFindingsTo(List<String> paths) {
+    return artifacts.stream()
+        .filter(each -> !each.says(NO_SETUP))
+        .anyMatch(
+            each ->
+                each.isKafkaStarter()
+                    || paths.stream().anyMatch(path -> Organizations.owns(each.group(), path)));
   }
 
   /** Some old libraries, such as {@code org.freemarker}, leave the domain out of their packages. */

@@ -16,6 +16,11 @@ public final class Organizations {
     return of(onePackage).equals(of(otherPackage));
   }
 
+  /** Returns whether the folders of a source file are those of a package's organization. */
+  static boolean owns(String packageName, String path) {
+    return ("/" + path).contains("/" + of(packageName).replace('.', '/') + "/");
+  }
+
   private static String of(String packageName) {
     Matcher start = START.matcher(packageName);
     return start.lookingAt() ? start.group() : packageName;

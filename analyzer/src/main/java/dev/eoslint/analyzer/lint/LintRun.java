@@ -132,7 +132,7 @@ final class LintRun {
     notices.addAll(read.notices());
     notices.addAll(IneffectiveSettings.in(settings, sources));
     Supplier<Promises> promises = promises(amongPeers, read, sources, judged);
-    Suppressions.Divided divided = divide(judged, sources);
+    Suppressions.Divided divided = divide(judged, sources, read);
     Judged verdicts = verdicts(promises);
     notices.removeIf(notice -> !notice.site().equals(NO_FILE) && !isOwnAndSelected(notice.site()));
     Coverage coverage =
@@ -296,7 +296,8 @@ final class LintRun {
     }
   }
 
-  private Suppressions.Divided divide(List<Finding> judged, SourceTree sources) {
+  private Suppressions.Divided divide(
+      List<Finding> judged, SourceTree sources, ReadApplication read) {
     Set<String> filesWithFindings =
         judged.stream().map(finding -> finding.site().file()).collect(Collectors.toSet());
     Suppressions suppressions =
@@ -314,7 +315,8 @@ final class LintRun {
       divided.add(
           suppressions.divide(
               findings(
-                  UnusedSuppression.class, UnusedSuppression.in(suppressions, problems.keySet()))));
+                  UnusedSuppression.class,
+                  UnusedSuppression.in(suppressions, problems.keySet(), read.lacksLibraries()))));
     }
     return divided;
   }

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Finds suppressions that silence nothing. */
 @RuleInfo(
@@ -24,11 +25,14 @@ final class UnusedSuppression {
    * Returns the problems.
    *
    * @param judged the names of the rules that ran to their end; of others nothing is known
+   * @param lacksLibraries whether a run with a class path may need the suppressions of a file
    */
-  static List<Problem> in(Suppressions suppressions, Set<String> judged) {
+  static List<Problem> in(
+      Suppressions suppressions, Set<String> judged, Predicate<String> lacksLibraries) {
     return suppressions.all().stream()
         .flatMap(suppression -> suppression.rules().stream())
         .filter(rule -> judged.contains(rule.name()) && !suppressions.isUsed(rule))
+        .filter(rule -> !lacksLibraries.test(rule.site().file()))
         .map(UnusedSuppression::problem)
         .toList();
   }

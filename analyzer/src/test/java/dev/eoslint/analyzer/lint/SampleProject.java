@@ -122,7 +122,8 @@ public final class SampleProject {
           List.of(),
           texts.size(),
           !texts.isEmpty(),
-          sources);
+          sources,
+          file -> false);
     }
 
     List<Problem> problems(String word) {

@@ -4,8 +4,6 @@ import dev.eoslint.analyzer.library.LikelyArtifacts;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * What ends the remedy of a gap that a class path could close: nothing if one is known, or if no
@@ -18,17 +16,12 @@ public final class ClassPathHint {
   public ClassPathHint(ModuleContext module) {
     boolean lacking =
         !module.classPath().isKnown() && module.unit().kind() == AnalysisUnit.Kind.APPLICATION;
-    this.artifacts = new LikelyArtifacts(lacking ? externalArtifacts(module) : List.of());
-  }
-
-  private static List<String> externalArtifacts(ModuleContext module) {
-    Set<String> inTree =
-        module.unit().classPath().stream()
-            .flatMap(part -> part.names().stream())
-            .collect(Collectors.toSet());
-    return module.modules().dependenciesOf(module.unit().main()).artifacts().stream()
-        .filter(artifact -> !inTree.contains(artifact.substring(artifact.indexOf(':') + 1)))
-        .toList();
+    this.artifacts =
+        lacking
+            ? LikelyArtifacts.outside(
+                module.unit().classPath(),
+                module.modules().dependenciesOf(module.unit().main()).artifacts())
+            : new LikelyArtifacts(List.of());
   }
 
   /** Returns the hint for a call that the code named {@code user} makes on {@code type}. */
