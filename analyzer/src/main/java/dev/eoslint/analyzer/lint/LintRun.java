@@ -251,7 +251,9 @@ final class LintRun {
             });
     boolean any = !comments.isEmpty() || !settings.guarantees().isEmpty();
     judged.addAll(
-        judge(UnmetGuarantee.class, () -> any ? UnmetGuarantee.in(promises.get()) : List.of()));
+        judge(
+            UnmetGuarantee.class,
+            () -> any ? UnmetGuarantee.in(promises.get(), read.lacksLibraries()) : List.of()));
     judged.addAll(
         judge(
             UnmatchedGuarantee.class,

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.rule.Severity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Finds pipelines whose verdict does not keep their promise. */
 @RuleInfo(
@@ -23,9 +24,18 @@ import java.util.Optional;
     tags = {"guarantees"})
 final class UnmetGuarantee {
 
+  private static final String UNREAD_LIBRARIES =
+      " The jars of dependencies were not read: if one sets Kafka up, use --classpath or the Maven or Gradle plugin.";
+
   private UnmetGuarantee() {}
 
-  static List<Problem> in(Promises promises) {
+  /**
+   * Returns the problems.
+   *
+   * @param lacksLibraries whether a run with a class path may judge the pipelines of a file
+   *     otherwise
+   */
+  static List<Problem> in(Promises promises, Predicate<String> lacksLibraries) {
     return promises.promised().stream()
         .flatMap(
             pipeline ->
@@ -34,14 +44,16 @@ final class UnmetGuarantee {
                         promise -> !pipeline.verdict().guarantee().satisfies(promise.guarantee()))
                     .map(
                         promise ->
-                            problem(pipeline, promise).withRelated(promise.site(), "the promise")))
+                            problem(pipeline, promise, lacksLibraries)
+                                .withRelated(promise.site(), "the promise")))
         .toList();
   }
 
   /**
    * Only a fact that contradicts the promise is an error. What is merely not shown is a warning.
    */
-  private static Problem problem(PipelineVerdict pipeline, Promise promise) {
+  private static Problem problem(
+      PipelineVerdict pipeline, Promise promise, Predicate<String> lacksLibraries) {
     Grounds grounds = pipeline.verdict().grounds();
     List<Grounds.Weakness> breaking =
         grounds.weaknesses().stream()
@@ -50,7 +62,7 @@ final class UnmetGuarantee {
             .toList();
     return breaking.isEmpty()
         ? unproven(pipeline, promise, grounds)
-        : broken(pipeline, promise, breaking);
+        : broken(pipeline, promise, breaking, lacksLibraries.test(pipeline.site().file()));
   }
 
   private static boolean contradicts(Grounds.Weakness weakness, Guarantee promised) {
@@ -59,7 +71,10 @@ final class UnmetGuarantee {
   }
 
   private static Problem broken(
-      PipelineVerdict pipeline, Promise promise, List<Grounds.Weakness> breaking) {
+      PipelineVerdict pipeline,
+      Promise promise,
+      List<Grounds.Weakness> breaking,
+      boolean lacksLibraries) {
     Guarantee verdict = pipeline.verdict().guarantee();
     String found =
         switch (verdict) {
@@ -74,7 +89,7 @@ final class UnmetGuarantee {
                 pipeline.site(),
                 "'%s' promises %s but %s."
                     .formatted(pipeline.name(), promise.guarantee().label(), found))
-            .withWhy(breaking.get(0).text())
+            .withWhy(breaking.get(0).text() + (lacksLibraries ? UNREAD_LIBRARIES : ""))
             .withCounterexample(breaking.get(0).counterexample())
             .withFix(
                 verdict == Guarantee.UNKNOWN || verdict == Guarantee.NONE

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An editor reads no jars, and must not ask to remove a suppression that the build needs. */
-final class LibrarySuppressionTest {
+/** An editor reads no jars, while suppressions and promises are written for the build that does. */
+final class UnreadLibrariesTest {
   private static final String UNUSED = "unused-suppression";
 
   @TempDir private Path folder;
@@ -55,6 +55,19 @@ final class LibrarySuppressionTest {
   void theSuppressionIsUnusedOnceTheStarterIsFixed() throws IOException {
     assertThat(rules("shop.orders", "events", starterWith("CommonContainerStoppingErrorHandler")))
         .containsExactly(UNUSED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop.orders.platform, true", "org.mapstruct, false"})
+  void aBrokenPromiseSaysThatAStarterWasNotRead(String group, boolean said) throws IOException {
+    Service service = new Service();
+    service.listening("\n// eoslint:guarantee[exactly-once]", "kafka.send(\"invoices\", order);");
+    service.dependingOn(group, "events");
+
+    assertThat(Outcome.lint(service.writeTo(folder), LibrarySettings.DEFAULT).findings())
+        .filteredOn(finding -> finding.rule().equals("unmet-guarantee"))
+        .map(finding -> finding.why().contains("--classpath"))
+        .containsExactly(said);
   }
 
   @ParameterizedTest
