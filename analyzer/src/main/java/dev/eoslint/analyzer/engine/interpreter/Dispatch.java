@@ -254,7 +254,9 @@ final class Dispatch {
       AbstractValue receiver, Instance instance, EvaluatedCall call, ExecutionContext at) {
     Optional<MethodSymbol> method =
         interpreter.callTargets().choose(instance.type(), call, at.state());
-    if (method.isPresent() && method.get().declaration().body().isPresent()) {
+    // The object of an abstract class stands for those of its subclasses.
+    boolean isAbstract = instance.type().declaration().modifiers().contains("abstract");
+    if (method.isPresent() && (isAbstract || method.get().declaration().body().isPresent())) {
       return enter(method.get(), receiver, call, at);
     }
     Optional<AbstractValue> enumName =
