@@ -1,5 +1,6 @@
 package dev.eoslint.libraries;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.lint.LintResult;
@@ -192,6 +193,105 @@ final class StarterTest {
     service.setting(own);
 
     assertThat(rules().contains("acks-not-all")).isEqualTo(reported);
+  }
+
+  @Test
+  void theServiceCanImportAFileOfTheJar() throws IOException {
+    starter.put("kafka-defaults.yml", "spring.kafka.producer.acks: 0\n");
+    service.setting("spring.config.import=classpath:kafka-defaults.yml");
+
+    assertThat(rules()).contains("acks-not-all");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          true  ~ true  ~ @ConditionalOnClass(KafkaTemplate.class)
+          false ~ true  ~ @ConditionalOnProperty("events.fast")
+          false ~ false ~ ''
+          """)
+  void aPropertySourceCountsIfItsClassDoes(boolean reported, boolean listed, String condition)
+      throws IOException {
+    setup("@Configuration @PropertySource(\"classpath:events.properties\") " + condition, "");
+    starter.put("events.properties", "spring.kafka.producer.acks=0\n");
+    starter.put(LIST, listed ? SETUP : "");
+
+    assertThat(rules().contains("acks-not-all")).isEqualTo(reported);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"spring.kafka.consumer.isolation-level, false", "logging.level.root, true"})
+  void aKeyThatThePostProcessorOfAJarMayAddIsNotMissing(String key, boolean reported)
+      throws IOException {
+    starter.clear();
+    starter.put(
+        "shop/orders/defaults/Defaults.java",
+        """
+        package shop.orders.defaults;
+        import org.springframework.core.env.*;
+        public class Defaults implements org.springframework.boot.env.EnvironmentPostProcessor {
+          public void postProcessEnvironment(ConfigurableEnvironment to, org.springframework.boot.SpringApplication of) {
+            to.getPropertySources().addLast(new MapPropertySource("ours", java.util.Map.of("%s", "read_committed")));
+          }
+        }
+        """
+            .formatted(key));
+    service.setting("spring.kafka.producer.transaction-id-prefix=${HOSTNAME}-");
+
+    assertThat(rules().contains("pipeline-reads-uncommitted")).isEqualTo(reported);
+  }
+
+  private void annotation(String name, String annotations) {
+    starter.put(
+        "platform/events/%s.java".formatted(name),
+        "package platform.events;\n%s@java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME) %s public @interface %s {}"
+            .formatted(Service.IMPORTS, annotations, name));
+  }
+
+  @Test
+  void aComposedAnnotationOfTheJarMakesAListener() throws IOException {
+    annotation("OnPayment", "@KafkaListener(topics = \"payments\")");
+    service.listening("@platform.events.OnPayment void paid(String payment) {}", "");
+
+    assertThat(Outcome.of(lint(false)).verdicts())
+        .anyMatch(each -> each.startsWith("Orders.paid "));
+  }
+
+  @Test
+  void anImportCountsThroughSeveralAnnotations() throws IOException {
+    starter.clear();
+    setup("@Configuration", loggingHandler(""));
+    annotation("EnableEvents", "@Import(Setup.class)");
+    annotation("Platform", "@EnableEvents");
+    service.starting("@SpringBootApplication @platform.events.Platform", "");
+
+    assertThat(rules()).contains(SKIPS);
+  }
+
+  @Test
+  void aBeanMethodOfABaseClassCallsTheServicesOverride() throws IOException {
+    starter.clear();
+    starter.put(
+        "platform/events/Base.java",
+        "package platform.events;\n"
+            + Service.IMPORTS
+            + """
+        public abstract class Base {
+          protected abstract String prefix();
+          @Bean public ProducerFactory<Object, Object> producers(KafkaProperties properties) {
+            var factory = new DefaultKafkaProducerFactory<Object, Object>(properties.buildProducerProperties());
+            factory.setTransactionIdPrefix(this.prefix());
+            return factory;
+          }
+        }
+        """);
+    service.starting(
+        "@SpringBootApplication",
+        "@Configuration static class Own extends platform.events.Base { protected String prefix() { return \"orders-\"; } }");
+
+    assertThat(rules()).contains("hardcoded-transactional-id");
   }
 
   @Test

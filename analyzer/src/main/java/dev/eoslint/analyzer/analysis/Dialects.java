@@ -15,12 +15,15 @@ import dev.eoslint.analyzer.dialect.mutiny.MutinyDialect;
 import dev.eoslint.analyzer.dialect.reactorkafka.ReactorKafkaDialect;
 import dev.eoslint.analyzer.dialect.smallrye.SmallRyeDialect;
 import dev.eoslint.analyzer.dialect.spi.Dialect;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spi.Triggers;
 import dev.eoslint.analyzer.dialect.spring.SpringDialect;
+import dev.eoslint.analyzer.dialect.spring.bean.ComponentScan;
 import dev.eoslint.analyzer.dialect.streams.StreamsDialect;
 import dev.eoslint.analyzer.dialect.timing.TimingDialect;
 import dev.eoslint.analyzer.dialect.topic.TopicDialect;
 import dev.eoslint.analyzer.dialect.version.VersionDialect;
+import dev.eoslint.analyzer.environment.JarClasses;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -53,5 +56,10 @@ final class Dialects {
 
   static Triggers triggers(List<Dialect> dialects) {
     return dialects.stream().map(Dialect::triggers).reduce(Triggers.NONE, Triggers::and);
+  }
+
+  /** Returns which classes in the jars of a module its framework registers. */
+  static JarClasses jarClasses(ModuleContext module) {
+    return new ComponentScan(module);
   }
 }

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.engine.jdk.JdkSemantics;
 import dev.eoslint.analyzer.engine.spi.CompositeFramework;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.environment.JarClasses;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.frontend.java.JavaFrontend;
 import dev.eoslint.analyzer.link.Attribution;
@@ -68,7 +69,7 @@ final class UnitAnalysis {
             files.treeOf(unit.classPath()),
             frontend,
             name -> semantics.stream().anyMatch(each -> each.knowsType(name)));
-    this.configurations =
+    Configurations withoutJars =
         new Configurations(
             unit,
             workspace.modules(),
@@ -77,24 +78,28 @@ final class UnitAnalysis {
             workspace.environment(),
             inputs.activeProfiles(),
             claimed.files(),
-            project);
+            project,
+            JarClasses.NONE);
     this.own =
         workspace
             .files()
             .of(unit.members())
             .filter(file -> !file.isInLibrary() && !claimed.files().contains(file.path()))
             .collect(Collectors.toSet());
-    this.context =
+    ModuleContext initial =
         new ModuleContext(
             unit,
             project,
-            configurations,
+            withoutJars,
             workspace.modules(),
             workspace.libraries().constants(),
             workspace.libraries().keys(),
             versions,
             workspace.classPathOf(unit),
             facts);
+    // As in Spring, the conditions of a class are decided before it adds its property sources.
+    this.configurations = withoutJars.with(Dialects.jarClasses(initial));
+    this.context = initial.with(configurations);
   }
 
   /**

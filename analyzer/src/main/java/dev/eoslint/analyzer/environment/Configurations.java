@@ -46,6 +46,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
   private final List<String> activeProfiles;
   private final Set<String> claimed;
   private final JavaProject project;
+  private final JarClasses jarClasses;
   private final Deferred<PropertySources> propertySources =
       new Deferred<>(this::readPropertySources);
   private final Deferred<SpringEnvironment> springEnvironment =
@@ -67,8 +68,10 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
       DeploymentEnvironment deployments,
       List<String> activeProfiles,
       Set<String> claimed,
-      JavaProject project) {
+      JavaProject project,
+      JarClasses jarClasses) {
     this.project = project;
+    this.jarClasses = jarClasses;
     this.unit = unit;
     this.modules = modules;
     this.moduleFiles = moduleFiles;
@@ -76,6 +79,12 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     this.deployments = deployments;
     this.activeProfiles = activeProfiles;
     this.claimed = claimed;
+  }
+
+  /** Returns a view that also has the property sources of these classes. */
+  public Configurations with(JarClasses classes) {
+    return new Configurations(
+        unit, modules, moduleFiles, reader, deployments, activeProfiles, claimed, project, classes);
   }
 
   /**
@@ -121,6 +130,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     List<ApplicationModule> deployed = modules.deployedWith(unit.main());
     return PropertySources.of(
         project,
+        jarClasses,
         file -> deployed.contains(modules.owning(file.path())),
         name -> ClassPathResources.named(name, unit, moduleFiles).flatMap(reader::read));
   }

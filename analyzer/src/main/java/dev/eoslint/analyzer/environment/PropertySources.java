@@ -54,6 +54,7 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
    */
   static PropertySources of(
       JavaProject project,
+      JarClasses jarClasses,
       Predicate<SourceFile> deployed,
       Function<String, Optional<ConfigFile>> resource) {
     PropertySources all =
@@ -72,7 +73,11 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
       }
       if (deployed.test(file) && ANNOTATION.matcher(text).find()) {
         for (TypeSymbol type : project.typesIn(file)) {
-          all = all.beside(ofClass(type, resource));
+          Optional<Boolean> active =
+              file.isInLibrary() ? jarClasses.isRegistered(type) : ofSources(type);
+          if (active.orElse(true)) {
+            all = all.beside(ofClass(type, active.isEmpty(), resource));
+          }
         }
       }
       if (!mayConcernKafka(file, project)) {
@@ -86,17 +91,23 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
   private static boolean mayConcernKafka(SourceFile file, JavaProject project) {
     Optional<String> library = Site.libraryOf(file.path());
     return library.isEmpty()
+        || project.filesContaining("kafka").contains(file)
         || project.sources().files().stream()
             .anyMatch(other -> other.matters() && Site.libraryOf(other.path()).equals(library));
   }
 
-  private static PropertySources ofClass(
-      TypeSymbol type, Function<String, Optional<ConfigFile>> resource) {
-    List<Annotation> annotations = type.declaration().annotations();
+  /** Returns that a class in the sources applies, unless it has a condition. */
+  private static Optional<Boolean> ofSources(TypeSymbol type) {
     boolean conditional =
-        annotations.stream()
+        type.declaration().annotations().stream()
             .map(Annotation::simpleName)
             .anyMatch(name -> name.equals("Profile") || name.startsWith("Conditional"));
+    return conditional ? Optional.empty() : Optional.of(true);
+  }
+
+  private static PropertySources ofClass(
+      TypeSymbol type, boolean conditional, Function<String, Optional<ConfigFile>> resource) {
+    List<Annotation> annotations = type.declaration().annotations();
     List<ConfigDocument> documents = new ArrayList<>();
     boolean complete = true;
     for (Annotation annotation : annotations) {

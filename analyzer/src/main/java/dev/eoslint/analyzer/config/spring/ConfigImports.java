@@ -20,6 +20,7 @@ final class ConfigImports {
 
   private static final String IMPORT = "spring.config.import";
   private static final String RESOURCES = "resources/";
+  private static final String IN_JAR = ".jar!/";
 
   private final Map<String, List<ConfigDocument>> documentsByPath;
 
@@ -110,7 +111,11 @@ final class ConfigImports {
     if (place.startsWith("classpath:")) {
       String name = place.substring("classpath:".length()).replaceFirst("^/+", "");
       return documentsByPath.keySet().stream()
-          .filter(path -> path.equals(RESOURCES + name) || path.endsWith("/" + RESOURCES + name))
+          .filter(
+              path ->
+                  path.equals(RESOURCES + name)
+                      || path.endsWith("/" + RESOURCES + name)
+                      || path.endsWith(IN_JAR + name))
           .findFirst();
     }
     boolean file = place.startsWith("file:");

@@ -33,4 +33,11 @@ public record ModuleContext(
     ConfigKeys keys,
     KafkaVersions versions,
     ClassPath classPath,
-    FactCollector facts) {}
+    FactCollector facts) {
+
+  /** Returns this context with another view of the configuration. */
+  public ModuleContext with(Configurations other) {
+    return new ModuleContext(
+        unit, project, other, modules, constants, keys, versions, classPath, facts);
+  }
+}

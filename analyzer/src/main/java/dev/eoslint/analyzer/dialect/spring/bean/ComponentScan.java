@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanConditions.Match;
+import dev.eoslint.analyzer.environment.JarClasses;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.model.Site;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  *
  * <p>Source: {@code ConfigurationClassParser} of the Spring Framework.
  */
-final class ComponentScan {
+public final class ComponentScan implements JarClasses {
 
   private static final String APPLICATION = "SpringBootApplication";
   private static final List<String> WORDS =
@@ -73,16 +74,26 @@ final class ComponentScan {
   /** What holds for the registrations of the class that is being visited. */
   private Match registering = Match.YES;
 
-  ComponentScan(ModuleContext module) {
+  public ComponentScan(ModuleContext module) {
     this.module = module;
     this.conditions = new BeanConditions(module);
     this.autoConfigurations = new AutoConfigurations(module);
   }
 
   boolean mayInclude(TypeSymbol type) {
+    // A composed annotation is no bean, and counts wherever it is used.
+    if (type.declaration().kind() == TypeDeclaration.Kind.ANNOTATION) {
+      return true;
+    }
     return isInLibrary(type)
         ? match(type) != Match.NO
-        : isOwn(type.file().path()) || !known.get() || isRegistered(type);
+        : isOwn(type.file().path()) || !known.get() || isRegisteredOrExtended(type);
+  }
+
+  @Override
+  public Optional<Boolean> isRegistered(TypeSymbol inLibrary) {
+    Match match = match(inLibrary);
+    return match == Match.MAYBE ? Optional.empty() : Optional.of(match == Match.YES);
   }
 
   /** Returns whether a bean method of a library is registered, and its conditions hold. */
@@ -92,7 +103,8 @@ final class ComponentScan {
 
   private Match match(TypeSymbol inLibrary) {
     known.get();
-    Match registered = registration(inLibrary);
+    Match registered =
+        isUsedAnnotation(inLibrary, new HashSet<>()) ? Match.YES : registration(inLibrary);
     // Without a class that starts the application, nothing tells which packages are scanned.
     if (registered == Match.NO
         && (isExtended(inLibrary)
@@ -117,7 +129,7 @@ final class ComponentScan {
         && module.unit().members().contains(module.modules().owning(file));
   }
 
-  private boolean isRegistered(TypeSymbol type) {
+  private boolean isRegisteredOrExtended(TypeSymbol type) {
     return registration(type) != Match.NO || isExtended(type);
   }
 
@@ -201,7 +213,9 @@ final class ComponentScan {
       before = visited.size();
       for (TypeSymbol type : candidates) {
         if (!visited.contains(type)
-            && (isOwn(type.file().path()) || isRegistered(type) || isUsedAnnotation(type))) {
+            && (isOwn(type.file().path())
+                || isRegisteredOrExtended(type)
+                || isUsedAnnotation(type, new HashSet<>()))) {
           visit(
               type,
               registrars.stream()
@@ -234,18 +248,25 @@ final class ComponentScan {
         .forEach(name -> register(name.group(1)));
   }
 
-  /** An annotation such as {@code @EnableAudit} imports for the classes that carry it. */
-  private boolean isUsedAnnotation(TypeSymbol type) {
+  /**
+   * An annotation such as {@code @EnableAudit} imports for the classes that carry it, also through
+   * other annotations.
+   */
+  private boolean isUsedAnnotation(TypeSymbol type, Set<TypeSymbol> seen) {
     JavaProject project = module.project();
     return type.declaration().kind() == TypeDeclaration.Kind.ANNOTATION
+        && seen.add(type)
         && project.filesReferringTo(type, file -> true).stream()
             .filter(file -> !file.path().equals(type.file().path()))
             .anyMatch(
                 file ->
                     !file.isInLibrary()
-                        || project.typesIn(file).stream().anyMatch(visited::contains)
                         || project.typesIn(file).stream()
-                            .anyMatch(user -> registration(user) != Match.NO));
+                            .anyMatch(
+                                user ->
+                                    visited.contains(user)
+                                        || registration(user) != Match.NO
+                                        || isUsedAnnotation(user, seen)));
   }
 
   private void visit(TypeSymbol type, Optional<SourceFile> asRegistrar) {
