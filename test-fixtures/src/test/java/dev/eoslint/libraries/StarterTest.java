@@ -1,6 +1,5 @@
 package dev.eoslint.libraries;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.lint.LintResult;
