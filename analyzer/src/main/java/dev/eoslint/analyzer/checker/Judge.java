@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.checker;
 
 import dev.eoslint.analyzer.checker.Diagnosis.Blame;
-import dev.eoslint.analyzer.checker.Outcomes.Harm;
 import dev.eoslint.analyzer.checker.Violation.Cause;
 import dev.eoslint.analyzer.checker.machine.Choice;
 import dev.eoslint.analyzer.checker.machine.Durable;

@@ -27,7 +27,7 @@ final class Lives {
 
   private final Program program;
   private final Map<Scenario, Run> runs = new HashMap<>();
-  private final Map<Scenario, List<Outcomes.Harm>> harms = new HashMap<>();
+  private final Map<Scenario, List<Harm>> harms = new HashMap<>();
   private final Map<Route, Expectation> expectations = new HashMap<>();
   private final Map<Scenario, List<Scenario>> restarts = new HashMap<>();
   private final boolean manualCommit;
@@ -141,7 +141,7 @@ final class Lives {
     return run(next);
   }
 
-  List<Outcomes.Harm> harms(Scenario scenario) {
+  List<Harm> harms(Scenario scenario) {
     return harms.computeIfAbsent(scenario, given -> new Outcomes(this, given, run(given)).find());
   }
 

@@ -1,0 +1,133 @@
+package dev.eoslint.analyzer.checker;
+
+import dev.eoslint.analyzer.checker.Diagnosis.Blame;
+import dev.eoslint.analyzer.checker.Violation.Cause;
+import dev.eoslint.analyzer.checker.machine.Event;
+import dev.eoslint.analyzer.checker.machine.Event.Detail;
+import dev.eoslint.analyzer.checker.machine.Event.Kind;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Finds the harms that show in the order of events, and not in how often a step has happened. */
+final class HarmPatterns {
+  private HarmPatterns() {}
+
+  /** An error handler ends a failure inside the transaction, which commits the earlier sends. */
+  static Optional<Harm> partialOutput(int record, History history) {
+    int size = history.events().size();
+    int handled =
+        history.first(
+            0,
+            size,
+            History.is(Kind.CAUGHT, record).and(History.with(Detail.IN_KAFKA_TRANSACTION)));
+    int output =
+        history.first(
+            handled,
+            history.first(
+                handled, size, History.is(Kind.CAUGHT).and(History.with(Detail.BY_CONTAINER))),
+            History.is(Kind.DONE, record).and(History.with(Detail.IN_KAFKA_TRANSACTION)));
+    return handled < 0 || output < 0
+        ? Optional.empty()
+        : Optional.of(
+            new Harm(
+                new Blame(
+                    Cause.HANDLED_IN_TRANSACTION,
+                    history.at(handled).site(),
+                    history.at(output).site()),
+                Objects.requireNonNull(history.at(output).step()),
+                record,
+                history));
+  }
+
+  /**
+   * The thread that drains a queue is not in the program, and nothing makes a commit wait for it.
+   */
+  static Optional<Harm> queued(int record, History history) {
+    int commit = history.first(0, history.events().size(), History.is(Kind.PASSED, record));
+    int held =
+        history.last(0, commit, History.is(Kind.HELD, record).and(History.with(Detail.DRAINED)));
+    if (held < 0 || history.first(0, commit, History.is(Kind.DONE, record)) >= 0) {
+      return Optional.empty();
+    }
+    Site site = history.at(held).site();
+    Step taking =
+        new Step(
+            site,
+            List.of(),
+            "the work behind the queue",
+            false,
+            new Step.Unseen(true, List.of(), List.of()));
+    return Optional.of(
+        new Harm(
+            new Blame(Cause.BUFFERED, site, history.at(commit).site()), taking, record, history));
+  }
+
+  /** A duplicate check is the wrong way round if some work only happens on a redelivery. */
+  static Optional<Harm> inverted(
+      Expectation expected, int record, Map<Step, Integer> counts, History history) {
+    int size = history.events().size();
+    int redelivery = history.last(0, size, History.is(Kind.DELIVERED, record));
+    if (redelivery == history.first(0, size, History.is(Kind.DELIVERED, record))) {
+      return Optional.empty();
+    }
+    Optional<Step> claim =
+        expected.counts().keySet().stream()
+            .filter(
+                step ->
+                    step.action() instanceof Step.Access access
+                        && access.check() != null
+                        && access.check().claims())
+            .findFirst()
+            .filter(
+                check ->
+                    expected.counts().keySet().stream()
+                        .allMatch(
+                            step ->
+                                step.equals(check)
+                                    || history.first(
+                                            redelivery, size, History.is(Kind.DONE, record, step))
+                                        >= 0));
+    return claim.flatMap(
+        check ->
+            counts.keySet().stream()
+                .filter(step -> step.isWork() && !expected.possible().contains(step))
+                .findFirst()
+                .map(
+                    step ->
+                        new Harm(
+                            new Blame(Cause.INVERTED_CHECK, check.site(), check.site()),
+                            step,
+                            record,
+                            new History(
+                                history
+                                    .events()
+                                    .subList(
+                                        0,
+                                        history.first(
+                                                0,
+                                                history.events().size(),
+                                                History.is(Kind.DONE, record, check))
+                                            + 1)))));
+  }
+
+  /** A service drops a request that has the idempotency key of an earlier, different one. */
+  static List<Harm> sharedKeys(int record, History history) {
+    List<Harm> harms = new ArrayList<>();
+    for (Event event : history.events()) {
+      if (event.step() != null && event.kind() == Kind.KEY_SHARED && event.concerns(record)) {
+        harms.add(
+            new Harm(
+                new Blame(Cause.SHARED_KEY, event.site(), event.site()),
+                event.step(),
+                record,
+                new History(history.events().subList(0, history.events().indexOf(event) + 1))));
+      }
+    }
+    return harms;
+  }
+}

@@ -1,0 +1,180 @@
+package dev.eoslint.analyzer.checker;
+
+import dev.eoslint.analyzer.checker.Diagnosis.Blame;
+import dev.eoslint.analyzer.checker.Violation.Cause;
+import dev.eoslint.analyzer.checker.machine.Event;
+import dev.eoslint.analyzer.checker.machine.Event.Detail;
+import dev.eoslint.analyzer.checker.machine.Event.Kind;
+import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.Scenario;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Decides whether the work of a record is lost once its offset is committed, and why. */
+final class Losses {
+  private final Lives lives;
+  private final Scenario scenario;
+  private final Run run;
+  private final Set<Step> failed;
+
+  Losses(Lives lives, Scenario scenario, Run run) {
+    this.lives = lives;
+    this.scenario = scenario;
+    this.run = run;
+    this.failed =
+        run.events().stream()
+            .filter(History.is(Kind.FAILED))
+            .map(Event::step)
+            .collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns whether a step that is due is missing, and nothing has taken its place.
+   *
+   * @param counts how often each step has happened for the record
+   */
+  boolean isLost(
+      Step step, int record, Expectation expected, Map<Step, Integer> counts, History history) {
+    return (!counts.containsKey(step) || lacksRound(step, record, expected, history))
+        && !isKept(step, record, expected, history)
+        && !isSetUp(step, record, expected)
+        && !isFailureRecorded(record, history);
+  }
+
+  /** A sink task opens a table or a writer for the first record, and later ones go on without. */
+  private boolean isSetUp(Step step, int record, Expectation expected) {
+    if (!lives.isTask()) {
+      return false;
+    }
+    List<Event> faultless = lives.run(scenario.withoutFaults()).events();
+    Set<Step> done = History.counts(faultless, record).keySet();
+    boolean waits =
+        faultless.stream()
+            .anyMatch(History.is(Kind.HELD, record).or(History.is(Kind.SPAWNED, record)));
+    return !done.contains(step)
+        && expected.counts().keySet().stream()
+            .dropWhile(each -> waits && !each.equals(step))
+            .anyMatch(done::contains);
+  }
+
+  /** A step that runs several times for one record can lose one round and keep the others. */
+  private boolean lacksRound(Step step, int record, Expectation expected, History history) {
+    int due = expected.counts().getOrDefault(step, 0);
+    if (due < 2
+        || !failed.contains(step)
+        || history.events().stream().noneMatch(History.is(Kind.FAILED, record, step))) {
+      return false;
+    }
+    // A run that was cut off, or that delivers the record again, does not count its rounds.
+    Run faultless = lives.run(scenario.withoutFaults());
+    return faultless.end() != Run.End.STUCK
+        && faultless.events().stream().filter(History.is(Kind.DELIVERED, record)).count() == 1
+        && History.counts(history.events(), record).getOrDefault(step, 0)
+            < Math.min(due, History.counts(faultless.events(), record).getOrDefault(step, 0));
+  }
+
+  /** The life without the crash shows what the commit was too early for. */
+  Blame blameFor(Step step, int record, History history) {
+    Blame blame = new Diagnosis(history, step, record).ofLoss();
+    if (blame.cause() == Cause.HAND_OFF) {
+      return new Blame(blame.cause(), taskOf(step).orElse(blame.site()), blame.other());
+    }
+    boolean cutShort =
+        blame.cause() == Cause.UNPROCESSED
+            || blame.cause() == Cause.BUFFERED
+            || blame.cause() == Cause.COMMIT_AFTER_FAILURE;
+    return cutShort
+            && history.first(0, history.events().size(), History.is(Kind.PASSED, record))
+                == new History(run.events())
+                    .last(0, run.events().size(), History.is(Kind.PASSED, record))
+        ? new Diagnosis(new History(run.events()), step, record).ofLoss()
+        : blame;
+  }
+
+  /**
+   * A record is kept by a dead-letter topic, by a handler that stores or sends it, or by work of
+   * the same kind.
+   */
+  private boolean isKept(Step missing, int record, Expectation expected, History history) {
+    for (Event event : history.events()) {
+      Step other = event.step();
+      if (event.concerns(record)
+          && (event.kind() == Kind.SET_ASIDE
+              || (event.kind() == Kind.DONE
+                  && other != null
+                  && !expected.counts().containsKey(other)
+                  && replaces(other, missing, event)))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns where the task starts that does {@code step}, of all that a record may start. */
+  private Optional<Site> taskOf(Step step) {
+    List<Event> events = lives.run(lives.scenario(scenario.route())).events();
+    return events.stream()
+        .filter(event -> event.kind() == Kind.DONE && step.equals(event.step()))
+        .map(Event::other)
+        .filter(Objects::nonNull)
+        .filter(
+            start ->
+                events.stream()
+                    .anyMatch(event -> event.kind() == Kind.SPAWNED && event.site().equals(start)))
+        .findFirst();
+  }
+
+  /** The code may take a failure for an answer, and send or store that in place of the success. */
+  private boolean isFailureRecorded(int record, History history) {
+    int size = history.events().size();
+    int failed =
+        history.first(
+            0,
+            size,
+            History.is(Kind.FAILED, record)
+                .and(
+                    event ->
+                        event.step() != null
+                            && (event.step().action() instanceof Step.Access
+                                || event.step().action() instanceof Step.Send)));
+    Run faultless = lives.run(lives.scenario(scenario.route()));
+    if (run.answersOtherwise(faultless, record)
+        && history.first(0, size, History.is(Kind.HANDLED, record)) >= 0) {
+      return true;
+    }
+    return failed >= 0
+        && history.first(
+                failed,
+                history.next(failed, History.is(Kind.DELIVERED, record)),
+                History.is(Kind.DONE, record)
+                    .and(
+                        event ->
+                            event.step() != null
+                                && !releases(event.step())
+                                && event.records() == record
+                                && run.differsFrom(faultless, event.step(), record)))
+            >= 0;
+  }
+
+  private static boolean releases(Step step) {
+    return step.action() instanceof Step.Access access
+        && access.write() != null
+        && access.write().change() == Step.Change.DELETE;
+  }
+
+  private boolean replaces(Step other, Step missing, Event done) {
+    return !releases(other)
+        && lives.keepsRecord(other)
+        && (done.detail() == Detail.IN_HANDLER
+            || (missing.action() instanceof Step.Send send
+                ? other.action() instanceof Step.Send instead
+                    && instead.topic().equals(send.topic())
+                : other.action().getClass().equals(missing.action().getClass())));
+  }
+}
