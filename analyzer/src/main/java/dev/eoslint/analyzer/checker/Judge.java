@@ -2,17 +2,13 @@ package dev.eoslint.analyzer.checker;
 
 import dev.eoslint.analyzer.checker.Diagnosis.Blame;
 import dev.eoslint.analyzer.checker.Violation.Cause;
-import dev.eoslint.analyzer.checker.machine.Choice;
-import dev.eoslint.analyzer.checker.machine.Durable;
 import dev.eoslint.analyzer.checker.machine.Event;
 import dev.eoslint.analyzer.checker.machine.Fault;
-import dev.eoslint.analyzer.checker.machine.Route;
 import dev.eoslint.analyzer.checker.machine.Run;
 import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Collects the shortest violation of each cause from the runs that the search tries. */
 final class Judge {
@@ -31,6 +26,8 @@ final class Judge {
       Set.of(Cause.NOT_RECOVERED, Cause.DROPPED, Cause.HANDLED_IN_TRANSACTION, Cause.NOT_REWOUND);
 
   private final Lives lives;
+  private final Guards guards;
+  private final Certainty certainty;
   private final Map<List<Object>, Violation> violations = new LinkedHashMap<>();
   private final Map<Site, Run.Doubt> doubts = new TreeMap<>();
   private final Map<Site, Result.Retries> retries = new TreeMap<>();
@@ -40,8 +37,7 @@ final class Judge {
   /** The steps that were made to fail, and whether that was in a run that can show a loss. */
   private final Map<Step, Boolean> failed = new HashMap<>();
 
-  private final Map<Step, Site> guards = new LinkedHashMap<>();
-  private final Map<Route, Map<Step, Site>> guardsByRoute = new HashMap<>();
+  private final Map<Step, Site> guarded = new LinkedHashMap<>();
   private final Set<Site> skipsMalformed = new TreeSet<>();
   private final Set<Site> holding = new TreeSet<>();
   private final Map<String, Run.Insert> inserts = new TreeMap<>();
@@ -50,6 +46,8 @@ final class Judge {
 
   Judge(Lives lives) {
     this.lives = lives;
+    this.guards = new Guards(lives);
+    this.certainty = new Certainty(lives, this::withinBudget);
   }
 
   Result result() {
@@ -62,7 +60,7 @@ final class Judge {
         doubts,
         reached,
         examined,
-        guards,
+        guarded,
         commits,
         complete,
         retries,
@@ -97,9 +95,10 @@ final class Judge {
           && event.records() != 0
           && step != null
           && step.action() instanceof Step.Access
-          && !guards.containsKey(step)) {
-        guardOf(step, scenario.routeOf(event.records()))
-            .ifPresent(check -> guards.put(step, check));
+          && !guarded.containsKey(step)) {
+        guards
+            .of(step, scenario.routeOf(event.records()))
+            .ifPresent(check -> guarded.put(step, check));
       }
     }
   }
@@ -122,7 +121,7 @@ final class Judge {
       if ((known == null || (mayBeSettled(known, run) && !needsNoFault(harm, scenario)))
           && !tellsCaller(harm, scenario, run)
           && !isLostAnyway(harm, scenario)) {
-        Optional<Site> doubt = doubt(harm, scenario, run);
+        Optional<Site> doubt = certainty.doubtOf(harm, scenario, run);
         if (known == null || doubt.isEmpty()) {
           violations.put(
               key,
@@ -178,7 +177,7 @@ final class Judge {
       retries.putIfAbsent(blame.site(), new Result.Retries(attemptsIn(run), run.sleptMillis()));
       return new Blame(Cause.RETRIES_EXHAUSTED, blame.site(), blame.other());
     } else if (blame.cause() == Cause.REDELIVERED
-        && guardOf(harm.step(), scenario.routeOf(harm.record())).isPresent()) {
+        && guards.of(harm.step(), scenario.routeOf(harm.record())).isPresent()) {
       return new Blame(Cause.MARKED_LATE, blame.site(), blame.other());
     }
     return blame;
@@ -197,153 +196,11 @@ final class Judge {
             .count();
   }
 
-  /**
-   * Returns what keeps a harm from being certain: an unknown operand, or a condition that avoids
-   * it.
-   */
-  private Optional<Site> doubt(Harm harm, Scenario scenario, Run run) {
-    Optional<Site> unknown =
-        Stream.concat(
-                run.doubts().keySet().stream()
-                    .filter(site -> run.doubts().get(site) != Run.Doubt.KEY_OF_BATCH),
-                harm.history().events().stream()
-                    .filter(
-                        event ->
-                            harm.blame().cause().loses()
-                                && !isRelayed(harm, scenario)
-                                && event.detail() == Event.Detail.GUESSED
-                                && event.concerns(harm.record()))
-                    .map(Event::site))
-            .findFirst();
-
-    if (harm.blame().cause() == Cause.REDELIVERED && harm.step().action() instanceof Step.Send) {
-      // Outside a transaction, no condition keeps a crash from repeating a send.
-      return unknown;
-    } else if (lives.isTask() && mayBeInBatch(harm)) {
-      return Optional.of(harm.step().site());
-    }
-    return unknown
-        .or(() -> run.keptFailure().filter(site -> harm.blame().cause() == Cause.SWALLOWED))
-        .or(
-            () ->
-                run.choices().stream()
-                    .filter(
-                        choice ->
-                            isUncertain(choice, harm, scenario)
-                                && avoidsAgainst(choice, harm, scenario, new HashSet<>()))
-                    .map(Choice::site)
-                    .findFirst());
-  }
-
-  /**
-   * A task that has serialized a batch may write a record without the call being seen to get it.
-   */
-  private static boolean mayBeInBatch(Harm harm) {
-    History history = harm.history();
-    int commit =
-        history.first(0, history.events().size(), History.is(Event.Kind.PASSED, harm.record()));
-    int taken =
-        history.last(
-            0,
-            commit,
-            History.is(Event.Kind.DELIVERED, harm.record())
-                .or(History.is(Event.Kind.HELD, harm.record())));
-    return (harm.blame().cause() == Cause.UNPROCESSED || harm.blame().cause() == Cause.BUFFERED)
-        && history.first(
-                taken,
-                commit,
-                History.is(Event.Kind.DONE).and(event -> harm.step().equals(event.step())))
-            >= 0;
-  }
-
-  /**
-   * The other arm of {@code a || b} takes both operands, and the second is only asked then.
-   *
-   * @param turned the operands that have been turned before
-   */
-  private boolean avoidsAgainst(Choice choice, Harm harm, Scenario scenario, Set<Long> turned) {
-    if (!withinBudget()) {
-      return true;
-    }
-    Scenario other = scenario.with(scenario.route().against(choice));
-    turned.add(choice.symbol());
-    // A handler that passes failures on may end the run at an earlier record than the harmed one.
-    boolean rethrows =
-        lives.run(scenario).asksInHandler(choice.symbol())
-            && !lives.run(scenario).shows(Run.Trait.LISTENER_THREW)
-            && lives.run(other).shows(Run.Trait.LISTENER_THREW);
-    return rethrows
-        || avoids(harm, other)
-        || lives.run(other).choices().stream()
-            .filter(next -> next.kind() == Choice.Kind.OPAQUE && next.site().equals(choice.site()))
-            .filter(next -> !turned.contains(next.symbol()))
-            .findFirst()
-            .filter(next -> avoidsAgainst(next, harm, other, turned))
-            .isPresent();
-  }
-
   /** A sender that answers otherwise after a failure has told its caller, who tries again. */
   private boolean tellsCaller(Harm harm, Scenario scenario, Run run) {
     return !lives.consumes()
         && harm.blame().cause() == Cause.SWALLOWED
         && run.resultDiffersFrom(lives.run(lives.scenario(scenario.route())), harm.record());
-  }
-
-  /**
-   * The last write of a relay takes its row out of the query, or else the relay would never end.
-   */
-  private boolean isRelayed(Harm harm, Scenario scenario) {
-    if (lives.consumes() || harm.blame().cause() != Cause.MARKED_EARLY) {
-      return false;
-    }
-    return lives.run(lives.alone(scenario.route())).events().stream()
-        .filter(History.is(Event.Kind.DONE))
-        .map(Event::step)
-        .filter(
-            step ->
-                step != null
-                    && step.action() instanceof Step.Access access
-                    && access.repetition() != Step.Repetition.READS)
-        .reduce((earlier, later) -> later)
-        .filter(last -> last.site().equals(harm.blame().other()))
-        .isPresent();
-  }
-
-  /** Returns the lookup or seek that keeps a finished record from repeating {@code step}. */
-  private Optional<Site> guardOf(Step step, Route route) {
-    return Optional.ofNullable(guardsByRoute.computeIfAbsent(route, this::guardsOn).get(step));
-  }
-
-  private Map<Step, Site> guardsOn(Route route) {
-    Scenario alone = lives.alone(route);
-    Run first = lives.run(alone);
-    Durable end = first.snapshots().get(first.snapshots().size() - 1).state();
-    List<Event> again =
-        lives
-            .run(alone.after(new Durable(Durable.EMPTY.committed(), end.stored(), end.rows())))
-            .events();
-    Set<Step> repeated = History.counts(again, 1).keySet();
-    Map<Step, Site> found = new HashMap<>();
-    again.stream()
-        .filter(History.is(Event.Kind.FOUND).or(History.is(Event.Kind.SOUGHT)))
-        .findFirst()
-        .ifPresent(
-            check ->
-                History.counts(first.events(), 1).keySet().stream()
-                    .filter(step -> !repeated.contains(step))
-                    .forEach(step -> found.put(step, check.site())));
-    return found;
-  }
-
-  /**
-   * A condition that only a redelivery meets may just ask of a stored row what was asked of its
-   * record.
-   */
-  private boolean isUncertain(Choice choice, Harm harm, Scenario scenario) {
-    return choice.kind() == Choice.Kind.OPAQUE
-        || (choice.kind() == Choice.Kind.CONTENT
-            && harm.blame().cause() == Cause.MARKED_EARLY
-            && !lives.run(lives.scenario(scenario.route())).asks(choice.symbol()));
   }
 
   /** Such a harm has been weighed in the run without faults, which meets all its conditions. */
@@ -373,34 +230,5 @@ final class Judge {
                     same.record() == harm.record()
                         && same.step().equals(harm.step())
                         && same.blame().cause() == Cause.UNPROCESSED);
-  }
-
-  private static long aborts(List<Event> events) {
-    return events.stream()
-        .filter(History.is(Event.Kind.ABORTED).and(History.with(Event.Detail.IN_KAFKA_TRANSACTION)))
-        .count();
-  }
-
-  private boolean avoids(Harm harm, Scenario other) {
-    Run run = lives.run(other);
-    // Code that aborts expects failures that are not fatal, whichever those are.
-    if (harm.blame().cause() == Cause.UNPROCESSED
-        && aborts(run.events()) > aborts(harm.history().events())) {
-      // The code asks whether the poll is complete, and may always know the right answer.
-      return true;
-    }
-    boolean fatal = harm.blame().cause() == Cause.NOT_REWOUND && run.end() == Run.End.THREW;
-    return !fatal
-        && lives.expect(other.route()).counts().containsKey(harm.step())
-        && other.faults().stream()
-            .allMatch(
-                fault ->
-                    run.struck().contains(fault)
-                        || (fault.step() != null && fault.step().action() instanceof Step.Client))
-        && lives.harms(other).stream()
-            .noneMatch(
-                same ->
-                    same.step().equals(harm.step())
-                        && same.blame().cause() == harm.blame().cause());
   }
 }

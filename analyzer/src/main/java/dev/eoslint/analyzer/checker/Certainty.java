@@ -1,0 +1,168 @@
+package dev.eoslint.analyzer.checker;
+
+import dev.eoslint.analyzer.checker.Violation.Cause;
+import dev.eoslint.analyzer.checker.machine.Choice;
+import dev.eoslint.analyzer.checker.machine.Event;
+import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.Scenario;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Site;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a harm is certain, or rests on something that the sources do not show.
+ *
+ * @param withinBudget whether the search may try another run
+ */
+record Certainty(Lives lives, BooleanSupplier withinBudget) {
+
+  /**
+   * Returns what keeps a harm from being certain: an unknown operand, or a condition that avoids
+   * it.
+   */
+  Optional<Site> doubtOf(Harm harm, Scenario scenario, Run run) {
+    Optional<Site> unknown =
+        Stream.concat(
+                run.doubts().keySet().stream()
+                    .filter(site -> run.doubts().get(site) != Run.Doubt.KEY_OF_BATCH),
+                harm.history().events().stream()
+                    .filter(
+                        event ->
+                            harm.blame().cause().loses()
+                                && !isRelayed(harm, scenario)
+                                && event.detail() == Event.Detail.GUESSED
+                                && event.concerns(harm.record()))
+                    .map(Event::site))
+            .findFirst();
+
+    if (harm.blame().cause() == Cause.REDELIVERED && harm.step().action() instanceof Step.Send) {
+      // Outside a transaction, no condition keeps a crash from repeating a send.
+      return unknown;
+    } else if (lives.isTask() && mayBeInBatch(harm)) {
+      return Optional.of(harm.step().site());
+    }
+    return unknown
+        .or(() -> run.keptFailure().filter(site -> harm.blame().cause() == Cause.SWALLOWED))
+        .or(
+            () ->
+                run.choices().stream()
+                    .filter(
+                        choice ->
+                            isUncertain(choice, harm, scenario)
+                                && avoidsAgainst(choice, harm, scenario, new HashSet<>()))
+                    .map(Choice::site)
+                    .findFirst());
+  }
+
+  /**
+   * A task that has serialized a batch may write a record without the call being seen to get it.
+   */
+  private static boolean mayBeInBatch(Harm harm) {
+    History history = harm.history();
+    int commit =
+        history.first(0, history.events().size(), History.is(Event.Kind.PASSED, harm.record()));
+    int taken =
+        history.last(
+            0,
+            commit,
+            History.is(Event.Kind.DELIVERED, harm.record())
+                .or(History.is(Event.Kind.HELD, harm.record())));
+    return (harm.blame().cause() == Cause.UNPROCESSED || harm.blame().cause() == Cause.BUFFERED)
+        && history.first(
+                taken,
+                commit,
+                History.is(Event.Kind.DONE).and(event -> harm.step().equals(event.step())))
+            >= 0;
+  }
+
+  /**
+   * The other arm of {@code a || b} takes both operands, and the second is only asked then.
+   *
+   * @param turned the operands that have been turned before
+   */
+  private boolean avoidsAgainst(Choice choice, Harm harm, Scenario scenario, Set<Long> turned) {
+    if (!withinBudget.getAsBoolean()) {
+      return true;
+    }
+    Scenario other = scenario.with(scenario.route().against(choice));
+    turned.add(choice.symbol());
+    // A handler that passes failures on may end the run at an earlier record than the harmed one.
+    boolean rethrows =
+        lives.run(scenario).asksInHandler(choice.symbol())
+            && !lives.run(scenario).shows(Run.Trait.LISTENER_THREW)
+            && lives.run(other).shows(Run.Trait.LISTENER_THREW);
+    return rethrows
+        || avoids(harm, other)
+        || lives.run(other).choices().stream()
+            .filter(next -> next.kind() == Choice.Kind.OPAQUE && next.site().equals(choice.site()))
+            .filter(next -> !turned.contains(next.symbol()))
+            .findFirst()
+            .filter(next -> avoidsAgainst(next, harm, other, turned))
+            .isPresent();
+  }
+
+  /**
+   * The last write of a relay takes its row out of the query, or else the relay would never end.
+   */
+  private boolean isRelayed(Harm harm, Scenario scenario) {
+    if (lives.consumes() || harm.blame().cause() != Cause.MARKED_EARLY) {
+      return false;
+    }
+    return lives.run(lives.alone(scenario.route())).events().stream()
+        .filter(History.is(Event.Kind.DONE))
+        .map(Event::step)
+        .filter(
+            step ->
+                step != null
+                    && step.action() instanceof Step.Access access
+                    && access.repetition() != Step.Repetition.READS)
+        .reduce((earlier, later) -> later)
+        .filter(last -> last.site().equals(harm.blame().other()))
+        .isPresent();
+  }
+
+  /**
+   * A condition that only a redelivery meets may just ask of a stored row what was asked of its
+   * record.
+   */
+  private boolean isUncertain(Choice choice, Harm harm, Scenario scenario) {
+    return choice.kind() == Choice.Kind.OPAQUE
+        || (choice.kind() == Choice.Kind.CONTENT
+            && harm.blame().cause() == Cause.MARKED_EARLY
+            && !lives.run(lives.scenario(scenario.route())).asks(choice.symbol()));
+  }
+
+  private static long aborts(List<Event> events) {
+    return events.stream()
+        .filter(History.is(Event.Kind.ABORTED).and(History.with(Event.Detail.IN_KAFKA_TRANSACTION)))
+        .count();
+  }
+
+  private boolean avoids(Harm harm, Scenario other) {
+    Run run = lives.run(other);
+    // Code that aborts expects failures that are not fatal, whichever those are.
+    if (harm.blame().cause() == Cause.UNPROCESSED
+        && aborts(run.events()) > aborts(harm.history().events())) {
+      // The code asks whether the poll is complete, and may always know the right answer.
+      return true;
+    }
+    boolean fatal = harm.blame().cause() == Cause.NOT_REWOUND && run.end() == Run.End.THREW;
+    return !fatal
+        && lives.expect(other.route()).counts().containsKey(harm.step())
+        && other.faults().stream()
+            .allMatch(
+                fault ->
+                    run.struck().contains(fault)
+                        || (fault.step() != null && fault.step().action() instanceof Step.Client))
+        && lives.harms(other).stream()
+            .noneMatch(
+                same ->
+                    same.step().equals(harm.step())
+                        && same.blame().cause() == harm.blame().cause());
+  }
+}

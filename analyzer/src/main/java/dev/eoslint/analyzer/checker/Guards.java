@@ -1,0 +1,50 @@
+package dev.eoslint.analyzer.checker;
+
+import dev.eoslint.analyzer.checker.machine.Durable;
+import dev.eoslint.analyzer.checker.machine.Event;
+import dev.eoslint.analyzer.checker.machine.Route;
+import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.Scenario;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Site;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds what stops a step when a finished record is delivered again. */
+final class Guards {
+  private final Lives lives;
+  private final Map<Route, Map<Step, Site>> byRoute = new HashMap<>();
+
+  Guards(Lives lives) {
+    this.lives = lives;
+  }
+
+  /** Returns the lookup or seek that keeps a finished record from repeating {@code step}. */
+  Optional<Site> of(Step step, Route route) {
+    return Optional.ofNullable(byRoute.computeIfAbsent(route, this::guardsOn).get(step));
+  }
+
+  private Map<Step, Site> guardsOn(Route route) {
+    Scenario alone = lives.alone(route);
+    Run first = lives.run(alone);
+    Durable end = first.snapshots().get(first.snapshots().size() - 1).state();
+    List<Event> again =
+        lives
+            .run(alone.after(new Durable(Durable.EMPTY.committed(), end.stored(), end.rows())))
+            .events();
+    Set<Step> repeated = History.counts(again, 1).keySet();
+    Map<Step, Site> found = new HashMap<>();
+    again.stream()
+        .filter(History.is(Event.Kind.FOUND).or(History.is(Event.Kind.SOUGHT)))
+        .findFirst()
+        .ifPresent(
+            check ->
+                History.counts(first.events(), 1).keySet().stream()
+                    .filter(step -> !repeated.contains(step))
+                    .forEach(step -> found.put(step, check.site())));
+    return found;
+  }
+}
