@@ -35,6 +35,12 @@
         <artifactId>micrometer-observation</artifactId>
         <version>1.14.11</version>
       </dependency>
+      <!-- Hibernate asks for an older one than AssertJ. -->
+      <dependency>
+        <groupId>net.bytebuddy</groupId>
+        <artifactId>byte-buddy</artifactId>
+        <version>1.18.3</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -56,12 +62,22 @@
       <artifactId>kafka-clients</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <version>6.6.29.Final</version>
+    </dependency>
+    <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-jdbc</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-web</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.data</groupId>
+      <artifactId>spring-data-jpa</artifactId>
+      <version>3.5.4</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.kafka</groupId>

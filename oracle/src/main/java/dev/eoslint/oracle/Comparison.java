@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.oracle.program.Family;
 import dev.eoslint.oracle.program.Program;
 import dev.eoslint.oracle.program.Sink;
 import dev.eoslint.oracle.runner.Observation;
@@ -23,7 +24,8 @@ import org.springframework.util.FileSystemUtils;
 /**
  * What the runs of a program show, beside what eoslint says about it.
  *
- * @param pipelines the pipelines that have an input, of which there should be one
+ * @param pipelines the pipelines that have an input, or all of a relay, of which there should be
+ *     one
  * @param findings the warnings and errors
  */
 record Comparison(
@@ -43,7 +45,7 @@ record Comparison(
           program,
           observation,
           result.guarantees().map().pipelines().stream()
-              .filter(p -> !p.inputs().isEmpty())
+              .filter(p -> !p.inputs().isEmpty() || program.family() == Family.RELAY)
               .toList(),
           result.findings().stream()
               .filter(f -> f.severity().isAtLeast(Severity.WARNING))

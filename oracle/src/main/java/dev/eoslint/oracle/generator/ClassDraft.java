@@ -16,6 +16,7 @@ final class ClassDraft {
   private final Set<String> parameters = new LinkedHashSet<>();
   private final Set<String> assignments = new LinkedHashSet<>();
   private final Deque<String> methods = new ArrayDeque<>();
+  private String supertype = "";
 
   ClassDraft(String name, String annotation) {
     this.name = name;
@@ -26,10 +27,14 @@ final class ClassDraft {
     return name;
   }
 
-  /** Adds a field that the constructor takes. */
+  void implement(String type) {
+    supertype = " implements " + type;
+  }
+
+  /** Adds a field that the constructor takes. Its type may follow a qualifier. */
   void inject(String type, String field) {
     parameters.add(type + " " + field);
-    create(type, field, field);
+    create(type.replaceFirst("^@\\S+ ", ""), field, field);
   }
 
   /** Adds a field that the constructor fills. */
@@ -55,7 +60,7 @@ final class ClassDraft {
     return Code.of(
             "$\npublic class $ {\n$\n$\n~\npublic $($) {\n$\n}\n~\n$\n}",
             annotation,
-            name,
+            name + supertype,
             body.contains("log.") ? Code.of(logger, name) : Code.NONE,
             String.join("\n", fields.values()),
             name,

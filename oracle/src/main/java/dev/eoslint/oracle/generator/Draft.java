@@ -19,7 +19,12 @@ final class Draft {
   /** Whether the sends join a Kafka transaction. */
   final boolean transactional;
 
+  /** Whether the program has Spring Data JPA. */
+  final boolean jpa;
+
   private final List<ClassDraft> classes = new ArrayList<>();
+  private final Map<String, String> types = new HashMap<>();
+  private final Map<String, String> sharedTypes = new HashMap<>();
   private final List<Sink> sinks = new ArrayList<>();
   private final List<String> tables = new ArrayList<>();
   private final Map<String, Integer> names = new HashMap<>();
@@ -27,13 +32,18 @@ final class Draft {
   Draft(Dice dice, Family family) {
     this.dice = dice;
     this.family = family;
-    this.input = spring() && dice.maybe(60, "payload") ? Input.PAYMENT : Input.RECORD;
+    boolean listens = family == Family.LISTENER;
+    this.input =
+        family == Family.RELAY || (listens && dice.maybe(60, "payload"))
+            ? Input.PAYMENT
+            : Input.RECORD;
     this.transactional =
-        family == Family.TRANSACTIONAL_LOOP || (spring() && dice.maybe(25, "container-tx"));
+        family == Family.TRANSACTIONAL_LOOP || (listens && dice.maybe(25, "container-tx"));
+    this.jpa = spring() && !transactional && dice.maybe(35, "jpa");
   }
 
   boolean spring() {
-    return family == Family.LISTENER;
+    return family == Family.LISTENER || family == Family.RELAY;
   }
 
   /** Returns a name that the program does not use yet. */
@@ -50,6 +60,24 @@ final class Draft {
     ClassDraft created = new ClassDraft(fresh(name), annotation);
     classes.add(created);
     return created;
+  }
+
+  /** Adds a finished type. */
+  void type(String name, Code declaration) {
+    types.put(name, declaration.text());
+  }
+
+  /** Adds a type of the package that all programs share. */
+  void shared(String name, Code declaration) {
+    sharedTypes.put(name, declaration.text());
+  }
+
+  Map<String, String> types() {
+    return Map.copyOf(types);
+  }
+
+  Map<String, String> sharedTypes() {
+    return Map.copyOf(sharedTypes);
   }
 
   /** Adds a sink and returns its name. */

@@ -15,7 +15,14 @@ public final class Generator {
 
   private static final List<Family> FAMILIES =
       List.of(
-          Family.LOOP, Family.LISTENER, Family.TRANSACTIONAL_LOOP, Family.LISTENER, Family.LOOP);
+          Family.LOOP,
+          Family.LISTENER,
+          Family.TRANSACTIONAL_LOOP,
+          Family.LISTENER,
+          Family.LOOP,
+          Family.LISTENER,
+          Family.RELAY,
+          Family.LISTENER);
   private static final int PERCENT_WITH_SLIP = 52;
   private static final int PERCENT_WITH_SECOND_SLIP = 15;
 
@@ -61,14 +68,28 @@ public final class Generator {
         files.put(Program.SETTINGS, listener.settings(packageName));
         classes.put("App", listener.application());
       }
+      case RELAY -> {
+        new Relay(draft).compose();
+        files.put(Program.SETTINGS, Relay.SETTINGS);
+        classes.put("App", Relay.APPLICATION);
+      }
     }
     if (draft.input == Input.PAYMENT) {
       classes.put("Payment", "public record Payment(String id, long amount) {}");
     }
     draft.classes().forEach(type -> classes.put(type.name(), type.declaration()));
+    classes.putAll(draft.types());
+    draft
+        .sharedTypes()
+        .forEach(
+            (name, text) ->
+                files.put(
+                    Program.SHARED_FOLDER + name + ".java",
+                    JavaFile.print(Program.SHARED_PACKAGE, text)));
     classes.forEach(
         (name, text) -> files.put(Program.pathOf(id, name), JavaFile.print(packageName, text)));
-    files.put("pom.xml", draft.spring() ? Poms.spring() : Poms.plain());
+    files.put(
+        "pom.xml", draft.spring() ? Poms.spring(!draft.sharedTypes().isEmpty()) : Poms.plain());
     if (!draft.schema().isEmpty()) {
       files.put(Program.SCHEMA, draft.schema());
     }

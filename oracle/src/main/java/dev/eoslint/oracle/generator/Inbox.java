@@ -17,7 +17,10 @@ final class Inbox {
   }
 
   Code around(Scope scope, Function<Scope, Code> inner) {
-    draft.table(draft.fresh("inbox"), "id VARCHAR(100) PRIMARY KEY");
+    String table = draft.fresh("inbox");
+    if (!draft.jpa) {
+      draft.table(table, "id VARCHAR(100) PRIMARY KEY");
+    }
     Scope place = scope.in(Scope.Within.INBOX).withoutUnit();
     if (scope.is(Scope.Within.DATABASE_TRANSACTION) || dice.slips("inbox-without-transaction")) {
       return guarded(place, inner);
@@ -26,6 +29,38 @@ final class Inbox {
   }
 
   private Code guarded(Scope scope, Function<Scope, Code> inner) {
+    return draft.jpa ? byEntity(scope, inner) : bySql(scope, inner);
+  }
+
+  private Code byEntity(Scope scope, Function<Scope, Code> inner) {
+    String key = draft.input.key(dice);
+    Function<Scope, String> marks = place -> Entities.MARK.addTo(draft, place.owner());
+    String careful = dice.pick("check-mark-work", "check-work-mark");
+    String order =
+        dice.slipOr(careful, "merge-as-claim", "merge-as-claim", "mark-in-finally", "never-marked");
+    if (order.equals("merge-as-claim")) {
+      // An entity with an assigned id is merged, so its second save does not fail.
+      Code claim =
+          Code.of(
+              """
+          boolean fresh = true;
+          try {
+          $.saveAndFlush(new ProcessedEvent($));
+          } catch (DataIntegrityViolationException duplicate) {
+          fresh = false;
+          }""",
+              marks.apply(scope),
+              key);
+      return claim.then(when("fresh", "!fresh", scope, inner));
+    }
+    Function<Scope, Code> save =
+        place -> Code.of("$.save(new ProcessedEvent($));", marks.apply(place), key);
+    Function<Scope, Code> mark = place -> transactions.perhapsApart(place, save);
+    String seen = marks.apply(scope) + ".existsById(" + key + ")";
+    return when("!" + seen, seen, scope, place -> unseen(order, place, mark, inner));
+  }
+
+  private Code bySql(Scope scope, Function<Scope, Code> inner) {
     List<String> key = List.of(draft.input.key(dice));
     Sql insert = new Sql(draft, "INSERT INTO inbox (id) VALUES (?)", key);
     Sql claim = new Sql(draft, insert.text() + " ON CONFLICT DO NOTHING", key);

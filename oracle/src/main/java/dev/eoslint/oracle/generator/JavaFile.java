@@ -10,6 +10,9 @@ final class JavaFile {
 
   private static final String KNOWN_TYPES =
       """
+      com.acme.model Booking BookingRepository OutboxEvent OutboxEventRepository ProcessedEvent
+      com.acme.model ProcessedEventRepository Receipt ReceiptRepository Wallet WalletRepository
+      jakarta.persistence Entity GeneratedValue GenerationType Id Table
       java.io IOException
       java.net URI
       java.net.http HttpClient HttpRequest HttpResponse
@@ -18,6 +21,9 @@ final class JavaFile {
       java.util ArrayList Collection HashMap HashSet List Map Properties Set UUID
       java.util.concurrent ExecutorService Executors Future
       java.util.concurrent.atomic AtomicReference
+      java.util Optional
+      java.util.concurrent CompletableFuture
+      java.util.concurrent.atomic AtomicLong
       javax.sql DataSource
       org.apache.kafka.clients.consumer ConsumerConfig ConsumerRebalanceListener ConsumerRecord
       org.apache.kafka.clients.consumer ConsumerRecords KafkaConsumer OffsetAndMetadata
@@ -28,10 +34,13 @@ final class JavaFile {
       org.apache.kafka.common.errors TimeoutException
       org.apache.kafka.common.serialization StringDeserializer StringSerializer
       org.slf4j Logger LoggerFactory
+      org.springframework.beans.factory.annotation Qualifier
       org.springframework.boot SpringApplication
       org.springframework.boot.autoconfigure SpringBootApplication
       org.springframework.context.annotation Bean Primary
-      org.springframework.dao DuplicateKeyException
+      org.springframework.context ApplicationEventPublisher
+      org.springframework.dao DataIntegrityViolationException DuplicateKeyException
+      org.springframework.data.jpa.repository JpaRepository
       org.springframework.jdbc.core JdbcTemplate
       org.springframework.jdbc.support JdbcTransactionManager
       org.springframework.kafka.annotation KafkaListener
@@ -39,7 +48,10 @@ final class JavaFile {
       org.springframework.kafka.support Acknowledgment
       org.springframework.stereotype Component Service
       org.springframework.transaction.annotation Propagation Transactional
-      org.springframework.transaction.support TransactionTemplate
+      org.springframework.scheduling.annotation EnableScheduling Scheduled
+      org.springframework.transaction.event TransactionPhase TransactionalEventListener
+      org.springframework.transaction.support TransactionSynchronization TransactionTemplate
+      org.springframework.transaction.support TransactionSynchronizationManager
       org.springframework.web.client RestClient
       """;
 
@@ -53,7 +65,7 @@ final class JavaFile {
     for (String line : KNOWN_TYPES.lines().toList()) {
       String[] names = line.split(" ");
       Arrays.stream(names)
-          .filter(words::contains)
+          .filter(name -> words.contains(name) && !names[0].equals(packageName))
           .forEach(name -> imports.add("import " + names[0] + "." + name + ";\n"));
     }
     imports.forEach(text::append);

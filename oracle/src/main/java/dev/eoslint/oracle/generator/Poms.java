@@ -13,7 +13,7 @@ final class Poms {
         <artifactId>billing</artifactId>
         <version>1</version>
         <properties>
-          <maven.compiler.release>17</maven.compiler.release>
+          <maven.compiler.release>21</maven.compiler.release>
         </properties>
         <dependencies>
       $  </dependencies>
@@ -36,11 +36,11 @@ final class Poms {
     return project("", "org.apache.kafka:kafka-clients:4.1.0", "org.slf4j:slf4j-api:2.0.17");
   }
 
-  static String spring() {
+  static String spring(boolean jpa) {
     return project(
         BOOT,
         "org.postgresql:postgresql",
-        "org.springframework.boot:spring-boot-starter-jdbc",
+        "org.springframework.boot:spring-boot-starter-" + (jpa ? "data-jpa" : "jdbc"),
         "org.springframework.boot:spring-boot-starter-web",
         "org.springframework.kafka:spring-kafka");
   }

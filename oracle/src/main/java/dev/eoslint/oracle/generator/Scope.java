@@ -26,7 +26,11 @@ record Scope(
     RETRY,
     HANDLER,
     HELPER,
-    TASK
+    TASK,
+    /** A method whose {@code @Transactional} does not apply. */
+    SELF_INVOCATION,
+    /** A callback of a transaction that has committed but is still bound to the thread. */
+    AFTER_COMMIT
   }
 
   static Scope of(ClassDraft owner, Unit unit) {

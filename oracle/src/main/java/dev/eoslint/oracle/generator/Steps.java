@@ -2,6 +2,7 @@ package dev.eoslint.oracle.generator;
 
 import dev.eoslint.oracle.program.Sink;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The steps that have a sink: sends, requests and writes. */
@@ -161,6 +162,11 @@ final class Steps {
   }
 
   private Code write(String style, Scope scope) {
+    Optional<Code> saved = draft.jpa ? new JpaWrites(draft).write(style, scope) : Optional.empty();
+    return saved.orElseGet(() -> statement(style, scope));
+  }
+
+  private Code statement(String style, Scope scope) {
     Code read = Code.NONE;
     Sql sql;
     if (Set.of("increment", "select-then-set", "set").contains(style)) {

@@ -22,14 +22,21 @@ final class Transactions {
 
   /** Returns a step that, by a slip, leaves the transaction of its place. */
   Code perhapsApart(Scope scope, Function<Scope, Code> step) {
+    if (scope.is(Scope.Within.AFTER_COMMIT) && !dice.slips("joins-finished-transaction")) {
+      return inNewTransaction(scope.in(Scope.Within.DATABASE_TRANSACTION), step);
+    }
     if (!scope.is(Scope.Within.DATABASE_TRANSACTION)
         || !dice.slips(draft.spring() ? "requires-new" : "own-connection")) {
       return step.apply(scope);
     }
     return draft.spring()
-        ? wrappers.inBean(
-            scope, body -> "@Transactional(propagation = Propagation.REQUIRES_NEW)", step)
+        ? inNewTransaction(scope, step)
         : step.apply(scope.outside(Scope.Within.DATABASE_TRANSACTION));
+  }
+
+  private Code inNewTransaction(Scope scope, Function<Scope, Code> step) {
+    return wrappers.inBean(
+        scope, body -> "@Transactional(propagation = Propagation.REQUIRES_NEW)", step);
   }
 
   /** Returns the annotation for a method with this body. */
@@ -47,12 +54,14 @@ final class Transactions {
         scope.owner().inject("TransactionTemplate", "transactions");
         Code body = inner.apply(scope.bodyIn(scope.owner()));
         yield Code.of(
-            "transactions.executeWithoutResult(status -> {\n$\n});",
-            body.checked() ? Wrappers.unchecked(body) : body);
+            "transactions.executeWithoutResult(status -> {\n$\n});", Wrappers.withoutChecked(body));
       }
       default ->
           wrappers.inMethod(
-              scope, scope.owner(), body -> annotation(body, dice) + "\npublic", inner);
+              scope.in(Scope.Within.SELF_INVOCATION),
+              scope.owner(),
+              body -> annotation(body, dice) + "\npublic",
+              inner);
     };
   }
 

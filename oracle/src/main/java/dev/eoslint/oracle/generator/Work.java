@@ -14,6 +14,8 @@ final class Work {
   private final Wrappers wrappers;
   private final Transactions transactions;
   private final Inbox inbox;
+  private final Rewrites rewrites;
+  private final Synchronizations synchronizations;
 
   Work(Draft draft) {
     this.draft = draft;
@@ -22,13 +24,32 @@ final class Work {
     this.transactions = new Transactions(draft, wrappers);
     this.steps = new Steps(draft, transactions);
     this.inbox = new Inbox(draft, transactions);
+    this.rewrites = new Rewrites(draft, wrappers);
+    this.synchronizations = new Synchronizations(draft);
   }
 
   Code compose(Scope scope) {
     return block(scope, DEPTH);
   }
 
+  /** Composes one send, and nothing else that has a sink. */
+  Code sending(Scope scope) {
+    if (rewrites.comeUp(35)) {
+      return rewrites.around(scope, this::sending);
+    } else if (!scope.is(Scope.Within.RETRY) && dice.chance(15)) {
+      return wrappers.retry(scope, this::sending);
+    } else if (!scope.is(Scope.Within.HELPER) && dice.chance(25)) {
+      return wrappers.helper(scope, this::sending);
+    } else if (scope.is(Scope.Within.DATABASE_TRANSACTION) && dice.slips("send-on-commit")) {
+      return synchronizations.around(scope, steps::send);
+    }
+    return steps.send(scope);
+  }
+
   private Code block(Scope scope, int depth) {
+    if (rewrites.comeUp(16)) {
+      return rewrites.around(scope, place -> block(place, depth));
+    }
     if (depth == 0 || dice.chance(depth == DEPTH ? 10 : 35)) {
       return step(scope);
     }
@@ -54,8 +75,7 @@ final class Work {
     if (!scope.is(Scope.Within.HANDLER) && dice.chance(35)) {
       return wrappers.handler(scope, inner);
     }
-    // The runner has one thread, so a task must not start where Spring binds state to it.
-    if (!draft.transactional && !inTransaction && !scope.is(Scope.Within.TASK) && dice.chance(25)) {
+    if (wrappers.canHandOff(scope) && dice.chance(25)) {
       return wrappers.handOff(scope, inner);
     }
     if (!sendIsDue && !inTransaction && dice.chance(20)) {
@@ -65,6 +85,12 @@ final class Work {
   }
 
   private Code step(Scope scope) {
+    return draft.spring() && scope.is(Scope.Within.DATABASE_TRANSACTION) && dice.chance(30)
+        ? synchronizations.around(scope, this::directStep)
+        : directStep(scope);
+  }
+
+  private Code directStep(Scope scope) {
     boolean marked = scope.is(Scope.Within.INBOX);
     if (draft.transactional) {
       boolean repeats = marked || scope.is(Scope.Within.RETRY);
@@ -75,7 +101,7 @@ final class Work {
     } else if (dice.chance(marked ? 15 : 38)) {
       return steps.send(scope);
     }
-    return dice.chance(marked ? 20 : 45) ? steps.request(scope) : steps.write(scope);
+    return dice.chance(marked || draft.jpa ? 20 : 45) ? steps.request(scope) : steps.write(scope);
   }
 
   private Code branch(Scope scope, Function<Scope, Code> inner) {

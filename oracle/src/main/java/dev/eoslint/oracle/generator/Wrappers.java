@@ -56,6 +56,10 @@ final class Wrappers {
     return caught(body, "throw new IllegalStateException(e);").withChecked(false);
   }
 
+  static Code withoutChecked(Code body) {
+    return body.checked() ? unchecked(body) : body;
+  }
+
   static Code caught(Code body, String handler) {
     return Code.of("try {\n$\n} catch (Exception e) {\n$\n}", body, handler);
   }
@@ -97,8 +101,19 @@ final class Wrappers {
         .withChecked(body.checked());
   }
 
-  Code handOff(Scope scope, Function<Scope, Code> inner) {
+  /** The runner has one thread, so a task must not start where Spring binds state to it. */
+  boolean canHandOff(Scope scope) {
+    return !draft.transactional
+        && !scope.is(Scope.Within.DATABASE_TRANSACTION)
+        && !scope.is(Scope.Within.TASK);
+  }
+
+  static void executor(Scope scope) {
     scope.owner().create("ExecutorService", "executor", "Executors.newFixedThreadPool(4)");
+  }
+
+  Code handOff(Scope scope, Function<Scope, Code> inner) {
+    executor(scope);
     Code call = inMethod(scope.in(Scope.Within.TASK), scope.owner(), body -> "private", inner);
     Code submit =
         Code.of(

@@ -4,7 +4,8 @@ package dev.eoslint.oracle.program;
 public enum Family {
   LOOP("loop"),
   TRANSACTIONAL_LOOP("tx"),
-  LISTENER("sp");
+  LISTENER("sp"),
+  RELAY("out");
 
   private final String prefix;
 

@@ -10,8 +10,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * A project with one pipeline: the method {@code run} of {@code Worker}, or the listener method of
- * {@code Listener}, in the package {@link #packageOf}.
+ * A project with one pipeline: the method {@code run} of {@code Worker}, the listener method of
+ * {@code Listener}, or the method {@code publish} of {@code Relay}, in the package {@link
+ * #packageOf}.
  *
  * @param features the choices that made it, for people; slips begin with {@code !}
  * @param files the texts by their paths in the project
@@ -21,6 +22,17 @@ public record Program(
 
   public static final String SCHEMA = "src/main/resources/schema.sql";
   public static final String SETTINGS = "src/main/resources/application.yml";
+
+  /** The package of the entities and repositories, whose text is the same in all programs. */
+  public static final String SHARED_PACKAGE = "com.acme.model";
+
+  public static final String SHARED_FOLDER = "src/main/java/com/acme/model/";
+
+  /** The table that has a row for each event when a relay starts. */
+  public static final String OUTBOX = "outbox_events";
+
+  /** The table whose only row has the id up to which a relay has sent. */
+  public static final String OUTBOX_POSITION = "outbox_position";
 
   public Program {
     features = List.copyOf(features);
@@ -36,6 +48,10 @@ public record Program(
   /** Returns the path of the source of one of a program's classes. */
   public static String pathOf(String id, String className) {
     return "src/main/java/" + packageOf(id).replace('.', '/') + "/" + className + ".java";
+  }
+
+  public boolean hasEntities() {
+    return files.keySet().stream().anyMatch(path -> path.startsWith(SHARED_FOLDER));
   }
 
   /** Writes the project into a folder, which is created if it is missing. */

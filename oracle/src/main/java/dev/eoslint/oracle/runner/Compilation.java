@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
@@ -29,13 +31,26 @@ final class Compilation extends ClassLoader {
 
   private static final Map<String, String> SUBSTITUTES =
       Map.of(
-          "new KafkaConsumer<>(", "host.consumer(",
-          "new KafkaProducer<>(", "host.producer(",
-          "final KafkaConsumer<", "final " + Consumer.class.getName() + "<",
-          "final KafkaProducer<", "final " + Producer.class.getName() + "<",
-          "final HttpClient ", "final " + StandInHttpClient.class.getName() + " ",
-          "HttpClient.newHttpClient()", "host.httpClient()",
-          "Executors.newFixedThreadPool(4)", "host.executor()");
+          "new KafkaConsumer<>(",
+          "host.consumer(",
+          "new KafkaProducer<>(",
+          "host.producer(",
+          "final KafkaConsumer<",
+          "final " + Consumer.class.getName() + "<",
+          "final KafkaProducer<",
+          "final " + Producer.class.getName() + "<",
+          "final HttpClient ",
+          "final " + StandInHttpClient.class.getName() + " ",
+          "HttpClient.newHttpClient()",
+          "host.httpClient()",
+          "Executors.newFixedThreadPool(4)",
+          "host.executor()",
+          "CompletableFuture.runAsync(",
+          Host.class.getName() + ".runAsync(");
+
+  /** A switch over types becomes a series of tests, since the JDK may be older than 21. */
+  private static final Pattern TYPE_CASE = Pattern.compile("case (Command\\.\\w+ \\w+) ->");
+
   private static final Pattern CONSTRUCTOR = Pattern.compile("public (\\w+)\\((\\))?");
   private static final Pattern REAL_CLIENT =
       Pattern.compile("new Kafka(Consumer|Producer)|\\b(HttpClient|Executors)\\.");
@@ -45,7 +60,7 @@ final class Compilation extends ClassLoader {
   /** Compiles all programs in one run of the compiler, whose start costs more than a program. */
   Compilation(List<Program> programs) throws IOException {
     super(Compilation.class.getClassLoader());
-    List<JavaFileObject> sources = new ArrayList<>();
+    Map<String, JavaFileObject> sources = new TreeMap<>();
     for (Program program : programs) {
       program
           .files()
@@ -53,7 +68,7 @@ final class Compilation extends ClassLoader {
               (path, text) -> {
                 // The runner does the wiring of App, which needs Spring Boot.
                 if (path.endsWith(".java") && !path.endsWith("/App.java")) {
-                  sources.add(source(path, substituted(text)));
+                  sources.put(path, source(path, substituted(text)));
                 }
               });
     }
@@ -62,19 +77,25 @@ final class Compilation extends ClassLoader {
     List<String> options = List.of("-proc:none", "-nowarn", "-XDstringConcat=inline");
     try (JavaFileManager files =
         inMemory(compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8))) {
-      if (!compiler.getTask(messages, files, null, options, null, sources).call()) {
+      if (!compiler.getTask(messages, files, null, options, null, sources.values()).call()) {
         throw new IllegalArgumentException("The programs do not compile:\n" + messages);
       }
     }
   }
 
   private static String substituted(String source) {
-    String text = source;
+    String text =
+        TYPE_CASE
+            .matcher(source.replace("switch (command) {", "{"))
+            .replaceAll("if (command instanceof $1)");
     for (Map.Entry<String, String> substitute : SUBSTITUTES.entrySet()) {
       text = text.replace(substitute.getKey(), substitute.getValue());
     }
     if (REAL_CLIENT.matcher(text).find()) {
       throw new IllegalArgumentException("A real client is left in:\n" + text);
+    }
+    if (!text.contains("host.")) {
+      return text;
     }
     String host = Host.class.getName() + " host";
     return CONSTRUCTOR
@@ -104,6 +125,17 @@ final class Compilation extends ClassLoader {
         };
       }
     };
+  }
+
+  /** Returns the classes of the package that all programs share. */
+  List<Class<?>> sharedClasses() throws ClassNotFoundException {
+    List<Class<?>> shared = new ArrayList<>();
+    for (String name : new TreeSet<>(classes.keySet())) {
+      if (name.startsWith(Program.SHARED_PACKAGE + ".")) {
+        shared.add(loadClass(name));
+      }
+    }
+    return shared;
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /** An H2 database in memory with a pool of connections, for one program at a time. */
@@ -23,13 +24,20 @@ final class Database implements AutoCloseable {
   private final Connection own;
   private List<String> tables = List.of();
   private List<Sink> sinks = List.of();
+  private Optional<Persistence> persistence = Optional.empty();
+  private boolean hasEntities;
 
   Database() throws SQLException {
     own = DriverManager.getConnection(url);
   }
 
-  /** Replaces the tables with those of a program. */
-  void install(Program program) throws SQLException {
+  /** Replaces the tables with those of a program. All programs are of one compilation. */
+  void install(Program program, Compilation compilation)
+      throws ClassNotFoundException, SQLException {
+    hasEntities = program.hasEntities();
+    if (hasEntities && persistence.isEmpty()) {
+      persistence = Optional.of(new Persistence(compilation));
+    }
     for (String table : tables) {
       execute("DROP TABLE " + table);
     }
@@ -53,6 +61,26 @@ final class Database implements AutoCloseable {
       execute(
           holdsBalances(table) ? "UPDATE " + table + " SET balance = 0" : "DELETE FROM " + table);
     }
+    if (tables.contains(Program.OUTBOX)) {
+      for (Event event : Event.ALL) {
+        execute(
+            "INSERT INTO "
+                + Program.OUTBOX
+                + " VALUES ('"
+                + event.id()
+                + "', "
+                + event.amount()
+                + ", FALSE)");
+      }
+    }
+    if (tables.contains(Program.OUTBOX_POSITION)) {
+      execute("INSERT INTO " + Program.OUTBOX_POSITION + " VALUES ('')");
+    }
+  }
+
+  /** Returns Hibernate, if the current program has entities. */
+  Optional<Persistence> persistence() {
+    return hasEntities ? persistence : Optional.empty();
   }
 
   private boolean holdsBalances(String table) {
@@ -100,6 +128,7 @@ final class Database implements AutoCloseable {
 
   @Override
   public void close() throws SQLException {
+    persistence.ifPresent(Persistence::close);
     for (Connection connection : pool) {
       connection.close();
     }

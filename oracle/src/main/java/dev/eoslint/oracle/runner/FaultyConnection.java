@@ -5,6 +5,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.util.Locale;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +46,10 @@ final class FaultyConnection {
       case "commit" -> commit();
       case "prepareStatement" -> {
         life.requireAlive();
-        return statement((String) arguments[0]);
+        String sql = (String) arguments[0];
+        Object[] forH2 = arguments.clone();
+        forH2[0] = forH2(sql);
+        return steps(Objects.requireNonNull(Proxies.call(connection, method, forH2)), sql);
       }
       default -> {
         // The connection of a dead process is back in the pool, but Spring still tidies up.
@@ -56,9 +61,8 @@ final class FaultyConnection {
     return null;
   }
 
-  private PreparedStatement statement(String sql) throws SQLException {
-    PreparedStatement statement = connection.prepareStatement(forH2(sql));
-    String call = sql.split(" \\(| SET| WHERE")[0];
+  private PreparedStatement steps(Object statement, String sql) {
+    String call = sql.split("(?i) \\(| SET| WHERE", 2)[0];
     return Proxies.of(
         PreparedStatement.class,
         (method, arguments) -> {
@@ -67,7 +71,7 @@ final class FaultyConnection {
           }
           // In a transaction, a lost answer means a lost connection, which undoes the statement.
           Fault.Kind kind =
-              connection.getAutoCommit() && !sql.startsWith("SELECT")
+              connection.getAutoCommit() && !sql.toUpperCase(Locale.ROOT).startsWith("SELECT")
                   ? life.begin(call, Fault.Kind.FAILS, Fault.Kind.TAKES_EFFECT_AND_FAILS)
                   : life.begin(call, Fault.Kind.FAILS);
           Object result = null;

@@ -3,10 +3,15 @@ package dev.eoslint.oracle.runner;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.converter.StringHttpMessageConverter;
 import org.springframework.web.client.RestClient;
 
@@ -17,13 +22,16 @@ public final class Host {
   private final Broker broker;
   private final RemoteService service;
   private final DataSource dataSource;
+  private final Optional<Persistence> persistence;
   private Optional<StandInConsumer> consumer = Optional.empty();
 
   Host(Life life, Broker broker, RemoteService service, Database database) {
     this.life = life;
     this.broker = broker;
     this.service = service;
-    this.dataSource = FaultyConnection.dataSource(life, database);
+    this.persistence = database.persistence();
+    DataSource connections = FaultyConnection.dataSource(life, database);
+    this.dataSource = persistence.map(jpa -> jpa.connectTo(connections)).orElse(connections);
   }
 
   public Consumer<String, String> consumer(Map<?, ?> settings) {
@@ -49,6 +57,28 @@ public final class Host {
 
   public ExecutorService executor() {
     return new LateExecutor(life);
+  }
+
+  /** Starts a task on a stand-in executor, which runs it when it is joined. */
+  public static CompletableFuture<Void> runAsync(Runnable task, ExecutorService executor) {
+    Future<?> submitted = executor.submit(task);
+    return new CompletableFuture<>() {
+      @Override
+      public @Nullable Void join() {
+        try {
+          submitted.get();
+          return null;
+        } catch (ExecutionException e) {
+          throw new CompletionException(e.getCause());
+        } catch (InterruptedException e) {
+          throw new AssertionError(e);
+        }
+      }
+    };
+  }
+
+  Optional<Persistence> persistence() {
+    return persistence;
   }
 
   RestClient restClient() {

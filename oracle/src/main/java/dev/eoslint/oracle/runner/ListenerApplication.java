@@ -153,7 +153,7 @@ final class ListenerApplication {
     return factory;
   }
 
-  private static KafkaTemplate<String, String> template(
+  static KafkaTemplate<String, String> template(
       ProducerFactory<String, String> producers, Life life) {
     return new KafkaTemplate<>(producers) {
       @Override

@@ -19,19 +19,28 @@ final class Subject {
   private final Database database;
   private final Class<?> type;
   private final Optional<ListenerApplication> application;
+  private final Optional<RelayApplication> relay;
 
   Subject(Program program, Compilation compilation, Database database)
       throws ClassNotFoundException, SQLException {
     this.program = program;
     this.database = database;
-    boolean listens = program.family() == Family.LISTENER;
-    this.type =
-        compilation.loadClass(
-            Program.packageOf(program.id()) + (listens ? ".Listener" : ".Worker"));
+    String name =
+        switch (program.family()) {
+          case LOOP, TRANSACTIONAL_LOOP -> ".Worker";
+          case LISTENER -> ".Listener";
+          case RELAY -> ".Relay";
+        };
+    this.type = compilation.loadClass(Program.packageOf(program.id()) + name);
     this.application =
         Optional.ofNullable(program.files().get(Program.SETTINGS))
+            .filter(settings -> program.family() == Family.LISTENER)
             .map(settings -> new ListenerApplication(type, settings));
-    database.install(program);
+    this.relay =
+        program.family() == Family.RELAY
+            ? Optional.of(new RelayApplication(type))
+            : Optional.empty();
+    database.install(program, compilation);
   }
 
   /** Starts the program again and again until it has drained its input, and counts at each sink. */
@@ -67,6 +76,8 @@ final class Subject {
     try {
       if (application.isPresent()) {
         application.get().run(host);
+      } else if (relay.isPresent()) {
+        relay.get().run(host);
       } else {
         Constructor<?> constructor = type.getConstructors()[0];
         Object worker =

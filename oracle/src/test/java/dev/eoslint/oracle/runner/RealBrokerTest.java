@@ -47,13 +47,14 @@ class RealBrokerTest {
     assertThat(all).anyMatch(tally -> !tally.doubled().isEmpty());
   }
 
-  /** Takes programs that send, since they use more of the broker. */
+  /** Takes programs that send, since they use more of the broker. A relay only appends to it. */
   private static List<Program> sample() {
     List<Program> sending =
         Generator.programs(1, 100).stream()
             .filter(program -> program.sinks().stream().anyMatch(s -> s.name().equals("invoices")))
             .toList();
     return Arrays.stream(Family.values())
+        .filter(family -> family != Family.RELAY)
         .flatMap(f -> sending.stream().filter(p -> p.family() == f).limit(PROGRAMS_PER_FAMILY))
         .toList();
   }
