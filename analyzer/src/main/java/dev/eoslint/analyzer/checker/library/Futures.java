@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.checker.library;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.checker.program.Exceptions;
-import dev.eoslint.analyzer.checker.program.LibraryNames;
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Promise;
 import dev.eoslint.analyzer.checker.value.Thrown;
@@ -76,7 +76,7 @@ final class Futures {
               ? listen(self, call.argument(0), call)
               : after(self, call, () -> tell(self, call));
       case "addListener" -> after(self, call, () -> Operands.apply(call, 0));
-      default -> LibraryNames.SAME_FUTURE.has(call.method()) ? self : stage(self, call);
+      default -> LibraryMethod.SAME_FUTURE.has(call.method()) ? self : stage(self, call);
     };
   }
 

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.checker.library;
 
-import dev.eoslint.analyzer.checker.program.LibraryNames;
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
+import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Promise;
@@ -12,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Executors and threads. An executor is usually plain data, since it is made before the run. */
 final class Threads {
-  private static final String ONE_THREAD = "executor with one thread";
-  private static final Data ORDERED = Data.named(ONE_THREAD);
+  private static final Data ORDERED = Data.named(LibraryTypes.ONE_THREAD);
   private static final Data POOL = Data.named("executor");
   private static final Data DIRECT = Data.named("direct executor");
 
@@ -24,7 +24,12 @@ final class Threads {
         Operands.number(call.argument(call.type().equals("ThreadPoolExecutor") ? 1 : 0), 0) == 1
             ? ORDERED
             : POOL;
-    return switch (LibraryNames.THREADS.meaningOf(call.method())) {
+    if (LibraryMethod.ONE_THREAD.has(call.method())) {
+      return ORDERED;
+    } else if (LibraryMethod.SIZED_POOL.has(call.method())) {
+      return sized;
+    }
+    return switch (call.method()) {
       case "<init>" ->
           switch (call.type()) {
             case "Thread" -> new Worker(call);
@@ -34,8 +39,7 @@ final class Threads {
       case "startVirtualThread" -> new Worker(call).start(call);
       case "sleep" -> sleep(Operands.number(call.argument(0), 0), call);
       case "yield", "onSpinWait" -> sleep(0, call);
-      case "newSingleThreadExecutor", "newSingleThreadScheduledExecutor" -> ORDERED;
-      case "newFixedThreadPool" -> sized;
+      case "newCachedThreadPool", "newWorkStealingPool", "newVirtualThreadPerTaskExecutor" -> POOL;
       case "directExecutor", "newDirectExecutorService" -> DIRECT;
       case "listeningDecorator" -> call.argument(0);
       default -> null;
@@ -43,9 +47,12 @@ final class Threads {
   }
 
   static @Nullable Val call(Val receiver, LibraryCall call) {
-    return switch (LibraryNames.THREADS.meaningOf(call.method())) {
-      case "execute" ->
-          startsTask(receiver, call) ? submit(receiver, call.argument(0), call) : null;
+    String method = call.method();
+    if (LibraryMethod.SUBMITS.has(method)
+        || method.matches("schedule(AtFixedRate|WithFixedDelay)")) {
+      return startsTask(receiver, call) ? submit(receiver, call.argument(0), call) : null;
+    }
+    return switch (method) {
       case "invokeAll" -> {
         List<Promise> tasks =
             Operands.elements(call, 0).stream().map(task -> submit(receiver, task, call)).toList();
@@ -58,15 +65,15 @@ final class Threads {
       case "start" -> startsThread(call) ? new Worker(call).start(call) : null;
       case "unstarted", "newThread" -> Operands.hasFunction(call) ? new Worker(call) : null;
       case "sleep" -> sleep(Operands.number(call.argument(0), 0) * millisOf(receiver), call);
-      case "await" -> {
-        if (!call.op().type().startsWith("java.util.concurrent.")) {
+      default -> {
+        if (!LibraryMethod.BLOCKS.has(method)
+            || !call.op().type().startsWith("java.util.concurrent.")) {
           yield null;
         }
         call.host().awaitUntil(() -> false);
         call.host().doubts(call.op());
         yield Operands.opaque(call);
       }
-      default -> null;
     };
   }
 
@@ -78,7 +85,11 @@ final class Threads {
     Supplier<Val> code = () -> call.host().apply(task, List.of(), call.op());
     return executor.equals(DIRECT) || call.type().equals("SyncTaskExecutor")
         ? Futures.attempt(code)
-        : call.host().spawn(call.op(), isOrdered(executor) || call.type().equals(ONE_THREAD), code);
+        : call.host()
+            .spawn(
+                call.op(),
+                isOrdered(executor) || call.type().equals(LibraryTypes.ONE_THREAD),
+                code);
   }
 
   private static boolean isExecutor(Val receiver, LibraryCall call) {
@@ -86,7 +97,7 @@ final class Threads {
     return receiver.equals(ORDERED)
         || receiver.equals(POOL)
         || receiver.equals(DIRECT)
-        || type.equals(ONE_THREAD)
+        || type.equals(LibraryTypes.ONE_THREAD)
         || type.contains("Executor")
         || type.contains("Scheduler")
         || type.contains("ThreadPool")

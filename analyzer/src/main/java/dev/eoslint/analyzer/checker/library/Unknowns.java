@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.checker.library;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.checker.program.LibraryNames;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Publisher;
@@ -64,7 +65,14 @@ final class Unknowns {
     return switch (call.method()) {
       case "isEmpty" -> answer.not();
       case "orElse" -> isNothing(call.argument(0)) ? answer : decided(answer, call);
-      default -> LibraryNames.ANSWER_ACCESSORS.has(call.method()) ? answer : null;
+      // An iterator needs a position, or a loop over it would not end.
+      case "iterator" -> null;
+      default ->
+          LibraryMethod.SAME_ANSWER.has(call.method())
+                  || LibraryMethod.TELLS_ANSWER.has(call.method())
+                  || LibraryMethod.UNWRAPS_ANSWER.has(call.method())
+              ? answer
+              : null;
     };
   }
 

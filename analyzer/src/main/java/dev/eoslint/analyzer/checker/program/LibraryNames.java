@@ -1,30 +1,16 @@
 package dev.eoslint.analyzer.checker.program;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 
 /** The sections of {@code library-names.txt}, which says what each of them holds. */
 @SuppressWarnings("ImmutableEnumChecker") // the map is an unmodifiable copy
 public enum LibraryNames {
   TYPES,
-  ADDING,
-  TAKING,
-  SETTING,
-  OTHER_CHANGES,
   COLLECTORS,
-  ANSWER_ACCESSORS,
   POSITIONS,
-  THREADS,
-  TIMED_WAITS,
-  SAME_FUTURE,
-  CONTROLS,
   TRIES,
   DECORATORS,
   SOURCES,
@@ -48,17 +34,11 @@ public enum LibraryNames {
   }
 
   private static List<String> section(String heading) {
-    try (InputStream table =
-        Objects.requireNonNull(Op.class.getResourceAsStream("library-names.txt"))) {
-      return new String(table.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .dropWhile(line -> !line.equals(heading))
-          .skip(1)
-          .takeWhile(line -> !line.isBlank())
-          .toList();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return NameTable.lines("library-names.txt").stream()
+        .dropWhile(line -> !line.equals(heading))
+        .skip(1)
+        .takeWhile(line -> !line.isBlank())
+        .toList();
   }
 
   public boolean has(String name) {

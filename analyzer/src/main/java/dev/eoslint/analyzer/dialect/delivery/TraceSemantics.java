@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.delivery;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
+import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.dialect.kafka.KafkaClientSemantics;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -20,28 +22,6 @@ import java.util.regex.Pattern;
 
 /** Adds to the trace what no framework owns: threads, futures, plain clients and entity changes. */
 record TraceSemantics(FactCollector facts) implements CallObserver {
-  private static final Set<String> SUBMITS =
-      Set.of("execute", "submit", "schedule", "submitCompletable", "submitListenable");
-  private static final Set<String> STARTS =
-      Set.of("runAsync", "supplyAsync", "startVirtualThread", "sendAsync", "subscribe");
-  private static final Pattern EXECUTOR =
-      Pattern.compile(
-          "(java|org\\.springframework)\\..*(Executor|ExecutorService|TaskScheduler|ForkJoinPool)");
-  private static final String SINGLE_THREAD = "executor with one thread";
-  private static final Pattern CALLBACK =
-      Pattern.compile("(whenComplete|handle|exceptionally|then[A-Z]\\w+)(Async)?|addCallback");
-  private static final Set<String> WAITS =
-      Set.of(
-          "get",
-          "join",
-          "await",
-          "awaitTermination",
-          "invokeAll",
-          "take",
-          "block",
-          "blockLast",
-          "isDone",
-          "isCompletedExceptionally");
   private static final Pattern AWAITABLE =
       Pattern.compile(
           "|.*(Future|Latch|ExecutorService|Executor|CompletionService|\\.Thread|\\.Mono|\\.Flux)");
@@ -79,14 +59,18 @@ record TraceSemantics(FactCollector facts) implements CallObserver {
 
   private static Optional<Fork.Kind> forkKind(Invocation call) {
     String method = call.method();
-    if (call.isOn(SINGLE_THREAD)) {
+    if (call.isOn(LibraryTypes.ONE_THREAD)) {
       return Optional.of(Fork.Kind.ORDERED_TASK);
-    } else if (STARTS.contains(method)
+    } else if (LibraryMethod.STARTS_TASK.has(method)
+        || method.equals("sendAsync")
+        || method.equals("subscribe")
         || call.creates("java.lang.Thread")
-        || (SUBMITS.contains(method) && EXECUTOR.matcher(call.typeName()).matches())) {
+        || (LibraryMethod.SUBMITS.has(method) && LibraryTypes.isExecutor(call.typeName()))) {
       return Optional.of(Fork.Kind.TASK);
     }
-    return CALLBACK.matcher(method).matches() ? Optional.of(Fork.Kind.CALLBACK) : Optional.empty();
+    return LibraryMethod.CALLS_BACK.has(method)
+        ? Optional.of(Fork.Kind.CALLBACK)
+        : Optional.empty();
   }
 
   private Optional<Operation> operation(Invocation call) {
@@ -114,9 +98,14 @@ record TraceSemantics(FactCollector facts) implements CallObserver {
   private static boolean mayWait(Invocation call) {
     boolean lookup = call.method().equals("get") && call.arguments().size() == 1;
     return call.calls("java.util.concurrent.ExecutorService", "close")
-        || (WAITS.contains(call.method())
-            && !lookup
-            && AWAITABLE.matcher(call.typeName()).matches());
+        || (isWait(call.method()) && !lookup && AWAITABLE.matcher(call.typeName()).matches());
+  }
+
+  private static boolean isWait(String method) {
+    return LibraryMethod.JOINS.has(method)
+        || LibraryMethod.AWAITS_TASKS.has(method)
+        || LibraryMethod.INVOKES_TASKS.has(method)
+        || method.matches("block|blockLast|take|isDone|isCompletedExceptionally");
   }
 
   /** Only lambdas and method references are run, so a callback object may deal with a failure. */

@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.flow;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
+import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -12,38 +14,21 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Recognizes calls that keep record data in memory, where no rollback or redelivery reaches it. */
 final class Memory {
 
-  private static final Set<String> STORING =
-      Set.of(
-          "add",
-          "addAll",
-          "addLast",
-          "offer",
-          "offerLast",
-          "push",
-          "put",
-          "putAll",
-          "putIfAbsent",
-          "merge",
-          "compute",
-          "computeIfAbsent");
   private static final Set<String> CLAIMING = Set.of("add", "putIfAbsent");
-  private static final Pattern QUEUE =
-      Pattern.compile("java\\.util\\.concurrent\\..*(Queue|Deque)");
-  private static final Pattern COLLECTION =
-      Pattern.compile(
-          "java\\.util\\..*(List|Set|Map|Collection|Queue|Deque|KeySetView)|.*\\.(Loading)?Cache");
 
   private Memory() {}
 
   static Optional<Event.What> use(Invocation call) {
-    boolean collection = call.type().isEmpty() || COLLECTION.matcher(call.typeName()).matches();
-    if (!STORING.contains(call.method())
+    boolean collection =
+        call.type().isEmpty()
+            || LibraryTypes.isCollection(call.typeName())
+            || call.typeName().matches(".*\\.(Loading)?Cache");
+    if (!LibraryMethod.ADDS.has(call.method())
         || !collection
         || Sources.ofAll(call.arguments(), call.state()).isEmpty()
         || holdsProtocol(call)) {
@@ -67,7 +52,7 @@ final class Memory {
       return Optional.empty();
     }
     return Optional.of(
-        QUEUE.matcher(call.typeName()).matches()
+        LibraryTypes.isConcurrentQueue(call.typeName())
             ? Event.Plain.ENQUEUES
             : new Event.Remembers(name, local, CLAIMING.contains(call.method())));
   }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.flow;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.ir.Expression;
@@ -20,9 +21,6 @@ import java.util.stream.Stream;
  * State that a flow carries in memory from one record to the next. No abort or crash restores it.
  */
 record MemoryState(FlowCode code) {
-
-  private static final Set<String> COUNTING =
-      Set.of("incrementAndGet", "getAndIncrement", "addAndGet", "getAndAdd");
 
   Grounds find() {
     Stream<Grounds> queues =
@@ -171,7 +169,7 @@ record MemoryState(FlowCode code) {
         && Set.of("++", "--").contains(step.operator())) {
       return Syntax.variableName(step.operand());
     }
-    return code instanceof Expression.Call call && COUNTING.contains(call.name())
+    return code instanceof Expression.Call call && LibraryMethod.COUNTS.has(call.name())
         ? call.scope().flatMap(Syntax::variableName)
         : Optional.empty();
   }

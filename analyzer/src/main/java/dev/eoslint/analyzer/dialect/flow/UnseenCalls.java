@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.flow;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.suspect.KnownCalls.OutwardCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -18,9 +19,6 @@ import java.util.stream.Stream;
 
 /** Describes the calls that the interpreter does not follow, by their {@link CallDefaults}. */
 record UnseenCalls(CallDefaults defaults) {
-
-  private static final Set<String> RUNS_FUNCTION =
-      Set.of("forEach", "ifPresent", "peek", "submit", "runAsync", "supplyAsync");
 
   private static final Set<String> HANDLES =
       Set.of("Acknowledgment", "KafkaTemplate", "KafkaOperations");
@@ -50,9 +48,14 @@ record UnseenCalls(CallDefaults defaults) {
     }
     return call.argument(0)
         .filter(
-            function ->
-                ofJdk && RUNS_FUNCTION.contains(call.method()) && function.references().isEmpty())
+            function -> ofJdk && runsForEffect(call.method()) && function.references().isEmpty())
         .map(function -> new Event.Unseen("the function given to " + call.method(), Risk.EFFECT));
+  }
+
+  private static boolean runsForEffect(String method) {
+    return LibraryMethod.FOR_EACH.has(method)
+        || LibraryMethod.STARTS_TASK.has(method)
+        || method.matches("ifPresent(OrElse)?|peek|submit");
   }
 
   private Optional<Risk> risk(UnfollowedCall call) {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.dialect.inject.SingletonBeans;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaExceptions;
@@ -24,7 +25,6 @@ import dev.eoslint.analyzer.dialect.kafka.transaction.RedundantWaits;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.jdk.ProcessExits;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Failure;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -283,7 +283,7 @@ public final class KafkaClientSemantics implements LibrarySemantics {
 
   /** Kafka's own {@code Exit} ends the process unless a test says otherwise. */
   private static boolean endsProcess(Invocation invocation) {
-    return ProcessExits.isExit(invocation)
+    return LibraryMethod.EXITS.has(invocation.typeName(), invocation.method())
         || invocation.calls(KafkaTypes.EXIT, "exit")
         || invocation.calls(KafkaTypes.EXIT, "halt");
   }

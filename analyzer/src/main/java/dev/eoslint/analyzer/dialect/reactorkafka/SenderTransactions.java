@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.reactorkafka;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.dialect.inject.Guards;
 import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.dialect.reactor.Downstream;
@@ -20,7 +21,6 @@ import dev.eoslint.analyzer.model.ConcurrentTransaction;
 import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,10 +45,6 @@ final class SenderTransactions implements LibrarySemantics, PublisherSource {
   private static final String COMMIT = "commit";
   private static final String ABORT = "abort";
   private static final Set<String> OF_MANAGER = Set.of(BEGIN, SEND_OFFSETS, COMMIT, ABORT);
-
-  /** Calls with which a handler can pass its work to one serial subscriber. */
-  private static final Set<String> QUEUES =
-      Set.of("emitNext", "tryEmitNext", "next", "onNext", "offer");
 
   private final FactCollector facts;
   private final Clients clients;
@@ -119,7 +115,10 @@ final class SenderTransactions implements LibrarySemantics, PublisherSource {
         || Reception.around(frame).isPresent()
         || methods.stream()
             .anyMatch(
-                method -> !Collections.disjoint(CalledNames.in(method.declaration()), QUEUES))) {
+                // With these calls a handler can pass its work to one serial subscriber.
+                method ->
+                    CalledNames.in(method.declaration()).stream()
+                        .anyMatch(name -> LibraryMethod.EMITS.has(name) || name.equals("offer")))) {
       return;
     }
     clients

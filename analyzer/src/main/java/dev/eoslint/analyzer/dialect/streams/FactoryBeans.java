@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.streams;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.factory.Overrides;
@@ -40,8 +41,6 @@ final class FactoryBeans {
   private static final String OWNER = "configuration";
 
   private static final Set<String> PUTTING = Set.of("put", "setProperty");
-  private static final Pattern CHANGING =
-      Pattern.compile("put.*|setProperty|remove|clear|replace.*|compute.*|merge|load.*");
   private static final Pattern READING_LIBRARY =
       Pattern.compile("(java|org\\.apache\\.kafka|org\\.springframework)\\..*");
 
@@ -158,7 +157,7 @@ final class FactoryBeans {
     if (handouts.isEmpty()) {
       return;
     }
-    if (CHANGING.matcher(call.method()).matches()) {
+    if (LibraryMethod.WRITES_MAP.has(call.method())) {
       call.receiver().flatMap(this::handout).ifPresent(map -> write(map, change(call)));
     }
     if (!READING_LIBRARY.matcher(call.typeName()).matches()

@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.suspect;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
+import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.dialect.suspect.Operand.Trait;
 import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.ir.Expression;
@@ -19,18 +21,8 @@ import java.util.stream.Stream;
 /** Finds record data that waits in memory for its work: in a queue, a reactive sink or a buffer. */
 final class Buffers {
 
-  private static final Pattern ADDS =
-      Pattern.compile("(add|offer|put)(All|Last)?|push|append|(tryE|e)mitNext|next|onNext");
-  private static final Pattern EMPTIES =
-      Pattern.compile("clear|drainTo|setLength|poll(First)?|take");
-
-  /** What exists to pass its elements to other code. */
-  private static final Pattern CHANNEL =
-      Pattern.compile(
-          "java\\.util\\.concurrent\\.\\w*Queue|reactor\\.core\\.publisher\\.(Sinks\\.Many|FluxSink|\\w+Processor)");
-
-  private static final Pattern COLLECTION =
-      Pattern.compile("java\\.util\\.[\\w.]*(List|Set|Map|Queue|Deque)|java\\.lang\\.StringB\\w+");
+  private static final Pattern SINK =
+      Pattern.compile("reactor\\.core\\.publisher\\.(Sinks\\.Many|FluxSink|\\w+Processor)");
 
   /** What a correct pipeline collects in order to commit safely. */
   private static final Pattern BOOKKEEPING =
@@ -55,21 +47,19 @@ final class Buffers {
   void see(Call call) {
     Operand target = call.target();
     String type = target.typeName();
-    boolean channel = CHANNEL.matcher(type).matches();
-    if (EMPTIES.matcher(call.method()).matches()) {
+    boolean channel = LibraryTypes.isConcurrentQueue(type) || SINK.matcher(type).matches();
+    if (removes(call.method())) {
       emptied(target);
     } else if (call.method().equals("remove") && type.endsWith("Map")) {
       target.holders().forEach(field -> pruned.add(field.declaration().name()));
-    } else if (ADDS.matcher(call.method()).matches()
-        && COLLECTION.matcher(type).matches()
-        && !target.is(Trait.LASTING)) {
+    } else if (adds(call.method()) && collects(type) && !target.is(Trait.LASTING)) {
       // The code that follows reads what a handler has put there.
       if (target.is(Trait.CAPTURED)) {
         call.summary().acts.add(Summary.Act.SIGNALS);
       }
-    } else if (ADDS.matcher(call.method()).matches()
+    } else if (adds(call.method())
         && call.getsData()
-        && (channel || COLLECTION.matcher(type).matches())
+        && (channel || collects(type))
         && call.arguments().stream().noneMatch(Buffers::isBookkeeping)) {
       boolean holdsObjects = !type.startsWith("java.lang.") && !call.getsFailure();
       if (holdsObjects && call.arguments().stream().anyMatch(Buffers::isWholeData)) {
@@ -83,6 +73,20 @@ final class Buffers {
         filled.put(lead, target.holders());
       }
     }
+  }
+
+  private static boolean adds(String method) {
+    return LibraryMethod.INSERTS.has(method)
+        || LibraryMethod.EMITS.has(method)
+        || method.equals("append");
+  }
+
+  private static boolean removes(String method) {
+    return LibraryMethod.TAKES.has(method) || method.equals("clear") || method.equals("setLength");
+  }
+
+  private static boolean collects(String type) {
+    return LibraryTypes.isCollection(type) || type.startsWith("java.lang.StringB");
   }
 
   private static boolean isBookkeeping(Operand value) {
@@ -146,7 +150,7 @@ final class Buffers {
     return code.stream()
         .flatMap(
             each ->
-                each instanceof Expression.Call call && EMPTIES.matcher(call.name()).matches()
+                each instanceof Expression.Call call && removes(call.name())
                     ? call.scope().stream()
                     : each instanceof Expression.Assignment store
                         ? Stream.of(store.target())

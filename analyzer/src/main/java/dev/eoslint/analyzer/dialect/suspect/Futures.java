@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.suspect;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
+import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.dialect.suspect.KnownCalls.Meaning;
 import dev.eoslint.analyzer.dialect.suspect.KnownCalls.Role;
 import dev.eoslint.analyzer.dialect.suspect.Operand.Trait;
@@ -16,22 +18,10 @@ final class Futures {
   private static final Pattern WAITS =
       Pattern.compile(
           "get|join|await\\w*|block(Last|First|Optional)?|indefinitely|atMost|getUnchecked");
-  private static final Pattern AWAITS_OTHERS = Pattern.compile("await(Termination)?");
-  private static final Pattern STARTS_TASK =
-      Pattern.compile("runAsync|supplyAsync|startVirtualThread");
-  private static final Pattern SUBMITS = Pattern.compile("execute|submit\\w*|schedule");
-  private static final Pattern EXECUTOR =
-      Pattern.compile(
-          "(java|jakarta|javax|org\\.springframework|org\\.eclipse\\.microprofile|com\\.google)\\."
-              + ".*(Executors?|ExecutorService|TaskScheduler|ForkJoinPool)");
-  private static final Pattern CALLBACK =
-      Pattern.compile(
-          "(whenComplete|handle|then(Accept|Apply|Run|Compose))(Async)?|addCallback|onComplete");
 
   /** The operators that turn a failure into a result. */
   private static final Pattern RECOVERS =
-      Pattern.compile(
-          "exceptionally(Compose)?|onError(Resume|Return|Continue|Complete)|recoverWith\\w+");
+      Pattern.compile("onError(Resume|Return|Continue|Complete)|recoverWith\\w+");
 
   private final SuspectPass pass;
   private boolean inCallback;
@@ -57,8 +47,8 @@ final class Futures {
       return Optional.of(unfinished(call, work.get()));
     } else if (target.is(Trait.CLASS) && target.typeName().endsWith(".Executors")) {
       return Optional.of(Operand.UNKNOWN.typed(target.type()));
-    } else if (STARTS_TASK.matcher(method).matches()
-        || (SUBMITS.matcher(method).matches() && EXECUTOR.matcher(target.typeName()).matches())) {
+    } else if (LibraryMethod.STARTS_TASK.has(method)
+        || (LibraryMethod.SUBMITS.has(method) && LibraryTypes.isExecutor(target.typeName()))) {
       return call.arguments().stream().findFirst().map(task -> start(task, call));
     } else if (method.equals("start")
         && call.arguments().isEmpty()
@@ -66,9 +56,11 @@ final class Futures {
       return Optional.of(start(target, call));
     } else if (method.equals("subscribe") && !target.chain().isEmpty()) {
       return Optional.of(subscribe(call));
-    } else if (RECOVERS.matcher(method).matches()) {
+    } else if (LibraryMethod.RECOVERS.has(method) || RECOVERS.matcher(method).matches()) {
       return Optional.of(recover(call));
-    } else if (CALLBACK.matcher(method).matches() && !target.unfinished().isEmpty()) {
+    } else if (LibraryMethod.CALLS_BACK.has(method)
+        && !LibraryMethod.COMBINES.has(method)
+        && !target.unfinished().isEmpty()) {
       callBack(call.arguments(), target, call);
       return Optional.of(target);
     }
@@ -180,7 +172,7 @@ final class Futures {
         call.method().equals("join")
             && call.target().type().isPresent()
             && !call.target().typeName().endsWith("Future");
-    if ((joinsThread || AWAITS_OTHERS.matcher(call.method()).matches())
+    if ((joinsThread || LibraryMethod.AWAITS_TASKS.has(call.method()))
         && !call.target().is(Trait.CLASS)) {
       summary.acts.add(Act.WAITS);
     }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.engine.dispatch.CallTargets;
 import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -19,12 +20,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Evaluates calls as they are written: what they are made on, and with which arguments. */
 record Calls(Interpreter interpreter) {
-
-  private static final Set<String> AWAITING = Set.of("get", "join", "resultNow");
 
   AbstractValue call(Expression.Call call, ExecutionContext at) {
     return interpreter.recorder().call(call.site(), call.name(), at.frame(), () -> make(call, at));
@@ -92,7 +90,7 @@ record Calls(Interpreter interpreter) {
 
   private EvaluatedCall evaluated(Expression.Call call, ExecutionContext at) {
     List<Expression> written =
-        call.name().equals("forEach")
+        LibraryMethod.FOR_EACH.has(call.name())
             ? call.arguments().stream().map(Calls::withoutResult).toList()
             : call.arguments();
     return new EvaluatedCall(call.name(), arguments(written, at), call.site());
@@ -115,7 +113,7 @@ record Calls(Interpreter interpreter) {
 
   /** {@code executor.submit(task).get()}: the next task starts when this one has ended. */
   private static boolean isAwaited(Expression.Call call) {
-    return AWAITING.contains(call.name())
+    return (LibraryMethod.JOINS.has(call.name()) || call.name().equals("resultNow"))
         && call.scope().filter(Expression.Call.class::isInstance).isPresent();
   }
 

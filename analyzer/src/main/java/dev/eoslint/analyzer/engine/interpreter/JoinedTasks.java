@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.ir.Expression;
@@ -12,13 +13,9 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Tells, from the syntax around it, whether the code that starts a task waits for its end. */
 final class JoinedTasks {
-
-  private static final Set<String> WAITS =
-      Set.of("invokeAll", "invokeAny", "await", "awaitTermination");
 
   private JoinedTasks() {}
 
@@ -82,7 +79,9 @@ final class JoinedTasks {
       // With one argument, it is the get of a map or list.
       case "get" -> call.arguments().size() != 1 && isFuture(receiver, start, method);
       case "join" -> isFuture(receiver, start, method);
-      default -> WAITS.contains(call.name());
+      default ->
+          LibraryMethod.AWAITS_TASKS.has(call.name())
+              || LibraryMethod.INVOKES_TASKS.has(call.name());
     };
   }
 

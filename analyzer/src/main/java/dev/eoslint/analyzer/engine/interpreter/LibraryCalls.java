@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.exception.Thrown;
@@ -19,7 +20,6 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.source.DataTable;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
@@ -30,14 +30,6 @@ import java.util.regex.Pattern;
 
 /** Calls of methods that the project does not hold. */
 record LibraryCalls(Interpreter interpreter) {
-
-  /** Methods that only read what they are given, whatever they belong to. */
-  private static final Set<String> ONLY_READING =
-      DataTable.set(LibraryCalls.class, "library-calls.txt", "only-reading");
-
-  /** Only methods that wait are interrupted. */
-  private static final Set<String> WAITING =
-      DataTable.set(LibraryCalls.class, "library-calls.txt", "waiting");
 
   private static final Set<String> BASIC_PACKAGES =
       Set.of(
@@ -168,7 +160,7 @@ record LibraryCalls(Interpreter interpreter) {
             .type()
             .filter(type -> !isBasic(type.name()) && !(type.symbol().isPresent() && reads))
             .isEmpty();
-    if (!basic && WAITING.contains(invocation.method())) {
+    if (!basic && LibraryMethod.INTERRUPTIBLE.has(invocation.method())) {
       at.exits().throwsFrom(new Thrown(ExceptionTypes.INTERRUPTED, true), at.state());
     }
     Thrown vague = basic ? Thrown.UNCHECKED : Thrown.ANYTHING;
@@ -235,7 +227,7 @@ record LibraryCalls(Interpreter interpreter) {
         }
         interpreter.onEscape(argument, at);
       }
-      if (!ONLY_READING.contains(call.name())) {
+      if (!LibraryMethod.READS_ARGUMENTS.has(call.name())) {
         for (int id : argument.references()) {
           at.state().changeStatuses(id, Typestate::afterUnseenUse);
           at.state()

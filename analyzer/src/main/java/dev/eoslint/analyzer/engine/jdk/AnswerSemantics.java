@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.jdk;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
@@ -9,35 +10,12 @@ import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Collections and streams that are the reply to a question, such as the rows of a lookup: they say
  * yes when they hold something, and so does what is taken out of them.
  */
 final class AnswerSemantics implements LibrarySemantics {
-
-  /** The result holds something if and only if the receiver does. */
-  private static final Set<String> SAME_ANSWER =
-      Set.of(
-          "stream",
-          "parallelStream",
-          "sequential",
-          "parallel",
-          "unordered",
-          "distinct",
-          "sorted",
-          "boxed",
-          "iterator",
-          "toList",
-          "reversed",
-          "limit");
-
-  /** The result is there, or more than zero, if and only if the receiver holds something. */
-  private static final Set<String> TAKEN_OUT =
-      Set.of("findFirst", "findAny", "size", "count", "hasNext", "getFirst", "getLast", "next");
-
-  private static final Set<String> MAPPED = Set.of("map", "mapToObj", "mapToInt", "mapToLong");
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
@@ -52,11 +30,11 @@ final class AnswerSemantics implements LibrarySemantics {
 
   private static Optional<AbstractValue> onAnswer(Opaque answer, Invocation invocation) {
     String method = invocation.method();
-    if (SAME_ANSWER.contains(method)) {
+    if (LibraryMethod.SAME_ANSWER.has(method)) {
       return Optional.of(answer);
-    } else if (TAKEN_OUT.contains(method)) {
+    } else if (LibraryMethod.TELLS_ANSWER.has(method)) {
       return Optional.of(saying(answer, element(answer)));
-    } else if (MAPPED.contains(method)) {
+    } else if (LibraryMethod.MAPS.has(method)) {
       invocation.argument(0).ifPresent(mapper -> run(mapper, answer, invocation));
       return Optional.of(saying(answer, Optional.empty()));
     }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.jdk;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
@@ -50,34 +51,7 @@ final class CollectionSemantics implements LibrarySemantics {
           "java.util.Collections.unmodifiableList",
           "java.util.Collections.unmodifiableSet");
 
-  private static final Set<String> SAME_ELEMENTS =
-      Set.of(
-          "stream",
-          "parallelStream",
-          "filter",
-          "distinct",
-          "sorted",
-          "limit",
-          "skip",
-          "collect",
-          "toList",
-          "boxed",
-          "iterator",
-          "asList",
-          "sequential",
-          "subList",
-          "reversed",
-          "peek",
-          "spliterator");
-
-  /** These leave some elements out, or make a collection that can change. */
-  private static final Set<String> LEAVING_OUT =
-      Set.of("filter", "limit", "skip", "subList", "collect");
-
   private static final String PARALLEL = "parallel";
-
-  private static final Set<String> MAPPERS =
-      Set.of("map", "mapToObj", "mapToInt", "mapToLong", "flatMap", "mapMulti");
 
   private static final Set<String> ONE_ELEMENT =
       Set.of("get", "getFirst", "getLast", "next", "poll", "peek", "pop", "findFirst", "findAny");
@@ -107,7 +81,8 @@ final class CollectionSemantics implements LibrarySemantics {
     Optional<Sequence> sequence = invocation.state().object(receiver, Sequence.class);
     if (sequence.isPresent()) {
       return onSequence(receiver, sequence.get(), invocation);
-    } else if (invocation.method().equals("forEach") && invocation.arguments().size() == 1) {
+    } else if (LibraryMethod.FOR_EACH.has(invocation.method())
+        && invocation.arguments().size() == 1) {
       return forEach(receiver, invocation);
     }
     return invocation.type().filter(Sequences::isCollection).isPresent()
@@ -206,15 +181,15 @@ final class CollectionSemantics implements LibrarySemantics {
           new Sequence(sequence.with(element).elements(), false, sequence.elementType());
       receiver.references().forEach(id -> invocation.state().update(id, changed));
       return Optional.of(AbstractValue.opaque());
-    } else if (method.equals("forEach")) {
+    } else if (LibraryMethod.FOR_EACH.has(method) && !invocation.arguments().isEmpty()) {
       return forEach(receiver, invocation);
-    } else if (SAME_ELEMENTS.contains(method)) {
+    } else if (LibraryMethod.SAME_ELEMENTS.has(method)) {
       AbstractValue remaining =
-          sequence.fixed() && LEAVING_OUT.contains(method)
+          sequence.fixed() && LibraryMethod.LEAVES_OUT.has(method)
               ? invocation.state().reference(sequence.ofSome())
               : receiver;
       return Optional.of(sameElements(remaining, invocation));
-    } else if (MAPPERS.contains(method)) {
+    } else if (maps(method)) {
       return Optional.of(mapped(receiver, sequence, invocation));
     } else if (ONE_ELEMENT.contains(method)) {
       return Optional.of(oneElement(Sequences.element(receiver, invocation.state()), method));
@@ -229,6 +204,10 @@ final class CollectionSemantics implements LibrarySemantics {
     return Optional.of(invocation.derivedResult());
   }
 
+  private static boolean maps(String method) {
+    return LibraryMethod.MAPS.has(method) || method.equals("flatMap") || method.equals("mapMulti");
+  }
+
   private static AbstractValue oneElement(AbstractValue element, String method) {
     return method.startsWith("find") ? OptionalSemantics.wrapped(element) : element;
   }
@@ -236,7 +215,7 @@ final class CollectionSemantics implements LibrarySemantics {
   /** What is put in front of others is only followed where it is given back to a pool. */
   private static boolean adds(Invocation invocation) {
     return APPENDING.contains(invocation.method())
-        || (QueueSemantics.ADDING.contains(invocation.method())
+        || (LibraryMethod.ENQUEUES.has(invocation.method())
             && invocation
                 .argument(0)
                 .filter(added -> Pools.isClient(added, invocation.state()))
@@ -276,9 +255,9 @@ final class CollectionSemantics implements LibrarySemantics {
       return Optional.of(parallel(receiver, invocation));
     }
     AbstractValue element = Sequences.element(receiver, invocation.state());
-    if (SAME_ELEMENTS.contains(method)) {
+    if (LibraryMethod.SAME_ELEMENTS.has(method)) {
       return Optional.of(sameElements(receiver, invocation));
-    } else if (MAPPERS.contains(method)) {
+    } else if (maps(method)) {
       AbstractValue result =
           invocation
               .argument(0)

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.jdk;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
@@ -52,7 +53,7 @@ record EnvironmentSemantics(EnvironmentModel environment) implements LibrarySema
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
-    if (ProcessExits.isExit(invocation)) {
+    if (LibraryMethod.EXITS.has(invocation.typeName(), invocation.method())) {
       invocation.state().markUnreachable();
       return Optional.of(AbstractValue.opaque());
     }

@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.engine.jdk;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
+import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -16,11 +18,6 @@ import java.util.Set;
 final class ExecutorSemantics implements LibrarySemantics {
 
   private static final String EXECUTORS = "java.util.concurrent.Executors";
-  private static final String ONE_THREAD = "executor with one thread";
-  private static final Set<String> ALWAYS_ONE =
-      Set.of("newSingleThreadExecutor", "newSingleThreadScheduledExecutor");
-  private static final Set<String> WITH_NUMBER =
-      Set.of("newFixedThreadPool", "newScheduledThreadPool");
   private static final Set<String> POOLS =
       Set.of(
           "java.util.concurrent.ThreadPoolExecutor",
@@ -29,8 +26,8 @@ final class ExecutorSemantics implements LibrarySemantics {
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
     if (createsOneThread(invocation)) {
-      return Optional.of(invocation.newObject(ONE_THREAD, Map.of()));
-    } else if (invocation.isOn(ONE_THREAD)) {
+      return Optional.of(invocation.newObject(LibraryTypes.ONE_THREAD, Map.of()));
+    } else if (invocation.isOn(LibraryTypes.ONE_THREAD)) {
       runOneAfterTheOther(invocation);
       return Optional.of(AbstractValue.opaque());
     }
@@ -40,7 +37,8 @@ final class ExecutorSemantics implements LibrarySemantics {
   private static boolean createsOneThread(Invocation invocation) {
     String method = invocation.method();
     if (invocation.isOn(EXECUTORS)) {
-      return ALWAYS_ONE.contains(method) || (WITH_NUMBER.contains(method) && isOne(invocation, 0));
+      return LibraryMethod.ONE_THREAD.has(method)
+          || (LibraryMethod.SIZED_POOL.has(method) && isOne(invocation, 0));
     }
     boolean pool = invocation.type().filter(type -> POOLS.contains(type.name())).isPresent();
     boolean fixed = invocation.arguments().size() == 1 || isOne(invocation, 1);

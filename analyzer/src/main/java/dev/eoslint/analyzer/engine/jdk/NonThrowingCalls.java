@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.engine.jdk;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
+import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Failure;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -7,7 +9,6 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.source.DataTable;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,44 +20,12 @@ final class NonThrowingCalls implements LibrarySemantics {
 
   private static final String THREAD = "java.lang.Thread";
 
-  private static final Set<String> OF_COLLECTIONS =
-      DataTable.set(NonThrowingCalls.class, "non-throwing-calls.txt", "of-collections");
-
   private static final Set<String> COLLECTIONS =
-      DataTable.set(NonThrowingCalls.class, "non-throwing-calls.txt", "collections");
+      Set.copyOf(DataTable.lines(NonThrowingCalls.class, "unbounded-collections.txt"));
 
   /** Methods that look something up by a place that need not exist. */
   private static final Set<String> BY_INDEX =
       Set.of("java.util.List", "java.util.ArrayList", "java.util.LinkedList");
-
-  private static final Map<String, Set<String>> OTHERS =
-      Map.of(
-          THREAD,
-          Set.of("currentThread", "interrupt", "isInterrupted", "interrupted", "getName", "getId"),
-          "java.lang.System",
-          Set.of("currentTimeMillis", "nanoTime", "getenv", "getProperty", "lineSeparator"),
-          "java.lang.StringBuilder",
-          Set.of("append", "toString", "length"),
-          "java.lang.String",
-          Set.of(
-              "length",
-              "isEmpty",
-              "isBlank",
-              "trim",
-              "strip",
-              "toLowerCase",
-              "toUpperCase",
-              "equals",
-              "equalsIgnoreCase",
-              "startsWith",
-              "endsWith",
-              "contains",
-              "concat",
-              "valueOf"),
-          "java.time.Duration",
-          Set.of("ofMillis", "ofSeconds", "ofMinutes", "toMillis", "toSeconds", "getSeconds"),
-          "java.time.Instant",
-          Set.of("now", "toEpochMilli"));
 
   private static final Set<String> OF_EXCEPTIONS =
       Set.of("getMessage", "getLocalizedMessage", "getCause", "getStackTrace");
@@ -86,11 +55,11 @@ final class NonThrowingCalls implements LibrarySemantics {
     boolean ofException = invocation.arguments().isEmpty() && OF_EXCEPTIONS.contains(method);
     boolean ofCollection =
         COLLECTIONS.contains(type)
-            && OF_COLLECTIONS.contains(method)
+            && LibraryMethod.SAFE_ON_COLLECTION.has(method)
             && !(BY_INDEX.contains(type) && method.equals("get"));
     return ofException
         || ofCollection
-        || type.startsWith("java.util.concurrent.atomic.")
-        || OTHERS.getOrDefault(type, Set.of()).contains(method);
+        || LibraryTypes.isAtomic(type)
+        || LibraryMethod.NEVER_THROWS.has(type, method);
   }
 }

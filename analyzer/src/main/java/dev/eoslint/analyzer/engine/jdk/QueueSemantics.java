@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.jdk;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
@@ -30,26 +31,6 @@ final class QueueSemantics implements LibrarySemantics {
           "java.util.concurrent.PriorityBlockingQueue",
           "java.util.concurrent.ConcurrentLinkedQueue",
           "java.util.concurrent.ConcurrentLinkedDeque");
-
-  static final Set<String> ADDING =
-      Set.of(
-          "add",
-          "addFirst",
-          "addLast",
-          "offer",
-          "offerFirst",
-          "offerLast",
-          "push",
-          "put",
-          "putFirst",
-          "putLast",
-          "transfer",
-          "tryTransfer");
-
-  private static final Set<String> TAKING =
-      Set.of("take", "takeFirst", "takeLast", "pop", "removeFirst", "removeLast");
-
-  private static final Set<String> TAKING_IF_PRESENT = Set.of("poll", "pollFirst", "pollLast");
 
   private static final Set<String> LOOKING =
       Set.of("peek", "peekFirst", "peekLast", "element", "getFirst", "getLast");
@@ -90,7 +71,7 @@ final class QueueSemantics implements LibrarySemantics {
 
   private static Optional<AbstractValue> call(LibraryObject queue, Invocation invocation) {
     String method = invocation.method();
-    if (ADDING.contains(method)) {
+    if (LibraryMethod.ENQUEUES.has(method)) {
       return add(queue, invocation);
     }
     List<AbstractValue> clients = clients(queue);
@@ -115,14 +96,13 @@ final class QueueSemantics implements LibrarySemantics {
 
   /** Returns whether {@code invocation} takes out whichever element the collection chooses. */
   static boolean takes(Invocation invocation) {
-    return TAKING.contains(invocation.method())
-        || TAKING_IF_PRESENT.contains(invocation.method())
+    return (LibraryMethod.TAKES.has(invocation.method()) && !invocation.method().equals("drainTo"))
         || (invocation.method().equals("remove") && invocation.arguments().isEmpty());
   }
 
   /** Returns what the call yields that takes {@code client} out of a collection. */
   static AbstractValue taken(AbstractValue client, Invocation invocation) {
-    return TAKING_IF_PRESENT.contains(invocation.method()) ? perhaps(client) : client;
+    return invocation.method().startsWith("poll") ? perhaps(client) : client;
   }
 
   private static AbstractValue perhaps(AbstractValue client) {

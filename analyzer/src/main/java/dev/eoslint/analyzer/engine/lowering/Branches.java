@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.engine.lowering;
 
 import dev.eoslint.analyzer.checker.program.Branch;
+import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.engine.lowering.Summaries.Summary;
 import dev.eoslint.analyzer.ir.Expression;
@@ -50,7 +51,7 @@ record Branches(Session session) {
       FieldSymbol symbol = session.fields.get(field.slot());
       return symbol != null && symbol.declaration().modifiers().contains("volatile");
     } else if (op instanceof Op.Call call) {
-      return Libraries.isAtomic(call.type());
+      return LibraryTypes.isAtomic(call.type());
     }
     return op instanceof Op.Local
         || (op instanceof Op.Operator && Parts.of(op).stream().anyMatch(this::varies));

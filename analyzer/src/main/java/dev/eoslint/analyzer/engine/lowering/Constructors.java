@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.lowering;
 
+import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Slot;
@@ -34,7 +35,7 @@ final class Constructors {
     List<Op> arguments = session.expressions.lowerAll(creation.arguments(), scope);
     JavaType type = scope.type().resolve(creation.type());
     // An anonymous collection, such as a map that evicts, is a collection above all.
-    if (creation.body().isPresent() && !Libraries.isCollection(type.name())) {
+    if (creation.body().isPresent() && !LibraryTypes.isCollection(type.name())) {
       return object(scope.type().inner(creation.body().get()), creation.site(), arguments, scope);
     }
     return of(type, creation.site(), arguments, scope);

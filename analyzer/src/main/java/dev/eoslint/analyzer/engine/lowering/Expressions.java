@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.engine.lowering;
 
 import dev.eoslint.analyzer.checker.program.Exceptions;
-import dev.eoslint.analyzer.checker.program.LibraryNames;
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.ir.Expression;
@@ -30,7 +30,7 @@ record Expressions(Session session) {
     // Code that does not ask whether a wait has timed out takes its limit to be long enough.
     return lowered instanceof Op.Call wait
             && wait.step() == null
-            && LibraryNames.TIMED_WAITS.has(wait.method())
+            && LibraryMethod.TIMES_OUT.has(wait.method())
         ? Parts.call(wait.site(), wait.type(), wait.method(), wait.receiver(), List.of())
         : lowered;
   }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.engine.lowering;
 
-import dev.eoslint.analyzer.checker.program.LibraryNames;
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
+import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
@@ -40,7 +41,7 @@ record Initials(Session session) {
    * @param outside the uses of the field that are no part of the program
    */
   Optional<Op> of(FieldSymbol field, List<FieldUses.Use> all, List<FieldUses.Use> outside) {
-    if (outside.stream().anyMatch(use -> LibraryNames.ADDING.has(use.action()))) {
+    if (outside.stream().anyMatch(use -> LibraryMethod.ADDS.has(use.action()))) {
       return Optional.empty();
     }
     List<Optional<Expression>> values = new ArrayList<>();
@@ -70,7 +71,7 @@ record Initials(Session session) {
   /** Returns an empty collection of the field's type, for one that is handed in from outside. */
   static Optional<Op> empty(FieldSymbol field) {
     String type = Names.typeOf(field).name();
-    return Libraries.isCollection(type) || Libraries.isAtomic(type)
+    return LibraryTypes.isCollection(type) || LibraryTypes.isAtomic(type)
         ? Optional.of(creation(field, type, List.of()))
         : Optional.empty();
   }
@@ -80,10 +81,10 @@ record Initials(Session session) {
       String type = field.owner().resolve(creation.type()).name();
       List<Op> constants =
           creation.arguments().stream().flatMap(each -> constant(each, field).stream()).toList();
-      if (Libraries.isAtomic(type) && constants.size() == creation.arguments().size()) {
+      if (LibraryTypes.isAtomic(type) && constants.size() == creation.arguments().size()) {
         return Optional.of(creation(field, type, constants));
       }
-      return Libraries.isCollection(type) && !isFilled(creation)
+      return LibraryTypes.isCollection(type) && !isFilled(creation)
           ? Optional.of(creation(field, type, List.of()))
           : Optional.empty();
     } else if (value instanceof Expression.Call call) {

@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.engine.lowering;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.checker.program.LibraryNames;
+import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.engine.spi.ReportingMethods;
@@ -12,17 +14,10 @@ import java.util.regex.Pattern;
 final class Libraries {
   static final String ARRAY = "[]";
 
-  private static final Pattern COLLECTION =
-      Pattern.compile(
-          "java\\.util\\.(concurrent\\.)?\\w*(List|Set|Map|Queue|Deque|Collection|Vector|Stack|Hashtable)");
   private static final Pattern CONCURRENT =
       Pattern.compile(
           "java\\.util\\.concurrent\\.\\w*(Future|Stage|Executor|Service|Pool|Latch|Semaphore|Phaser|Barrier)"
               + "|(reactor\\.core|io\\.smallrye\\.mutiny|io\\.reactivex)\\..*|.*\\.ListenableFuture");
-  private static final Pattern CHAINING =
-      Pattern.compile(
-          "then(Apply|Accept|Run|Compose|Combine)(Async)?|whenComplete(Async)?|exceptionally"
-              + "|parallel(Stream)?|subscribe|block(Last|First)?");
 
   private Libraries() {}
 
@@ -30,28 +25,17 @@ final class Libraries {
     return Set.of(text.split(" "));
   }
 
-  static boolean isCollection(String type) {
-    return COLLECTION.matcher(type).matches();
-  }
-
-  static boolean isAtomic(String type) {
-    return type.startsWith("java.util.concurrent.atomic.");
-  }
-
   /** Returns whether a call changes a collection or an atomic variable. */
   static boolean mutates(Op.Call call) {
     String method = call.method();
     String type = call.type();
     return call.receiver() != null
-        && (LibraryNames.ADDING.has(method)
-            || LibraryNames.TAKING.has(method)
-            || LibraryNames.SETTING.has(method)
-            || LibraryNames.OTHER_CHANGES.has(method))
+        && LibraryMethod.CHANGES.has(method)
         && (type.isEmpty()
             || type.equals(ARRAY)
             || type.endsWith("Cache")
-            || isCollection(type)
-            || isAtomic(type));
+            || LibraryTypes.isCollection(type)
+            || LibraryTypes.isAtomic(type));
   }
 
   static boolean onlyLogs(Op.Call call) {
@@ -65,7 +49,7 @@ final class Libraries {
 
   /** Returns whether a call may wait for a future or move an iterator, whatever its type. */
   static boolean mayAdvance(Op.Call call) {
-    return Set.of("get", "join", "next").contains(call.method());
+    return LibraryMethod.JOINS.has(call.method()) || call.method().equals("next");
   }
 
   /** Returns whether a call makes the routine around it {@link Routine#isActive active}. */
@@ -78,7 +62,7 @@ final class Libraries {
   static boolean isModelledExactly(Op.Call call) {
     return controls(call)
         || usesOffsets(call)
-        || LibraryNames.CONTROLS.has(call.method())
+        || LibraryMethod.CONTROLS.has(call.method())
         || call.method().endsWith("Async")
         || (call.type().startsWith("java.sql.") && call.type().endsWith("Statement"));
   }
@@ -92,15 +76,16 @@ final class Libraries {
   private static boolean controls(Op.Call call) {
     String method = call.method();
     return call.detaches()
+        || LibraryMethod.EXITS.has(call.type(), method)
         || switch (call.type()) {
-          case "java.lang.System", "java.lang.Runtime" ->
-              method.equals("exit") || method.equals("halt");
           case "java.sql.Connection" -> method.equals("commit") || method.equals("rollback");
           case "java.lang.Thread" -> Set.of("start", "join", "interrupt").contains(method);
           case "org.apache.kafka.clients.consumer.OffsetAndMetadata" ->
               method.equals(Method.CONSTRUCTOR);
           default ->
-              CONCURRENT.matcher(call.type()).matches() || CHAINING.matcher(method).matches();
+              CONCURRENT.matcher(call.type()).matches()
+                  || LibraryMethod.STAGE.has(method)
+                  || method.matches("parallel(Stream)?|subscribe|block(Last|First)?");
         };
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.engine.lowering;
 
-import dev.eoslint.analyzer.checker.program.LibraryNames;
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
+import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.checker.program.Memory;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Slot;
@@ -86,7 +87,8 @@ final class Memories {
     JavaType type = Names.typeOf(field);
     boolean flag =
         type.simpleName().equalsIgnoreCase("boolean") || type.simpleName().equals("AtomicBoolean");
-    boolean container = Libraries.isCollection(type.name()) || Libraries.isAtomic(type.name());
+    boolean container =
+        LibraryTypes.isCollection(type.name()) || LibraryTypes.isAtomic(type.name());
     if (!flag && !container && !stores.containsKey(slot) && !mutated.contains(slot)) {
       return Optional.empty();
     }
@@ -124,8 +126,7 @@ final class Memories {
         || outside.stream()
             .filter(use -> !use.constructs())
             .map(Use::action)
-            .anyMatch(
-                action -> action.equals(FieldUses.ASSIGNS) || LibraryNames.SETTING.has(action));
+            .anyMatch(action -> action.equals(FieldUses.ASSIGNS) || LibraryMethod.SETS.has(action));
   }
 
   private boolean isDrained(JavaType type, List<Use> uses, List<Use> outside) {
@@ -147,11 +148,11 @@ final class Memories {
   }
 
   private static boolean adds(Use use) {
-    return LibraryNames.ADDING.has(use.action());
+    return LibraryMethod.ADDS.has(use.action());
   }
 
   private static boolean takes(Use use) {
-    return LibraryNames.TAKING.has(use.action());
+    return LibraryMethod.TAKES.has(use.action());
   }
 
   private static boolean empties(Use use) {

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.engine.lowering;
 
 import dev.eoslint.analyzer.checker.program.Branch;
+import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Outline;
 import dev.eoslint.analyzer.checker.program.Routine;
@@ -180,7 +181,7 @@ final class Slice {
 
   private static boolean creates(Op op) {
     return op instanceof Op.New
-        || (op instanceof Op.Call call && Libraries.isCollection(call.type()));
+        || (op instanceof Op.Call call && LibraryTypes.isCollection(call.type()));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.query;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
@@ -62,7 +63,7 @@ final class Collected {
         .filter(loop -> isIt.test(loop.iterable()) && !canEndEarly(loop))
         .forEach(loop -> loops.add(loop.site()));
     TreeWalk.find(Expression.Call.class, type.declaration())
-        .filter(call -> call.name().equals("forEach") && isIt.test(call.scope()))
+        .filter(call -> LibraryMethod.FOR_EACH.has(call.name()) && isIt.test(call.scope()))
         .forEach(call -> loops.add(call.site()));
     return loops;
   }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.query;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
@@ -15,21 +16,6 @@ import java.util.stream.Collectors;
 
 /** Which methods give a value to which instance fields of their type, found once for each field. */
 public final class FieldChanges {
-
-  private static final Set<String> FILLING =
-      Set.of(
-          "put",
-          "setProperty",
-          "putAll",
-          "putIfAbsent",
-          "load",
-          "loadFromXML",
-          "remove",
-          "replace",
-          "merge",
-          "compute",
-          "computeIfAbsent",
-          "clear");
 
   private final Set<String> initialisers;
   private final Map<MethodSymbol, Change> byMethod = new HashMap<>();
@@ -106,7 +92,7 @@ public final class FieldChanges {
             .flatMap(assignment -> assignment.target().variableName().stream())
             .collect(Collectors.toSet()),
         CallStack.partsOf(method, Expression.Call.class)
-            .filter(call -> FILLING.contains(call.name()))
+            .filter(call -> LibraryMethod.WRITES_MAP.has(call.name()))
             .flatMap(call -> call.scope().flatMap(Expression::variableName).stream())
             .collect(Collectors.toSet()));
   }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.kafka.producer;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -40,21 +41,6 @@ public record HeldRecords(FactCollector facts) {
   private static final String HOLDS = "holds records";
   private static final String GIVEN = "given to a library";
 
-  /** Calls that wait for something else give the producer time to send what it holds. */
-  private static final Set<String> WAITS =
-      Set.of(
-          "sleep",
-          "await",
-          "join",
-          "awaitTermination",
-          "waitFor",
-          "wait",
-          "acquire",
-          "take",
-          "read",
-          "readLine",
-          "nextLine");
-
   /** Notes that {@code producer} is given a record. */
   public static void sent(int producer, Invocation invocation) {
     invocation
@@ -75,8 +61,9 @@ public record HeldRecords(FactCollector facts) {
         state.setAttribute(id, GIVEN, AbstractValue.known("true", invocation.site()));
       }
     }
+    // A call that waits for something else gives the producer time to send what it holds.
     boolean waits =
-        WAITS.contains(invocation.method())
+        LibraryMethod.BLOCKS.has(invocation.method())
             || (invocation.method().equals("get")
                 && invocation.type().filter(HeldRecords::isFuture).isPresent());
     if (waits) {

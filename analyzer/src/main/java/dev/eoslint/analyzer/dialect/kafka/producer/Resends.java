@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.kafka.producer;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
 import dev.eoslint.analyzer.dialect.kafka.typestate.SentRecord;
@@ -12,12 +13,9 @@ import dev.eoslint.analyzer.model.Resend;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Follows records that are sent with one producer, and with another one after a failure. */
 public final class Resends {
-
-  private static final Set<String> WAITING = Set.of("get", "join");
 
   private final FactCollector facts;
   private boolean followsAny;
@@ -28,7 +26,7 @@ public final class Resends {
 
   /** Notes a call of a library before it is known whether it fails. */
   public void attempts(Invocation invocation) {
-    if (followsAny && WAITING.contains(invocation.method())) {
+    if (followsAny && LibraryMethod.JOINS.has(invocation.method())) {
       invocation
           .state()
           .changeAllStatuses(

@@ -1,0 +1,50 @@
+package dev.eoslint.analyzer.checker.program;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** Reads the tables of this package, whose rows are {@code words : names}. */
+final class NameTable {
+  private NameTable() {}
+
+  static List<String> lines(String table) {
+    try (InputStream text =
+        Objects.requireNonNull(NameTable.class.getResourceAsStream(table), table)) {
+      return new String(text.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /** Returns what the words of its row mean for each name, by the name's {@link #key}. */
+  static <T> Map<String, T> read(String table, Function<List<String>, T> meaning) {
+    Map<String, T> found = new HashMap<>();
+    String heading = "";
+    for (String line : lines(table)) {
+      if (line.startsWith("[")) {
+        heading = line.substring(1, line.length() - 1);
+      } else if (!line.isBlank() && !line.startsWith("#")) {
+        List<String> words = List.of(line.split(" ", -1));
+        int colon = words.indexOf(":");
+        T row = meaning.apply(words.subList(0, colon));
+        for (String name : words.subList(colon + 1, words.size())) {
+          if (found.put(key(heading, name), row) != null) {
+            throw new IllegalStateException(table + " has two rows for " + name + ".");
+          }
+        }
+      }
+    }
+    return Map.copyOf(found);
+  }
+
+  static String key(String heading, String name) {
+    return heading.isEmpty() ? name : heading + "#" + name;
+  }
+}
