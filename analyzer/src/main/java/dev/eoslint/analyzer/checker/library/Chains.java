@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.checker.library;
 
-import dev.eoslint.analyzer.checker.program.LibraryNames;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Trait;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Thrown;
@@ -34,27 +36,39 @@ final class Chains {
       return ofGroup(group, call);
     }
     Host host = call.host();
-    return switch (LibraryNames.OPERATORS.meaningOf(call.method())) {
-      case "onItem" -> new Group(self, call.method(), call);
-      case "collect" ->
+    Kind kind = searched(ReactiveOperator.of(call.method()));
+    return switch (kind) {
+      case SELECTOR -> new Group(self, call.method(), call);
+      case COLLECT ->
           call.arguments().isEmpty()
               ? self
               : Signals.gathered(
                   self, items -> Signals.just(Collector.collect(call.argument(0), items)));
-      case "block", "blockLast" -> Values.await(self, host);
-      case "blockFirst" -> Operands.first(Signals.all(self));
-      case "blockOptional" -> {
+      case BLOCK -> Values.await(self, host);
+      case BLOCK_FIRST -> Operands.first(Signals.all(self));
+      case BLOCK_OPTIONAL -> {
         Val result = Values.await(self, host);
         yield result instanceof Data ? result : Sequence.optional(result);
       }
-      case "toIterable" -> Sequence.list(Signals.all(self));
-      case "toStream" -> Sequence.stream(Signals.all(self));
-      case "subscribe" -> new Subscription(self, call);
-      case "toFuture", "subscribeAsCompletionStage" -> new Subscription(self, call).promise();
-      case "as", "transform", "transformDeferred", "plug", "stage" ->
-          host.isFunction(call.argument(0)) ? Operands.apply(call, 0, self) : self;
-      default -> operator(call.method(), self, call);
+      case TO_ITERABLE -> Sequence.list(Signals.all(self));
+      case TO_STREAM -> Sequence.stream(Signals.all(self));
+      case SUBSCRIBE -> new Subscription(self, call);
+      case TO_FUTURE -> new Subscription(self, call).promise();
+      case APPLY -> host.isFunction(call.argument(0)) ? Operands.apply(call, 0, self) : self;
+      default -> operator(kind, self, call);
     };
+  }
+
+  private static Kind searched(ReactiveOperator operator) {
+    return operator.is(Trait.NOT_SEARCHED) ? Kind.UNKNOWN : operator.kind();
+  }
+
+  /** Returns what a method does behind a selector, where {@code first} takes several items. */
+  private static Kind selected(String method) {
+    Kind own = searched(ReactiveOperator.ofMutiny(method));
+    return method.equals("first")
+        ? Kind.TAKE
+        : own == Kind.UNKNOWN ? searched(ReactiveOperator.of(method)) : own;
   }
 
   private static Val ofGroup(Group group, LibraryCall call) {
@@ -72,7 +86,7 @@ final class Chains {
     Val filter = group.opening().argument(0);
     return switch (group.name()) {
       case "await" -> Values.await(source, call.host());
-      case "onItem", "select" -> operator(method.equals("first") ? "take" : method, source, call);
+      case "onItem", "select" -> operator(selected(method), source, call);
       case "retry" ->
           Recoveries.retry(source, method.equals("atMost") ? call.argument(0) : Val.NULL);
       case "onFailure" ->
@@ -93,13 +107,15 @@ final class Chains {
                     default -> Signals.flat(given(call, failure), call.host());
                   });
       case "onItemOrFailure" -> Recoveries.onItemOrFailure(source, call);
-      case "onTermination" -> operator("eventually", source, call);
+      case "onTermination" -> operator(Kind.ON_TERMINATE, source, call);
       case "onCompletion" ->
           operator(
-              method.equals("invoke") || method.equals("call") ? "doOnComplete" : "concatWith",
+              method.equals("invoke") || method.equals("call")
+                  ? Kind.ON_COMPLETE
+                  : Kind.CONCAT_WITH,
               source,
               call);
-      case "ifEmpty" -> operator("switchIfEmpty", source, call);
+      case "ifEmpty" -> operator(Kind.SWITCH_IF_EMPTY, source, call);
       case "ifNull", "ifNotNull" ->
           Signals.each(
               source,
@@ -113,7 +129,7 @@ final class Chains {
                 } else {
                   (isNull
                           ? Signals.flat(Sources.supplied(call), call.host())
-                          : operator(method, Signals.just(item), call))
+                          : operator(selected(method), Signals.just(item), call))
                       .subscribe(out);
                 }
               });
@@ -122,19 +138,19 @@ final class Chains {
     };
   }
 
-  private static Publisher operator(String name, Publisher source, LibraryCall call) {
+  private static Publisher operator(Kind kind, Publisher source, LibraryCall call) {
     Host host = call.host();
     // Mutiny passes on a null item where Reactor is empty.
     Publisher present =
         call.op().type().startsWith("io.smallrye") ? source : Signals.found(source, call);
-    return switch (LibraryNames.OPERATORS.meaningOf(name)) {
-      case "map", "mapNotNull" ->
+    return switch (kind) {
+      case MAP ->
           Signals.each(present, call, (item, out) -> out.accept(Operands.apply(call, 0, item)));
-      case "transform", "with", "combinedWith" ->
+      case MAP_ITEM ->
           Signals.each(source, call, (item, out) -> out.accept(Operands.apply(call, 0, item)));
-      case "flatMap" -> flatMap(present, call);
-      case "chain" -> flatMap(source, call);
-      case "flatMapIterable", "concatMapIterable", "transformToIterable", "disjoint" ->
+      case MERGE, MERGE_IN_ORDER, CONCAT -> flatMap(present, call);
+      case CHAIN -> flatMap(source, call);
+      case FLATTEN_COLLECTION ->
           Signals.each(
               source,
               call,
@@ -142,18 +158,18 @@ final class Chains {
                   host.elements(
                           host.isFunction(call.argument(0)) ? Operands.apply(call, 0, item) : item)
                       .forEach(out));
-      case "doOnNext", "invoke", "call", "delayUntil" ->
+      case OBSERVE, DELAY ->
           Signals.each(
               source,
               call,
               (item, out) -> {
                 Val result = Operands.apply(call, 0, item);
-                if (name.equals("call") || name.equals("delayUntil")) {
+                if (kind == Kind.DELAY) {
                   Values.await(result, host);
                 }
                 out.accept(item);
               });
-      case "filter", "filterWhen", "where", "when" ->
+      case FILTER, FILTER_WHEN ->
           Signals.each(
               source,
               call,
@@ -162,7 +178,7 @@ final class Chains {
                   out.accept(item);
                 }
               });
-      case "zipWith", "zipWhen" ->
+      case ZIP_WITH_OTHER, ZIP_WITH_RESULT ->
           Signals.each(
               source,
               call,
@@ -173,25 +189,25 @@ final class Chains {
                         ? Operands.apply(call, 1, item, other)
                         : Sequence.list(List.of(item, other)));
               });
-      case "failWith" ->
+      case FAIL ->
           Signals.each(
               source,
               call,
               (item, out) -> {
                 throw new Thrown(Operands.failure(given(call, item)));
               });
-      case "doOnSubscribe", "doFirst" ->
+      case ON_SUBSCRIBE, BEFORE_SUBSCRIBE ->
           out -> {
             Operands.apply(call, 0, Data.named("subscription"));
             source.subscribe(out);
           };
-      case "concatWith", "mergeWith", "doOnComplete" ->
+      case CONCAT_WITH, MERGE_WITH, ON_COMPLETE ->
           out -> {
             source.subscribe(out);
             Signals.flat(Sources.supplied(call), host)
-                .subscribe(name.equals("doOnComplete") ? ignored -> {} : out);
+                .subscribe(kind == Kind.ON_COMPLETE ? ignored -> {} : out);
           };
-      case "switchIfEmpty", "defaultIfEmpty" ->
+      case SWITCH_IF_EMPTY, DEFAULT_IF_EMPTY ->
           out -> {
             List<Val> seen = new ArrayList<>();
             Signals.found(source, call).subscribe(out.andThen(seen::add));
@@ -199,30 +215,29 @@ final class Chains {
               Signals.flat(Sources.supplied(call), host).subscribe(out);
             }
           };
-      default -> ofAllItems(name, source, call);
+      default -> ofAllItems(kind, source, call);
     };
   }
 
-  private static Publisher ofAllItems(String name, Publisher source, LibraryCall call) {
+  private static Publisher ofAllItems(Kind kind, Publisher source, LibraryCall call) {
     Val first = call.argument(0);
     Function<List<Val>, Publisher> next =
-        switch (LibraryNames.OPERATORS.meaningOf(name)) {
-          case "then", "thenMany", "thenEmpty", "and", "ignoreElement", "ignoreElements" ->
+        switch (kind) {
+          case THEN ->
               items ->
                   call.arguments().isEmpty()
                       ? Signals.of(List.of())
                       : Signals.flat(first, call.host());
-          case "thenReturn" -> items -> Signals.flat(Sources.supplied(call), call.host());
-          case "doOnSuccess" ->
+          case THEN_RETURN -> items -> Signals.flat(Sources.supplied(call), call.host());
+          case ON_SUCCESS ->
               items -> {
                 Operands.applyTo(call, 0, Operands.last(items));
                 return Signals.of(items);
               };
-          case "collectList", "asList" -> items -> Signals.just(Sequence.list(items));
-          case "buffer", "bufferTimeout" -> items -> Signals.of(Containers.chunks(items, first));
-          case "window", "windowTimeout" ->
-              items -> publishers(Containers.chunks(items, first), call);
-          case "groupBy" ->
+          case COLLECT_LIST -> items -> Signals.just(Sequence.list(items));
+          case BUFFER -> items -> Signals.of(Containers.chunks(items, first));
+          case WINDOW -> items -> publishers(Containers.chunks(items, first), call);
+          case GROUP ->
               items -> {
                 Map<Val, Sequence> groups = new LinkedHashMap<>();
                 items.forEach(
@@ -234,22 +249,21 @@ final class Chains {
                             .add(item));
                 return publishers(List.copyOf(groups.values()), call);
               };
-          case "count" -> items -> Signals.just(Num.size(items.size()));
-          case "hasElement", "hasElements" ->
+          case COUNT -> items -> Signals.just(Num.size(items.size()));
+          case HAS_ELEMENTS ->
               items ->
                   Signals.just(
                       Operands.last(items) instanceof Data data && data.is(Data.ANSWER)
                           ? data
                           : Val.of(!items.isEmpty()));
-          case "last" ->
+          case LAST ->
               items -> Signals.of(items.subList(Math.max(0, items.size() - 1), items.size()));
-          case "next", "toUni", "first" ->
-              items -> Signals.of(items.subList(0, Math.min(1, items.size())));
-          case "take" ->
+          case FIRST -> items -> Signals.of(items.subList(0, Math.min(1, items.size())));
+          case TAKE ->
               items ->
                   Signals.of(
                       items.subList(0, Operands.position(first, items.size(), items.size())));
-          case "reduce" ->
+          case REDUCE ->
               items -> {
                 Val result = Streams.reduce(items, call);
                 return call.arguments().size() == 1
@@ -258,7 +272,7 @@ final class Chains {
               };
           default -> null;
         };
-    return next == null ? Recoveries.operator(name, source, call) : Signals.gathered(source, next);
+    return next == null ? Recoveries.operator(kind, source, call) : Signals.gathered(source, next);
   }
 
   private static Publisher flatMap(Publisher source, LibraryCall call) {

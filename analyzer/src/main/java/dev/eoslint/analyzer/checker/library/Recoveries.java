@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.checker.library;
 
 import dev.eoslint.analyzer.checker.program.Exceptions;
-import dev.eoslint.analyzer.checker.program.LibraryNames;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Trait;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Promise;
@@ -21,21 +23,21 @@ final class Recoveries {
   private Recoveries() {}
 
   /** Ends the table of operators: one that is not known leaves the chain as it is. */
-  static Publisher operator(String name, Publisher source, LibraryCall call) {
+  static Publisher operator(Kind kind, Publisher source, LibraryCall call) {
     int last = Math.max(0, call.arguments().size() - 1);
     Val filter = last == 0 ? Val.NULL : call.argument(0);
-    return switch (name) {
-      case "onErrorResume" ->
+    return switch (kind) {
+      case RESUME ->
           onFailure(
               source,
               filter,
               call,
               failure -> Signals.flat(Operands.apply(call, last, failure), call.host()));
-      case "onErrorReturn" ->
+      case RESUME_WITH_VALUE ->
           onFailure(source, filter, call, failure -> Signals.just(call.argument(last)));
-      case "onErrorComplete" ->
+      case RESUME_EMPTY ->
           onFailure(source, call.argument(0), call, failure -> Signals.of(List.of()));
-      case "onErrorContinue" ->
+      case CONTINUE ->
           onFailure(
               source,
               filter,
@@ -45,7 +47,7 @@ final class Recoveries {
                 call.host().doubts(call.op());
                 return out -> Operands.apply(call, last, failure, Data.named("item"));
               });
-      case "onErrorMap" ->
+      case MAP_ERROR ->
           onFailure(
               source,
               filter,
@@ -53,18 +55,19 @@ final class Recoveries {
               failure -> {
                 throw new Thrown(Operands.failure(Operands.apply(call, last, failure)));
               });
-      case "doOnError" ->
+      case ON_ERROR ->
           onFailure(
               source,
               filter,
               call,
               failure -> failAfter(() -> Operands.apply(call, last, failure), failure));
-      case "retry" -> retry(source, call.argument(0));
-      case "retryWhen" ->
+      case RETRY ->
           retry(
               source,
-              call.argument(0) instanceof Sources.Retries retries ? retries.count() : Val.NULL);
-      case "doFinally", "doAfterTerminate" ->
+              call.argument(0) instanceof Sources.Retries retries
+                  ? retries.count()
+                  : call.argument(0));
+      case FINALLY, AFTER_TERMINATE ->
           out -> {
             Promise ran =
                 Futures.attempt(
@@ -75,7 +78,7 @@ final class Recoveries {
             Operands.apply(call, 0, Data.named("signal").with(Data.OPAQUE));
             Futures.outcome(ran);
           };
-      case "eventually", "doOnTerminate" ->
+      case ON_TERMINATE ->
           out -> {
             List<Val> items = new ArrayList<>();
             Optional<Failure> failure = Signals.failureOf(source, items::add);
@@ -93,9 +96,7 @@ final class Recoveries {
             items.forEach(out);
           };
       default -> {
-        if (Operands.hasFunction(call)
-            && !LibraryNames.NEUTRAL_OPERATORS.has(name)
-            && !name.startsWith("doOn")) {
+        if (Operands.hasFunction(call) && !ReactiveOperator.of(call.method()).is(Trait.NEUTRAL)) {
           call.host().doubts(call.op());
         }
         yield source;

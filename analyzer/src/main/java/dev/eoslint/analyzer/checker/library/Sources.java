@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.checker.library;
 
-import dev.eoslint.analyzer.checker.program.LibraryNames;
+import dev.eoslint.analyzer.checker.program.ReactiveFactory;
 import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.Promise;
 import dev.eoslint.analyzer.checker.value.Publisher;
@@ -51,31 +51,28 @@ final class Sources {
 
   private static @Nullable Publisher source(LibraryCall call) {
     Host host = call.host();
-    return switch (LibraryNames.SOURCES.meaningOf(call.method())) {
-      case "just" -> Signals.of(call.arguments());
-      case "items" ->
+    return switch (ReactiveFactory.of(call.method())) {
+      case JUST -> Signals.of(call.arguments());
+      case ITEMS ->
           out ->
               (host.isFunction(call.argument(0))
                       ? host.elements(supplied(call))
                       : Operands.spread(call))
                   .forEach(out);
-      case "item" -> out -> out.accept(supplied(call));
-      case "voidItem", "nullItem" -> Signals.just(Val.NULL);
-      case "empty", "never", "nothing" -> Signals.of(List.of());
-      case "delay" -> Signals.just(Num.constant(0));
-      case "justOrEmpty", "fromCallable", "fromSupplier" ->
-          out -> emitUnlessNull(supplied(call), out);
-      case "fromRunnable" -> out -> Operands.apply(call, 0);
-      case "fromFuture", "fromCompletionStage" ->
-          out -> emitUnlessNull(Values.await(supplied(call), host), out);
-      case "fromIterable", "fromStream", "fromArray", "iterable" ->
-          out -> host.elements(supplied(call)).forEach(out);
-      case "defer" -> out -> Signals.flat(supplied(call), host).subscribe(out);
-      case "error", "failure" ->
+      case ITEM -> out -> out.accept(supplied(call));
+      case NULL_ITEM -> Signals.just(Val.NULL);
+      case EMPTY, NEVER -> Signals.of(List.of());
+      case DELAY -> Signals.just(Num.constant(0));
+      case JUST_OR_EMPTY, CALLABLE -> out -> emitUnlessNull(supplied(call), out);
+      case RUNNABLE -> out -> Operands.apply(call, 0);
+      case FUTURE -> out -> emitUnlessNull(Values.await(supplied(call), host), out);
+      case ITERABLE -> out -> host.elements(supplied(call)).forEach(out);
+      case DEFER, FROM -> out -> Signals.flat(supplied(call), host).subscribe(out);
+      case ERROR ->
           out -> {
             throw new Thrown(Operands.failure(supplied(call)));
           };
-      case "create", "emitter" ->
+      case CREATE ->
           call.type().equals("Flux")
               ? null
               : out -> {
@@ -83,11 +80,10 @@ final class Sources {
                 Operands.apply(call, 0, sink);
                 out.accept(Values.await(sink, host));
               };
-      case "concat", "merge", "mergeSequential", "streams" ->
+      case CONCAT, MERGE ->
           out -> Operands.spread(call).forEach(each -> Signals.flat(each, host).subscribe(out));
-      case "when", "whenDelayError" ->
-          out -> Operands.spread(call).forEach(each -> Values.await(each, host));
-      case "zip", "unis", "all" -> out -> out.accept(zipped(call));
+      case WHEN -> out -> Operands.spread(call).forEach(each -> Values.await(each, host));
+      case ZIP -> out -> out.accept(zipped(call));
       default -> null;
     };
   }

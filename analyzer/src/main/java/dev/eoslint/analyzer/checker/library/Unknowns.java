@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.checker.library;
 
 import dev.eoslint.analyzer.checker.program.LibraryMethod;
-import dev.eoslint.analyzer.checker.program.LibraryNames;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Val;
@@ -57,7 +57,7 @@ final class Unknowns {
   private static boolean isReactive(LibraryCall call) {
     return switch (call.type()) {
       case "Mono", "Flux", "Uni", "Multi" -> true;
-      default -> LibraryNames.ONLY_REACTIVE.has(call.method());
+      default -> ReactiveOperator.of(call.method()).is(ReactiveOperator.Trait.TELLING);
     };
   }
 

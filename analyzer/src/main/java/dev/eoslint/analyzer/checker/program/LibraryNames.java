@@ -13,10 +13,6 @@ public enum LibraryNames {
   POSITIONS,
   TRIES,
   DECORATORS,
-  SOURCES,
-  OPERATORS,
-  NEUTRAL_OPERATORS,
-  ONLY_REACTIVE,
   SUCCESSES;
 
   private final Map<String, String> meanings;

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.delivery;
 
 import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.checker.program.LibraryTypes;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator;
 import dev.eoslint.analyzer.dialect.kafka.KafkaClientSemantics;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -105,7 +106,8 @@ record TraceSemantics(FactCollector facts) implements CallObserver {
     return LibraryMethod.JOINS.has(method)
         || LibraryMethod.AWAITS_TASKS.has(method)
         || LibraryMethod.INVOKES_TASKS.has(method)
-        || method.matches("block|blockLast|take|isDone|isCompletedExceptionally");
+        || ReactiveOperator.ofReactor(method).blocks()
+        || method.matches("take|isDone|isCompletedExceptionally");
   }
 
   /** Only lambdas and method references are run, so a callback object may deal with a failure. */

@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.flow;
 
+import dev.eoslint.analyzer.checker.program.LibraryMethod;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.ir.Expression;
@@ -47,7 +49,9 @@ final class Syntax {
                 outer instanceof Expression.Call wait
                     && !wait.site().equals(call)
                     && startTogether(wait.site(), call)
-                    && wait.name().matches("get|join|block|blockLast|await"));
+                    && (LibraryMethod.JOINS.has(wait.name())
+                        || LibraryMethod.AWAITS_TASKS.has(wait.name())
+                        || ReactiveOperator.of(wait.name()).blocks()));
   }
 
   /** Returns the method of {@code type} that holds {@code site}, whether or not it is running. */

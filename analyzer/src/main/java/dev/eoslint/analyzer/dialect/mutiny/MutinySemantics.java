@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.mutiny;
 
+import dev.eoslint.analyzer.checker.program.ReactiveOperator;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -11,7 +13,6 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.FactCollector;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,25 +23,6 @@ record MutinySemantics(FactCollector facts) implements LibrarySemantics {
 
   /** Its methods only wrap a function that throws checked exceptions. */
   private static final String UNCHECKED = PACKAGE + ".unchecked.Unchecked";
-
-  /** Methods that show a receiver of unknown type to be a Uni, in a file that imports Mutiny. */
-  private static final Set<String> TELLING =
-      Set.of("onItem", "onItemOrFailure", "onFailure", "chain", "replaceWith", "replaceWithVoid");
-
-  private static final Set<String> APPLIED_TO_CHAIN = Set.of("plug", "stage", "withContext");
-
-  private static final Map<String, Subscription.Mode> SUBSCRIBING =
-      Map.of(
-          "indefinitely", Subscription.Mode.AWAITED,
-          "atMost", Subscription.Mode.AWAITED,
-          "asIterable", Subscription.Mode.AWAITED,
-          "asStream", Subscription.Mode.AWAITED,
-          "subscribeAsCompletionStage", Subscription.Mode.FUTURE,
-          "asCompletionStage", Subscription.Mode.FUTURE,
-          "toCompletionStage", Subscription.Mode.FUTURE,
-          "toCompletableFuture", Subscription.Mode.FUTURE,
-          "with", Subscription.Mode.DETACHED,
-          "withSubscriber", Subscription.Mode.DETACHED);
 
   private static final Set<String> ENDING = Set.of("await", "asOptional", "subscribe", "convert");
 
@@ -65,7 +47,8 @@ record MutinySemantics(FactCollector facts) implements LibrarySemantics {
     Optional<Subscription.Mode> mode = mode(call);
     if (mode.isPresent()) {
       return Optional.of(new Subscription(mode.get(), facts.trace()).madeBy(call));
-    } else if (APPLIED_TO_CHAIN.contains(call.method()) && call.arguments().size() == 1) {
+    } else if (ReactiveOperator.ofMutiny(call.method()).kind() == Kind.APPLY
+        && call.arguments().size() == 1) {
       List<AbstractValue> chain = call.receiver().stream().toList();
       return Optional.of(call.run(call.arguments().get(0), chain, Timing.IN_PLACE));
     }
@@ -77,14 +60,23 @@ record MutinySemantics(FactCollector facts) implements LibrarySemantics {
         || call.isOn(Stage.MULTI)
         || (call.type().isEmpty()
             && call.receiver().isPresent()
-            && TELLING.contains(call.method())
+            && ReactiveOperator.ofMutiny(call.method()).showsChain()
             && call.frame().type().file().imports().stream()
                 .anyMatch(each -> each.name().startsWith(PACKAGE)));
   }
 
   /** Methods such as {@code atMost} and {@code with} also configure retries and combinations. */
   private static Optional<Subscription.Mode> mode(Invocation call) {
-    Optional<Subscription.Mode> mode = Optional.ofNullable(SUBSCRIBING.get(call.method()));
+    Optional<Subscription.Mode> mode =
+        switch (ReactiveOperator.ofMutiny(call.method()).kind()) {
+          case AWAIT, TO_ITERABLE, TO_STREAM -> Optional.of(Subscription.Mode.AWAITED);
+          case TO_FUTURE -> Optional.of(Subscription.Mode.FUTURE);
+          default ->
+              Optional.of(Subscription.Mode.DETACHED)
+                  .filter(
+                      any ->
+                          call.method().equals("with") || call.method().equals("withSubscriber"));
+        };
     return call.method().equals("subscribeAsCompletionStage")
         ? mode
         : mode.filter(

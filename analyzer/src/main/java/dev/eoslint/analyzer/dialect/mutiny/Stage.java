@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.mutiny;
 
+import dev.eoslint.analyzer.checker.program.ReactiveOperator;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -97,6 +99,10 @@ record Stage(
                 at.state(),
                 at.frame(),
                 at.engine()));
+  }
+
+  Kind kind() {
+    return ReactiveOperator.of(method).kind();
   }
 
   /** Returns the call before this one. */

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.mutiny;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -35,9 +36,8 @@ public final class Subscription {
   /** Bounds a chain whose alternatives share their upstream, which would multiply the work. */
   private static final int MOST_STAGES = 2_000;
 
-  private static final Set<String> KEEPING_ITEM =
-      Set.of("invoke", "call", "eventually", "where", "filter");
-  private static final Set<String> SWITCHING_THREAD = Set.of("emitOn", "delayIt");
+  private static final Set<Kind> KEEPING_ITEM =
+      Set.of(Kind.OBSERVE, Kind.DELAY, Kind.ON_TERMINATE, Kind.FILTER, Kind.FILTER_WHEN);
 
   /** What the subscriber does while the chain runs. */
   enum Mode {
@@ -154,14 +154,14 @@ public final class Subscription {
       return AbstractValue.opaque();
     } else if (FailureStages.isOne(stage, at.state())) {
       return toFailureStage(stage, stage.upstream().get(), at);
-    } else if (stage.method().equals("runSubscriptionOn")) {
+    } else if (stage.kind() == Kind.SUBSCRIBE_ELSEWHERE) {
       departure.toTask(stage.site(), at.frame());
     }
     AbstractValue item =
         stage.follows(at.state(), "onItemOrFailure") && stage.method().startsWith("transform")
             ? recovering(stage.upstream().get(), new Recovery(stage.site(), false), at)
             : to(stage.upstream().get(), at);
-    if (SWITCHING_THREAD.contains(stage.method())) {
+    if (stage.kind() == Kind.MOVE) {
       departure.toTask(stage.site(), at.frame());
     }
     return stage.follows(at.state(), "createFrom")
@@ -222,7 +222,7 @@ public final class Subscription {
       }
     }
     skipped.ifPresent(other -> at.state().meet(List.of(at.state().fork(), other)));
-    if (KEEPING_ITEM.contains(stage.method())) {
+    if (KEEPING_ITEM.contains(stage.kind())) {
       return item;
     }
     return conditional ? AbstractValue.join(item, next) : next;

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.reactor;
 
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
@@ -17,7 +18,6 @@ import java.util.Set;
  */
 final class Concurrency {
 
-  private static final Set<String> MERGING = Set.of("flatMap", "flatMapDelayError", "switchMap");
   private static final Set<String> OF_RECORD = Set.of("key", "value");
 
   private Concurrency() {}
@@ -36,9 +36,8 @@ final class Concurrency {
       subscription.to(inner, path, downstream);
       return;
     }
-    boolean merges = made.many() && MERGING.contains(made.operator());
-    boolean concurrent =
-        (merges || made.operator().equals("flatMapSequential")) && !isLimitedToOne(made);
+    boolean merges = made.many() && made.kind() == Kind.MERGE;
+    boolean concurrent = (merges || made.kind() == Kind.MERGE_IN_ORDER) && !isLimitedToOne(made);
     if (merges && made.argument(1).filter(limit -> limit.text().isEmpty()).isPresent()) {
       path.observer().ifPresent(observer -> observer.passesUnknown(made));
     }

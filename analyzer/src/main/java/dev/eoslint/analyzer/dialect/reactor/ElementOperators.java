@@ -1,38 +1,52 @@
 package dev.eoslint.analyzer.dialect.reactor;
 
+import dev.eoslint.analyzer.checker.program.ReactiveOperator;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Trait;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Operators that do something with each element. */
 record ElementOperators(Subscription subscription) {
 
+  /** The operators whose function {@link #take} runs for each element. */
+  private static final Set<Kind> RUN_FUNCTION =
+      EnumSet.of(
+          Kind.MAP,
+          Kind.HANDLE,
+          Kind.OBSERVE,
+          Kind.MERGE,
+          Kind.MERGE_IN_ORDER,
+          Kind.CONCAT,
+          Kind.FLATTEN_COLLECTION,
+          Kind.DELAY,
+          Kind.ZIP_WITH_RESULT,
+          Kind.ZIP_WITH_OTHER,
+          Kind.FILTER,
+          Kind.CUT);
+
   void subscribe(Publisher made, AbstractValue upstream, Path path, Downstream downstream) {
-    Operator operator = Operator.of(made.operator());
-    if (!operator.runsFunction()) {
+    if (!RUN_FUNCTION.contains(made.kind())) {
       runAside(made, path);
     }
     subscription.to(
         upstream,
         path,
-        Downstream.of(
-            (element, at) -> take(operator.kind(), made, element, at, downstream),
-            downstream::empty));
+        Downstream.of((element, at) -> take(made, element, at, downstream), downstream::empty));
   }
 
-  private void take(
-      Operator.Kind operator,
-      Publisher made,
-      AbstractValue element,
-      Path path,
-      Downstream downstream) {
+  private void take(Publisher made, AbstractValue element, Path path, Downstream downstream) {
+
     if (!path.isReachable()) {
       return;
-    } else if (made.operator().startsWith("take")) {
+    } else if (ReactiveOperator.ofReactor(made.operator()).is(Trait.CANCELS)) {
       // The source is cancelled, and so never adds the offsets of a poll to its transaction.
       path.observer().ifPresent(observer -> observer.passesUnknown(made));
     }
-    switch (operator) {
+    switch (made.kind()) {
       case MAP -> downstream.next(run(made, element, path), path);
       case HANDLE -> {
         run(made, element, path);
@@ -42,7 +56,7 @@ record ElementOperators(Subscription subscription) {
         run(made, element, path);
         downstream.next(element, path);
       }
-      case FLATTEN ->
+      case MERGE, MERGE_IN_ORDER, CONCAT ->
           Concurrency.flatten(made, run(made, element, path), subscription, path, downstream);
       case FLATTEN_COLLECTION ->
           subscription.eachOf(run(made, element, path), made.site(), path, downstream);
@@ -52,14 +66,16 @@ record ElementOperators(Subscription subscription) {
       case ZIP_WITH_RESULT -> zip(element, run(made, element, path), made, path, downstream);
       case ZIP_WITH_OTHER ->
           made.argument(0).ifPresent(other -> zip(element, other, made, path, downstream));
-      case FILTER -> select(made, run(made, element, path), element, path, downstream);
-      case SELECT -> select(made, AbstractValue.opaque(), element, path, downstream);
-      case MOVE -> downstream.next(element, moved(made, path));
-      case PASS -> downstream.next(element, path);
+      case FILTER, CUT -> select(made, run(made, element, path), element, path, downstream);
+      case SELECT, TAKE -> select(made, AbstractValue.opaque(), element, path, downstream);
+      case MOVE -> downstream.next(element, path.elsewhere());
+      case MAY_MOVE -> downstream.next(element, path.at(Path.Place.ELSEWHERE));
+      case MOVE_TO_RAILS -> downstream.next(element, onRails(made, path));
+      case PASS, ON_COMPLETE -> downstream.next(element, path);
       default -> {
         path.mayFail();
         if (path.context().isPresent()) {
-          follow(operator, made, element, path, downstream);
+          follow(made, element, path, downstream);
         } else {
           downstream.next(Path.derived(element), path.elsewhere());
         }
@@ -67,30 +83,21 @@ record ElementOperators(Subscription subscription) {
     }
   }
 
-  /** The rails of a parallel flux run at the same time; a timeout delays no element. */
-  private static Path moved(Publisher made, Path path) {
-    return switch (made.operator()) {
-      case "runOn" ->
-          path.mapContext(
-                  context -> context.entering(Optional.of(made.functionSite(0, path.state()))))
-              .elsewhere();
-      case "timeout", "cancelOn", "parallel" -> path.at(Path.Place.ELSEWHERE);
-      default -> path.elsewhere();
-    };
+  /** The rails of a parallel flux run at the same time. */
+  private static Path onRails(Publisher made, Path path) {
+    return path.mapContext(
+            context -> context.entering(Optional.of(made.functionSite(0, path.state()))))
+        .elsewhere();
   }
 
   /** Takes an element whose order matters. */
   private static void follow(
-      Operator.Kind operator,
-      Publisher made,
-      AbstractValue element,
-      Path path,
-      Downstream downstream) {
-    switch (operator) {
-      case GROUP ->
+      Publisher made, AbstractValue element, Path path, Downstream downstream) {
+    switch (made.kind()) {
+      case GROUP, WINDOW ->
           downstream.next(
               Publisher.fluxOf(element, made.site(), path.state()),
-              made.operator().equals("groupBy") ? Concurrency.grouped(made, path) : path);
+              made.kind() == Kind.GROUP ? Concurrency.grouped(made, path) : path);
       case BUFFER -> downstream.next(path.listOf(element), path);
       case DEFER -> downstream.next(element, path);
       default -> {
@@ -109,9 +116,7 @@ record ElementOperators(Subscription subscription) {
 
   private static AbstractValue run(Publisher made, AbstractValue element, Path path) {
     List<AbstractValue> arguments =
-        made.operator().equals("handle")
-            ? List.of(element, AbstractValue.opaque())
-            : List.of(element);
+        made.kind() == Kind.HANDLE ? List.of(element, AbstractValue.opaque()) : List.of(element);
     return made.argument(0)
         .filter(path::isCode)
         .map(code -> path.run(code, arguments))
@@ -137,7 +142,7 @@ record ElementOperators(Subscription subscription) {
   /** Hands {@code element} on where the decision on {@code test} lets it through. */
   private static void select(
       Publisher made, AbstractValue test, AbstractValue element, Path path, Downstream downstream) {
-    boolean decides = made.operator().equals("filter");
+    boolean decides = made.kind() == Kind.FILTER;
     if (decides && test.isKnown(true)) {
       downstream.next(element, path);
     } else if (decides && test.isKnown(false)) {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.reactor;
 
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine.Raised;
@@ -19,22 +20,22 @@ record ErrorOperators(Subscription subscription) {
 
   void subscribe(Publisher made, AbstractValue upstream, Path path, Downstream downstream) {
     List<Raised> raised = attempt(made, upstream, path, downstream);
-    switch (made.operator()) {
-      case "doOnError" -> {
+    switch (made.kind()) {
+      case ON_ERROR -> {
         runHandlers(made, raised, path);
         raised.forEach(path.engine()::raise);
       }
-      case "onErrorMap" -> {
+      case MAP_ERROR -> {
         runHandlers(made, raised, path);
         raised.forEach(
             each -> path.engine().raise(new Raised(Failure.ANYTHING, false, each.state())));
       }
-      case "doFinally", "doOnTerminate", "doAfterTerminate" -> {
+      case FINALLY, ON_TERMINATE, AFTER_TERMINATE -> {
         raised.forEach(each -> runCode(made, handling(each, made, path)));
         runCode(made, path);
         raised.forEach(path.engine()::raise);
       }
-      case "retry", "retryWhen" ->
+      case RETRY ->
           goOn(
               raised,
               made,
@@ -45,7 +46,7 @@ record ErrorOperators(Subscription subscription) {
   }
 
   private void recover(Publisher made, List<Raised> raised, Path path, Downstream downstream) {
-    if (raised.isEmpty() && !made.operator().equals("onErrorReturn")) {
+    if (raised.isEmpty() && made.kind() != Kind.RESUME_WITH_VALUE) {
       runCode(made, path.aside());
     }
     if (isSelective(made, path)) {
@@ -70,10 +71,10 @@ record ErrorOperators(Subscription subscription) {
   }
 
   private void recover(Publisher made, Path failed, Downstream downstream) {
-    switch (made.operator()) {
-      case "onErrorReturn" ->
+    switch (made.kind()) {
+      case RESUME_WITH_VALUE ->
           made.lastArgument().ifPresent(value -> downstream.next(value, failed));
-      case "onErrorResume" ->
+      case RESUME ->
           made.lastArgument()
               .ifPresent(
                   code ->
@@ -88,7 +89,7 @@ record ErrorOperators(Subscription subscription) {
 
   /** Returns whether only some exceptions are recovered from. */
   private static boolean isSelective(Publisher made, Path path) {
-    int most = made.operator().equals("onErrorComplete") ? 0 : 1;
+    int most = made.kind() == Kind.RESUME_EMPTY ? 0 : 1;
     return made.arguments().size() > most
         || (most == 0 && made.arguments().stream().anyMatch(path::isCode));
   }
@@ -106,7 +107,7 @@ record ErrorOperators(Subscription subscription) {
           path.engine().attempt(engine -> subscription.to(upstream, path.with(engine), gathering));
       Path passing = gathering.passing(path);
       // Only this operator keeps a source going that is upstream of it.
-      (made.operator().equals("onErrorContinue") ? passing : path)
+      (made.kind() == Kind.CONTINUE ? passing : path)
           .observer()
           .ifPresent(observer -> observer.handles(made, path.state(), since));
       subscription.each(gathering.element(), made.site(), passing, downstream);
@@ -148,7 +149,9 @@ record ErrorOperators(Subscription subscription) {
 
   private static void runCode(Publisher made, Path path) {
     List<AbstractValue> arguments =
-        made.operator().endsWith("Terminate") ? List.of() : List.of(AbstractValue.opaque());
+        made.kind() == Kind.ON_TERMINATE || made.kind() == Kind.AFTER_TERMINATE
+            ? List.of()
+            : List.of(AbstractValue.opaque());
     made.lastArgument().filter(path::isCode).ifPresent(code -> path.run(code, arguments));
   }
 

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.reactor;
 
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import java.util.List;
 import java.util.Optional;
@@ -18,39 +19,42 @@ final class Operators {
   }
 
   void subscribe(Publisher made, AbstractValue upstream, Path path, Downstream downstream) {
-    String operator = made.operator();
-    Operator.Kind kind = Operator.of(operator).kind();
-    if (kind == Operator.Kind.ERROR) {
-      errors.subscribe(made, upstream, path, downstream);
-    } else if (operator.startsWith("collect") || kind == Operator.Kind.ONE_OF_MANY) {
-      collect(made, upstream, path, downstream);
-    } else if (kind == Operator.Kind.SUBSCRIBE_ELSEWHERE) {
-      subscription.to(upstream, path.elsewhere(), downstream);
-    } else if (operator.equals("doOnComplete") && path.context().isPresent()) {
-      Path after = toEnd(upstream, path, downstream);
-      made.argument(0).ifPresent(code -> after.run(code, List.of()));
-    } else {
-      signals(made, upstream, path, downstream);
-    }
-  }
-
-  private void signals(Publisher made, AbstractValue upstream, Path path, Downstream downstream) {
-    switch (made.operator()) {
-      case "doFirst" -> {
+    switch (made.kind()) {
+      case ON_ERROR,
+          MAP_ERROR,
+          ON_TERMINATE,
+          AFTER_TERMINATE,
+          FINALLY,
+          RETRY,
+          RESUME,
+          RESUME_WITH_VALUE,
+          RESUME_EMPTY,
+          CONTINUE ->
+          errors.subscribe(made, upstream, path, downstream);
+      case COLLECT, COLLECT_LIST, FIRST, LAST, REDUCE -> collect(made, upstream, path, downstream);
+      case SUBSCRIBE_ELSEWHERE -> subscription.to(upstream, path.elsewhere(), downstream);
+      case ON_COMPLETE -> {
+        if (path.context().isEmpty()) {
+          elements.subscribe(made, upstream, path, downstream);
+        } else {
+          Path after = toEnd(upstream, path, downstream);
+          made.argument(0).ifPresent(code -> after.run(code, List.of()));
+        }
+      }
+      case BEFORE_SUBSCRIBE -> {
         made.argument(0).ifPresent(code -> path.run(code, List.of()));
         subscription.to(upstream, path, downstream);
       }
-      case "doOnSubscribe" -> {
+      case ON_SUBSCRIBE -> {
         made.argument(0).ifPresent(code -> path.run(code, List.of(AbstractValue.opaque())));
         subscription.to(upstream, path, downstream);
       }
-      case "doOnSuccess" -> subscription.to(upstream, path, observed(made, downstream));
-      case "switchIfEmpty", "defaultIfEmpty" ->
+      case ON_SUCCESS -> subscription.to(upstream, path, observed(made, downstream));
+      case SWITCH_IF_EMPTY, DEFAULT_IF_EMPTY ->
           subscription.to(upstream, path, replacing(made, downstream));
-      case "then", "thenEmpty", "thenMany", "thenReturn", "ignoreElements", "and" ->
-          then(made, upstream, path, downstream);
-      case "concatWith", "mergeWith" -> {
-        if (made.operator().equals("mergeWith")) {
+      case THEN, THEN_RETURN -> then(made, upstream, path, downstream);
+      case CONCAT_WITH, MERGE_WITH -> {
+        if (made.kind() == Kind.MERGE_WITH) {
           path.observer().ifPresent(observer -> observer.passesUnknown(made));
         }
         Path after = toEnd(upstream, path, downstream);
@@ -85,7 +89,7 @@ final class Operators {
     AbstractValue other = made.argument(0).orElseGet(AbstractValue::opaque);
     return Downstream.of(
         downstream,
-        made.operator().equals("defaultIfEmpty")
+        made.kind() == Kind.DEFAULT_IF_EMPTY
             ? path -> downstream.next(other, path)
             : path -> subscription.to(other, path, downstream));
   }
@@ -97,7 +101,7 @@ final class Operators {
       return;
     } else if (other.isEmpty()) {
       downstream.empty(after);
-    } else if (made.operator().equals("thenReturn")) {
+    } else if (made.kind() == Kind.THEN_RETURN) {
       downstream.next(other.get(), after);
     } else {
       subscription.to(other.get(), after, downstream);
@@ -115,8 +119,8 @@ final class Operators {
   }
 
   private static AbstractValue collected(Publisher made, AbstractValue element, Path path) {
-    return switch (Operator.of(made.operator()).kind()) {
-      case ONE_OF_MANY -> element;
+    return switch (made.kind()) {
+      case FIRST, LAST, REDUCE -> element;
       case COLLECT_LIST -> path.listOf(element);
       default -> Path.derived(element);
     };

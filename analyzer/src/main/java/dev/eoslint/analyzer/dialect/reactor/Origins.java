@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.reactor;
 
+import dev.eoslint.analyzer.checker.program.ReactiveFactory;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import java.util.ArrayList;
@@ -14,42 +15,44 @@ record Origins(Subscription subscription) {
       // The parts run at the same time, but are followed one after the other.
       path.observer().ifPresent(observer -> observer.passesUnknown(publisher));
     }
-    switch (publisher.operator()) {
-      case "just" -> just(publisher, path, downstream);
-      case "justOrEmpty" -> {
+    switch (ReactiveFactory.of(publisher.operator())) {
+      case JUST -> just(publisher, path, downstream);
+      case JUST_OR_EMPTY -> {
         Path absent = path.fork();
         publisher.argument(0).ifPresent(value -> downstream.next(value, path));
         downstream.empty(absent);
         path.meet(List.of(path.fork(), absent));
       }
-      case "fromCallable", "fromSupplier" ->
+      case CALLABLE ->
           publisher.argument(0).ifPresent(code -> downstream.next(path.run(code, List.of()), path));
-      case "fromRunnable" -> {
+      case RUNNABLE -> {
         publisher.argument(0).ifPresent(code -> path.run(code, List.of()));
         downstream.empty(path);
       }
-      case "defer", "deferContextual" ->
+      case DEFER ->
           publisher
               .argument(0)
               .ifPresent(code -> subscription.to(path.run(code, List.of()), path, downstream));
-      case "fromIterable", "fromArray", "fromStream" ->
+      case ITERABLE ->
           publisher.argument(0).ifPresent(all -> fromAll(all, publisher, path, downstream));
-      case "range" -> subscription.each(AbstractValue.opaque(), publisher.site(), path, downstream);
-      case "empty" -> downstream.empty(path);
-      case "never" -> path.state().markUnreachable();
-      case "error" -> fail(publisher, path);
-      case "from", "fromDirect" ->
+      case RANGE -> subscription.each(AbstractValue.opaque(), publisher.site(), path, downstream);
+      case EMPTY -> downstream.empty(path);
+      case NEVER -> path.state().markUnreachable();
+      case ERROR -> fail(publisher, path);
+      case FROM ->
           publisher.argument(0).ifPresent(other -> subscription.to(other, path, downstream));
-      case "merge", "mergeSequential", "concat", "concatDelayError" ->
+      case MERGE, CONCAT, CONCAT_DELAY_ERROR ->
           parts(publisher, path).forEach(part -> subscription.to(part, path, downstream));
-      case "zip", "zipDelayError", "when", "whenDelayError" -> all(publisher, path, downstream);
-      case Publisher.ELEMENTS ->
-          subscription.each(publisher.arguments().get(0), publisher.site(), path, downstream);
+      case ZIP, WHEN -> all(publisher, path, downstream);
       default -> ofLibrary(publisher, path, downstream);
     }
   }
 
   private void ofLibrary(Publisher publisher, Path path, Downstream downstream) {
+    if (publisher.operator().equals(Publisher.ELEMENTS)) {
+      subscription.each(publisher.arguments().get(0), publisher.site(), path, downstream);
+      return;
+    }
     for (PublisherSource library : path.engine().semantics(PublisherSource.class)) {
       if (library.subscribe(publisher, subscription, path, downstream)) {
         return;
@@ -90,7 +93,7 @@ record Origins(Subscription subscription) {
     for (AbstractValue combinator : combinators) {
       result = after.run(combinator, List.of(result, result, result));
     }
-    if (publisher.operator().startsWith("when")) {
+    if (ReactiveFactory.of(publisher.operator()) == ReactiveFactory.WHEN) {
       downstream.empty(after);
     } else {
       downstream.next(result, after);

@@ -1,5 +1,8 @@
 package dev.eoslint.analyzer.dialect.reactor;
 
+import dev.eoslint.analyzer.checker.program.ReactiveOperator;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Trait;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
@@ -109,11 +112,11 @@ public record Publisher(
   }
 
   private static boolean makesMany(Invocation invocation) {
-    String method = invocation.method();
+    ReactiveOperator operator = ReactiveOperator.ofReactor(invocation.method());
     if (invocation.receiver().isPresent() && invocation.isOn(FLUX)) {
-      return Operator.of(method).result() != Operator.Result.MONO && !method.startsWith("collect");
+      return !operator.is(Trait.MONO);
     }
-    return invocation.isOn(FLUX) || Operator.of(method).result() == Operator.Result.FLUX;
+    return invocation.isOn(FLUX) || operator.is(Trait.FLUX);
   }
 
   /** Returns the publisher that {@code object} stands for, unless other semantics made it. */
@@ -136,6 +139,11 @@ public record Publisher(
   public static boolean isPublisher(AbstractValue value, State state) {
     return state.objects(value, LibraryObject.class).stream()
         .anyMatch(object -> isPublisher(object.type()));
+  }
+
+  /** Returns what the operator does. */
+  public Kind kind() {
+    return ReactiveOperator.ofReactor(operator).kind();
   }
 
   /** Returns the argument at {@code index}. */

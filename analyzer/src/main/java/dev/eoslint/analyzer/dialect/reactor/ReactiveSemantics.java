@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.reactor;
 
+import dev.eoslint.analyzer.checker.program.ReactiveOperator;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Trait;
 import dev.eoslint.analyzer.dialect.reactor.Path.Place;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -60,8 +62,10 @@ public final class ReactiveSemantics implements LibrarySemantics, PublisherSourc
    * element that a library follows, an operator's name shows that it is a publisher.
    */
   private static boolean continuesUnseenPublisher(Invocation call) {
-    Operator.Sign sign = Operator.of(call.method()).sign();
-    if (sign == Operator.Sign.NEVER || ElementContext.around(call.frame()).isEmpty()) {
+    ReactiveOperator operator = ReactiveOperator.ofReactor(call.method());
+    if (operator.blocks()
+        || !(operator.showsChain() || operator.is(Trait.IF_TYPED))
+        || ElementContext.around(call.frame()).isEmpty()) {
       return false;
     }
     boolean opaque = call.receiver().filter(AbstractValue.Opaque.class::isInstance).isPresent();
@@ -71,7 +75,7 @@ public final class ReactiveSemantics implements LibrarySemantics, PublisherSourc
             .isPresent();
     return call.type()
         .map(type -> Publisher.isPublisher(type) && (opaque || foreign))
-        .orElse(opaque && sign == Operator.Sign.ALWAYS);
+        .orElse(opaque && operator.showsChain());
   }
 
   /** Chains fail as what they are made of fails. */
@@ -88,10 +92,11 @@ public final class ReactiveSemantics implements LibrarySemantics, PublisherSourc
     AbstractValue chain = invocation.receiver().orElseThrow();
     Path path = Path.of(invocation);
     Optional<AbstractValue> ours = Publisher.of(receiver).map(any -> chain);
-    return switch (Operator.of(invocation.method()).kind()) {
-      case SUBSCRIBE -> ours.map(any -> subscribe(invocation));
-      case BLOCK -> ours.map(any -> subscription(invocation).waitFor(chain, path).element());
-      case ITERATE ->
+    return switch (ReactiveOperator.ofReactor(invocation.method()).kind()) {
+      case SUBSCRIBE, TO_FUTURE -> ours.map(any -> subscribe(invocation));
+      case BLOCK, BLOCK_FIRST, BLOCK_OPTIONAL ->
+          ours.map(any -> subscription(invocation).waitFor(chain, path).element());
+      case TO_ITERABLE, TO_STREAM ->
           ours.map(any -> path.listOf(subscription(invocation).waitFor(chain, path).element()));
       case APPLY -> invocation.argument(0).map(code -> path.run(code, List.of(chain)));
       case SHARE -> Optional.of(subscribedOnce(invocation));

@@ -1,12 +1,13 @@
 package dev.eoslint.analyzer.dialect.reactor;
 
+import dev.eoslint.analyzer.checker.program.ReactiveOperator;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Chains of records that {@code publish()}, {@code share()} and their like subscribe to once. What
@@ -17,14 +18,13 @@ import java.util.Set;
  */
 final class SharedChains implements PublisherSource {
   private static final String SHARED = "shared elements";
-  private static final Set<String> CONNECTING = Set.of("autoConnect", "refCount", "connect");
 
   /** What has reached each operator. A publisher has its index here as its first argument. */
   private final List<Gathering> arrived = new ArrayList<>();
 
   /** Returns whether the call only decides when a shared chain starts. */
   static boolean isConnectedBy(Invocation call) {
-    return CONNECTING.contains(call.method())
+    return ReactiveOperator.ofReactor(call.method()).kind() == Kind.CONNECT
         && call.receiverAs(LibraryObject.class)
             .flatMap(Publisher::of)
             .filter(made -> made.operator().equals(SHARED))

@@ -42,13 +42,12 @@ record ErrorHandler(String operator, Extent chain, Site function, Kind kind) {
     Optional<Closure> function =
         operator.lastArgument().flatMap(code -> state.object(code, Closure.class));
     boolean inert = function.filter(ErrorHandler::isInert).isPresent();
-    return switch (operator.operator()) {
-      case "retry", "retryWhen" -> Kind.RETRIES;
-      case "onErrorMap", "doFinally", "doOnTerminate", "doAfterTerminate" -> Kind.PASSES;
-      case "doOnError" -> inert ? Kind.PASSES : Kind.HANDLES;
-      case "onErrorComplete" -> operator.arguments().isEmpty() ? Kind.SWALLOWS : Kind.HANDLES;
-      case "onErrorResume", "onErrorContinue" ->
-          inert && takesAnyFailure(operator) ? Kind.SWALLOWS : Kind.HANDLES;
+    return switch (operator.kind()) {
+      case RETRY -> Kind.RETRIES;
+      case MAP_ERROR, FINALLY, ON_TERMINATE, AFTER_TERMINATE -> Kind.PASSES;
+      case ON_ERROR -> inert ? Kind.PASSES : Kind.HANDLES;
+      case RESUME_EMPTY -> operator.arguments().isEmpty() ? Kind.SWALLOWS : Kind.HANDLES;
+      case RESUME, CONTINUE -> inert && takesAnyFailure(operator) ? Kind.SWALLOWS : Kind.HANDLES;
       default -> Kind.HANDLES;
     };
   }

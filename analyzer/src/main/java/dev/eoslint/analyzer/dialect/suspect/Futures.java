@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.suspect;
 
 import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.checker.program.LibraryTypes;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator;
 import dev.eoslint.analyzer.dialect.suspect.KnownCalls.Meaning;
 import dev.eoslint.analyzer.dialect.suspect.KnownCalls.Role;
 import dev.eoslint.analyzer.dialect.suspect.Operand.Trait;
@@ -9,19 +10,10 @@ import dev.eoslint.analyzer.dialect.suspect.Summary.Act;
 import dev.eoslint.analyzer.model.Suspect;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Follows unfinished work, from the call that starts it to the wait or callback that ends it. */
 final class Futures {
-
-  private static final Pattern WAITS =
-      Pattern.compile(
-          "get|join|await\\w*|block(Last|First|Optional)?|indefinitely|atMost|getUnchecked");
-
-  /** The operators that turn a failure into a result. */
-  private static final Pattern RECOVERS =
-      Pattern.compile("onError(Resume|Return|Continue|Complete)|recoverWith\\w+");
 
   private final SuspectPass pass;
   private boolean inCallback;
@@ -31,7 +23,9 @@ final class Futures {
   }
 
   static boolean isWait(String method) {
-    return WAITS.matcher(method).matches();
+    return LibraryMethod.JOINS.has(method)
+        || method.startsWith("await")
+        || ReactiveOperator.of(method).blocks();
   }
 
   /** A method that is named {@code ...Async} returns a future, whatever its library. */
@@ -56,7 +50,7 @@ final class Futures {
       return Optional.of(start(target, call));
     } else if (method.equals("subscribe") && !target.chain().isEmpty()) {
       return Optional.of(subscribe(call));
-    } else if (LibraryMethod.RECOVERS.has(method) || RECOVERS.matcher(method).matches()) {
+    } else if (LibraryMethod.RECOVERS.has(method) || ReactiveOperator.of(method).recovers()) {
       return Optional.of(recover(call));
     } else if (LibraryMethod.CALLS_BACK.has(method)
         && !LibraryMethod.COMBINES.has(method)

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.checker.program.LibraryNames;
 import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.checker.program.Op;
+import dev.eoslint.analyzer.checker.program.ReactiveOperator;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.engine.spi.ReportingMethods;
 import dev.eoslint.analyzer.ir.Method;
@@ -85,7 +86,8 @@ final class Libraries {
           default ->
               CONCURRENT.matcher(call.type()).matches()
                   || LibraryMethod.STAGE.has(method)
-                  || method.matches("parallel(Stream)?|subscribe|block(Last|First)?");
+                  || ReactiveOperator.ofReactor(method).blocks()
+                  || method.matches("parallel(Stream)?|subscribe");
         };
   }
 }

@@ -1,0 +1,37 @@
+package dev.eoslint.analyzer.checker.program;
+
+import java.util.Map;
+
+/** The ways to start a reactive chain, which {@code reactive-factories.txt} gives to methods. */
+public enum ReactiveFactory {
+  JUST,
+  JUST_OR_EMPTY,
+  ITEM,
+  ITEMS,
+  NULL_ITEM,
+  CALLABLE,
+  RUNNABLE,
+  FUTURE,
+  ITERABLE,
+  RANGE,
+  DEFER,
+  FROM,
+  EMPTY,
+  NEVER,
+  DELAY,
+  ERROR,
+  CREATE,
+  MERGE,
+  CONCAT,
+  CONCAT_DELAY_ERROR,
+  ZIP,
+  WHEN,
+  UNKNOWN;
+
+  private static final Map<String, ReactiveFactory> ALL =
+      NameTable.read("reactive-factories.txt", row -> valueOf(row.get(0)));
+
+  public static ReactiveFactory of(String method) {
+    return ALL.getOrDefault(method, UNKNOWN);
+  }
+}
