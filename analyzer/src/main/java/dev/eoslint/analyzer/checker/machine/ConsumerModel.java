@@ -408,7 +408,7 @@ final class ConsumerModel {
       return;
     }
     sought = polls > 0 && machine.program.container().isEmpty();
-    if (machine.stores.hasReadOffsets()) {
+    if (machine.lookups.hasReadOffsets()) {
       machine.run.traits.add(Run.Trait.SEEKS_STORED_OFFSETS);
     }
     long limit = target instanceof Offset ? Integer.MAX_VALUE : input.end(known.number());

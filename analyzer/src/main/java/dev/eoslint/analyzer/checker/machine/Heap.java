@@ -63,8 +63,8 @@ final class Heap {
       return Optional.of(Val.Num.size(array.elements().size()));
     } else if (owner instanceof Val.Offset) {
       return Optional.of(owner);
-    } else if (owner instanceof Data data && machine.stores.isLoaded(data)) {
-      return Optional.of(machine.stores.column(data, slot.name()));
+    } else if (owner instanceof Data data && machine.loadedRows.isLoaded(data)) {
+      return Optional.of(machine.loadedRows.column(data, slot.name()));
     }
     boolean ambientOwner =
         owner instanceof Instance
@@ -104,8 +104,8 @@ final class Heap {
           .computeIfAbsent(data.records(), records -> new HashMap<>())
           .put(slot.name(), Data.of("", value).symbol());
     }
-    if (owner instanceof Data data && machine.stores.isLoaded(data)) {
-      machine.stores.setColumn(data, slot.name(), value);
+    if (owner instanceof Data data && machine.loadedRows.isLoaded(data)) {
+      machine.loadedRows.setColumn(data, slot.name(), value);
     } else if (ofData(owner, slot).isEmpty()) {
       fieldsOf(owner, slot).put(slot, value);
     }

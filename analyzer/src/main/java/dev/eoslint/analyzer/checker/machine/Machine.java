@@ -29,6 +29,8 @@ public final class Machine {
   final Scheduler scheduler = new Scheduler(this);
   final Sends sends = new Sends(this);
   final Stores stores = new Stores(this);
+  final Lookups lookups = new Lookups(this);
+  final LoadedRows loadedRows = new LoadedRows(this);
   final Jdbc jdbc = new Jdbc(this);
   final Host host = new LibraryHost(this);
   final ConsumerModel consumer;

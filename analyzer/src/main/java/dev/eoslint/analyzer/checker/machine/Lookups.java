@@ -1,0 +1,168 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.library.Library;
+import dev.eoslint.analyzer.checker.library.LibraryCall;
+import dev.eoslint.analyzer.checker.machine.Durable.Row;
+import dev.eoslint.analyzer.checker.program.Container.Commit;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.checker.program.Step.Change;
+import dev.eoslint.analyzer.checker.value.Aggregate;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.checker.value.Val.Rec;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** What the checks of a store find of earlier writes. */
+final class Lookups {
+  private static final Pattern BY_IDS =
+      Pattern.compile("findAllById|find(All)?By\\w+In|selectBatchIds|(select|list)ByIds");
+  private static final Pattern INBOX =
+      Pattern.compile("inbox|processed|handled|consumed|dedup|idempot");
+
+  private final Machine machine;
+
+  /** The last check of each store that has found no row of the search's own, by its symbol. */
+  private final Map<String, Long> unanswered = new HashMap<>();
+
+  private boolean readOffsets;
+
+  Lookups(Machine machine) {
+    this.machine = machine;
+  }
+
+  boolean hasReadOffsets() {
+    return readOffsets;
+  }
+
+  /** An inbox only holds what the pipeline has written, so a lookup of many ids finds just that. */
+  Optional<Val> marksAmong(Step.Access access, Step step, LibraryCall call, Durable state) {
+    Step.Check check = access.check();
+    if (check == null
+        || step.isWork()
+        || !BY_IDS.matcher(call.method()).matches()
+        || !INBOX.matcher(check.store()).find()
+        || !(call.argument(0) instanceof Aggregate ids)
+        || ids.elements().stream()
+            .anyMatch(id -> Integer.bitCount(Data.of("", id).records()) != 1)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Library.listOf(
+            ids.elements().stream()
+                .map(id -> check(check, step, Data.of("", id), List.of(), state))
+                .filter(row -> row instanceof Data found && found.is(Data.YES))
+                .toList()));
+  }
+
+  Val check(Step.Check check, Step step, Data key, List<List<Val>> rows, Durable state) {
+    Data answer =
+        new Data(
+            key.records(),
+            key.fields() & ~Data.WHOLE,
+            Data.ANSWER | (check.scalar() || check.claims() ? Data.SCALAR : 0),
+            step.site().hashCode());
+    Optional<Val.Partition> partition =
+        rows.stream().findFirst().flatMap(row -> Operands.among(row, Val.Partition.class));
+    if (key.records() == 0 && partition.isPresent()) {
+      readOffsets = true;
+      int stored = state.stored().get(partition.get().number());
+      return stored < 0 ? answer.with(Data.NO) : new Val.Offset(stored);
+    }
+    Optional<Row> row = find(check.store(), key, step, state);
+    machine.loadedRows.load(check.store(), answer, row);
+    boolean gone = row.filter(found -> found.change() == Change.DELETE).isPresent();
+    if (check.claims()) {
+      return answer.with(
+          row.isEmpty()
+                  || (gone
+                      && step.action() instanceof Step.Access own
+                      && own.write() != null
+                      && own.write().change() != Change.DELETE)
+              ? Data.YES
+              : Data.NO);
+    } else if (row.isEmpty()) {
+      unanswered.put(check.store(), answer.symbol());
+      return answer;
+    } else if (gone) {
+      return answer.with(Data.NO);
+    } else if (check.scalar() && !check.guards() && setsOtherColumns(row.get(), key)) {
+      return answer;
+    } else if (isWorkList(check, key)) {
+      return answer.with(Data.CHANGED);
+    } else if (check.byState()
+        || row.get().change() == Change.UPDATE
+        || Integer.bitCount(key.records()) > 1) {
+      return check.guards() || check.byState() ? answer.with(Data.CHANGED) : answer;
+    }
+    return answer.with(Data.YES | (check.guards() && !check.column().isEmpty() ? Data.CHANGED : 0));
+  }
+
+  /** What a relay writes takes a row out of its query, whatever the query is called. */
+  private boolean isWorkList(Step.Check check, Data key) {
+    return !check.scalar()
+        && key.fields() == 0
+        && machine.program.container().filter(it -> it.commit() == Commit.SCHEDULE).isPresent();
+  }
+
+  /** Changing a loaded entity is no mark, unless it stores what the lookup asks for. */
+  private static boolean setsOtherColumns(Row row, Data key) {
+    return !row.columns().isEmpty()
+        && row.columns().values().stream()
+            .noneMatch(value -> value instanceof Data data && (data.fields() & key.fields()) != 0);
+  }
+
+  /** A key that is only an offset is the same for records of different partitions. */
+  Optional<Row> find(String store, Data key, Step step, Durable state) {
+    if (key.is(Data.RANDOM) && key.fields() == 0) {
+      return Optional.empty();
+    }
+    List<Rec> own = machine.scenario.input().among(key.records());
+    for (Rec other : machine.scenario.input().records()) {
+      boolean same = own.contains(other);
+      boolean sharesKey =
+          key.fields() == Data.OFFSET && own.size() == 1 && own.get(0).offset() == other.offset();
+      Row row = same || sharesKey ? read(new Durable.Key(store, other.index()), state) : null;
+      if (row != null && matches(key, row)) {
+        Event.Detail by = same ? Event.Detail.NONE : Event.Detail.BY_OTHER_RECORD;
+        machine.log(new Event(Event.Kind.FOUND, step.site(), key.records(), step, by, row.write()));
+        return Optional.of(row);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Only single parts of the record are certain to differ: two, or one with and without a prefix.
+   */
+  static boolean matches(Data key, Row row) {
+    return Long.bitCount(key.fields()) != 1
+        || Long.bitCount(row.fields()) != 1
+        || ((key.fields() | row.fields()) & Data.WHOLE) != 0
+        || (key.fields() == row.fields() && key.is(Data.AFFIXED) == row.affixed());
+  }
+
+  @Nullable Row read(Durable.Key key, Durable state) {
+    machine.run.rowsRead.add(key);
+    return state.rows().get(key);
+  }
+
+  /** Notes whether a row is inserted because the check before it has found one, or none. */
+  void noteInsert(Step.Access access, Step step, Step.@Nullable Write write) {
+    if (write != null
+        && write.change() != Change.UPDATE
+        && write.change() != Change.DELETE
+        && access.repetition() != Step.Repetition.ABSORBED
+        && access.check() == null
+        && unanswered.containsKey(write.store())) {
+      machine.run.inserts.merge(
+          write.store(),
+          new Run.Insert(step.site(), !machine.decisions.wasYes(unanswered.get(write.store()))),
+          Run.Insert::or);
+    }
+  }
+}

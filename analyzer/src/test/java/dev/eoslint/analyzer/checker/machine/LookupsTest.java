@@ -1,0 +1,45 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.model.Site;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class LookupsTest {
+  private static final Data RECORD = Data.of("record", new Val.Rec(0, 0, 0));
+  private static final Data ID = Data.select(RECORD, "id");
+  private static final Data CUSTOMER = Data.select(RECORD, "customer");
+
+  @Test
+  void rowIsFoundOnlyByThePartThatItHolds() {
+    assertThat(Lookups.matches(ID, rowOf(ID))).isTrue();
+    assertThat(Lookups.matches(CUSTOMER, rowOf(ID))).isFalse();
+  }
+
+  @Test
+  void prefixMakesAnotherKey() {
+    Data prefixed = ID.with(Data.AFFIXED);
+
+    assertThat(Lookups.matches(prefixed, rowOf(ID))).isFalse();
+    assertThat(Lookups.matches(prefixed, rowOf(prefixed))).isTrue();
+  }
+
+  @Test
+  void rowOfAWholeRecordOrOfSeveralPartsMayHoldAnyKey() {
+    assertThat(Lookups.matches(ID, rowOf(RECORD))).isTrue();
+    assertThat(Lookups.matches(ID, rowOf(ID.and(CUSTOMER)))).isTrue();
+  }
+
+  private static Durable.Row rowOf(Data written) {
+    return new Durable.Row(
+        Step.Change.PUT,
+        written.fields(),
+        written.is(Data.AFFIXED),
+        Map.of(),
+        new Site("Inbox.java", 1, 1, 1, 1));
+  }
+}
