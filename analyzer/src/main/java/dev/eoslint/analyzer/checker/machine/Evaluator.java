@@ -202,12 +202,29 @@ final class Evaluator {
     return !(value instanceof Data || value instanceof Val.Literal || value instanceof Val.Num);
   }
 
+  /**
+   * A listener for single records that keeps nothing in a field has no buffer that later records
+   * could fill. So where it sets a size against the data of a record, the outcome depends on that
+   * record and not on the load.
+   */
+  private boolean comparesContents(Val size, Val other) {
+    return size instanceof Val.Num number
+        && number.origin() == Val.Origin.SIZE
+        && other instanceof Data data
+        && data.records() != 0
+        && machine.program.container().filter(container -> !container.batch()).isPresent()
+        && !machine.heap.remembers();
+  }
+
   private Val operator(Op.Operator op, Activation at) {
     Val left = evaluate(op.left(), at);
     if (op.operator().equals("!")) {
       return Operands.not(left);
     } else if (!op.operator().equals("&&") && !op.operator().equals("||")) {
       Val right = evaluate(op.right(), at);
+      if (comparesContents(left, right) || comparesContents(right, left)) {
+        return Data.of(op.operator(), left, right);
+      }
       boolean counted =
           op.operator().equals("<")
               && left instanceof Val.Num count

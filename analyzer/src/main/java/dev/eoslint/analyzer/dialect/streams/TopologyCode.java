@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.engine.state.MethodReferences;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.PipelineFact;
@@ -241,7 +242,8 @@ record TopologyCode(StreamsFacts facts, TopologyFlows flows) {
       } else if (closure.isPresent() && closure.get().code() instanceof Expression.Lambda) {
         place.run(each, place.records(MOST_ARGUMENTS));
       } else if (closure.isPresent()) {
-        arities.forEach(count -> place.run(each, place.records(count)));
+        MethodReferences.arities(closure.get(), arities, place.state())
+            .forEach(count -> place.run(each, place.records(count)));
       }
     }
   }

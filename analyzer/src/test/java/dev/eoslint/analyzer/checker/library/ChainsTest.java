@@ -49,6 +49,25 @@ class ChainsTest {
   }
 
   @Test
+  void theFunctionOfDoOnEachRuns() {
+    host.on(host.on(host.of("Mono", "just", FIRST), "doOnEach", host.logging("seen")), "block");
+    assertThat(host.events).containsExactly("seen");
+  }
+
+  @Test
+  void doFinallyShowsUnknownDataToBeAChain() {
+    host.on(host.on(Data.named("answer"), "doFinally", host.logging("ended")), "block");
+    assertThat(host.events).containsExactly("ended");
+  }
+
+  @Test
+  void convertingAUniToAFutureSubscribes() {
+    Val uni = host.on(host.of("Uni", "createFrom"), "item", FIRST);
+    Val future = host.on(host.on(uni, "convert"), "toCompletableFuture");
+    assertThat(host.on(future, "join")).isEqualTo(FIRST);
+  }
+
+  @Test
   void queryThatFindsNothingIsEmpty() {
     Val query = host.of("Mono", "just", Data.named("row").with(Data.ANSWER | Data.NO));
     assertThat(host.on(host.on(query, "defaultIfEmpty", FIRST), "block")).isEqualTo(FIRST);

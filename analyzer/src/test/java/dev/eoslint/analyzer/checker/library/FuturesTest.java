@@ -17,6 +17,14 @@ class FuturesTest {
   private final FakeHost host = new FakeHost();
 
   @Test
+  void aWorkStealingPoolKeepsNoOrderWhateverItsSize() {
+    assertThat(Threads.isOrdered(host.of("Executors", "newFixedThreadPool", Val.Num.constant(1))))
+        .isTrue();
+    assertThat(Threads.isOrdered(host.of("Executors", "newWorkStealingPool", Val.Num.constant(1))))
+        .isFalse();
+  }
+
+  @Test
   void getWrapsFailureAndExceptionallyEndsIt() {
     Val task = host.of("CompletableFuture", "runAsync", failing());
     Val recovered = host.on(task, "exceptionally", function(arguments -> FIRST));

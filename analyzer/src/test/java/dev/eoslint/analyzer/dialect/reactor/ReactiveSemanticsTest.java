@@ -32,6 +32,7 @@ final class ReactiveSemanticsTest {
         "Mono.just(\"a\").filter(x -> unseen()).defaultIfEmpty(\"b\").block(); a|b",
         "Mono.just(\"a\").filter(x -> false).block(); null",
         "Mono.empty().block(); null",
+        "Mono.just(\"a\").ignoreElement().block(); null",
         "Flux.just(\"a\").next().map(x -> x + \"b\").block(); ab",
         "Flux.just(\"a\").collectList().block(); `[a, ...]`",
         "Mono.just(\"a\").as(chain -> chain.map(x -> x + \"b\")).block(); ab",

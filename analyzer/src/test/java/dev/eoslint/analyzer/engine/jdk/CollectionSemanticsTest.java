@@ -106,6 +106,19 @@ final class CollectionSemanticsTest {
   }
 
   @Test
+  void theRarerMethodsOfStreamsRunTheirFunctionsToo() {
+    assertThat(
+            seen(
+                """
+                Stream.of("a").forEachOrdered(text -> see(text));
+                List.of("b").iterator().forEachRemaining(text -> see(text));
+                Stream.of("c").unordered().takeWhile(text -> see(text) != null).toList();
+                Stream.of("d").mapToDouble(text -> see(text).hashCode()).sum();
+                """))
+        .containsExactly("a", "b", "c", "d");
+  }
+
+  @Test
   void functionsOfStreamsRunInALoop() {
     Probe probe =
         ProbedCode.in(root)

@@ -1,0 +1,71 @@
+package dev.eoslint.analyzer.engine.state;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells which of the overloads of a library a method reference fits. */
+public final class MethodReferences {
+  private MethodReferences() {}
+
+  /**
+   * Returns those of the {@code offered} numbers of arguments that the named method takes, or all
+   * of them if the project does not declare it.
+   */
+  public static List<Integer> arities(Closure closure, List<Integer> offered, State state) {
+    if (!(closure.code() instanceof Expression.MethodReference reference)) {
+      return offered;
+    }
+    Optional<TypeSymbol> bound = receiver(reference.scope(), closure, state);
+    List<Integer> fitting =
+        offered.stream()
+            .filter(
+                count ->
+                    bound
+                        .map(type -> !type.methods(reference.name(), count).isEmpty())
+                        .orElseGet(() -> fitsUnbound(reference, closure.in(), count)))
+            .toList();
+    return fitting.isEmpty() ? offered : fitting;
+  }
+
+  private static Optional<TypeSymbol> receiver(Expression scope, Closure closure, State state) {
+    if (scope instanceof Expression.This) {
+      return Optional.of(closure.in());
+    }
+    Optional<AbstractValue> local = scope.simpleName().map(closure.captured()::get);
+    if (local.isPresent()) {
+      return state
+          .object(local.get(), Instance.class)
+          .map(Instance::type)
+          .or(() -> local.get().typeIfOpaque().flatMap(JavaType::symbol));
+    }
+    return scope
+        .variableName()
+        .flatMap(closure.in()::fieldInScope)
+        .flatMap(field -> field.owner().resolve(field.declaration().type()).symbol());
+  }
+
+  /** The first argument of {@code Order::merge} is its receiver, unless the method is static. */
+  private static boolean fitsUnbound(
+      Expression.MethodReference reference, TypeSymbol in, int count) {
+    Optional<JavaType> named =
+        reference.scope() instanceof Expression.TypeExpression type
+            ? Optional.of(in.resolve(type.type()))
+            : reference.scope().simpleName().flatMap(in::resolveName);
+    return named
+        .flatMap(JavaType::symbol)
+        .filter(
+            type ->
+                type.methods(reference.name(), count).stream()
+                        .anyMatch(method -> method.declaration().isStatic())
+                    || (count > 0
+                        && type.methods(reference.name(), count - 1).stream()
+                            .anyMatch(method -> !method.declaration().isStatic())))
+        .isPresent();
+  }
+}
