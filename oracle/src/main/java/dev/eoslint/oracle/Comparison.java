@@ -5,9 +5,12 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.model.EffectKind;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
+import dev.eoslint.analyzer.model.guarantee.Verdict;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.oracle.program.Family;
 import dev.eoslint.oracle.program.Program;
@@ -18,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 
@@ -57,7 +62,7 @@ record Comparison(
 
   /** Returns the strongest verdict that the runs allow. */
   Guarantee observed() {
-    boolean loses = observation.harms().stream().anyMatch(Observation.Harm::loss);
+    boolean loses = observation.harms().stream().anyMatch(h -> h.loss() && !h.pastRetries());
     boolean doubles = observation.harms().stream().anyMatch(harm -> !harm.loss());
     if (loses) {
       return doubles ? Guarantee.NONE : Guarantee.AT_MOST_ONCE;
@@ -83,7 +88,7 @@ record Comparison(
   /** Says whether the verdict of a pipeline rules out a harm that was observed. */
   boolean tooStrong() {
     return observation.harms().stream()
-        .anyMatch(harm -> verdicts().stream().anyMatch(verdict -> denies(verdict, harm)));
+        .anyMatch(harm -> pipelines.stream().anyMatch(p -> denies(p.verdict(), harm)));
   }
 
   /** Says whether the verdict of an output or effect rules out a harm that was observed there. */
@@ -91,32 +96,74 @@ record Comparison(
     return observation.harms().stream()
         .anyMatch(
             harm -> {
-              List<Guarantee> verdicts = pipelines.stream().flatMap(p -> at(harm, p)).toList();
+              List<Verdict> verdicts = pipelines.stream().flatMap(p -> at(harm, p)).toList();
               return !verdicts.isEmpty() && verdicts.stream().allMatch(v -> denies(v, harm));
             });
   }
 
   /** An effect's verdict names no table or path, so all effects of the kind are candidates. */
-  private static Stream<Guarantee> at(Observation.Harm harm, PipelineVerdict pipeline) {
+  private static Stream<Verdict> at(Observation.Harm harm, PipelineVerdict pipeline) {
     if (harm.kind() == Sink.Kind.TOPIC || harm.kind() == Sink.Kind.TRANSACTIONAL_TOPIC) {
       return pipeline.outputs().stream()
           .filter(output -> output.id().endsWith("->" + harm.sink()))
-          .map(output -> output.verdict().guarantee());
+          .map(output -> output.verdict());
     }
     EffectKind kind = harm.kind() == Sink.Kind.SERVICE ? EffectKind.HTTP : EffectKind.SQL;
     return pipeline.effects().stream()
         .filter(effect -> effect.kind() == kind)
-        .map(effect -> effect.verdict().guarantee());
+        .map(effect -> effect.verdict());
   }
 
   // Spelled out, since Guarantee.rulesOut is part of what is being checked.
-  private static boolean denies(Guarantee verdict, Observation.Harm harm) {
-    return switch (verdict) {
+  private static boolean denies(Verdict verdict, Observation.Harm harm) {
+    if (harm.pastRetries()
+        && verdict.grounds().assumptions().stream()
+            .anyMatch(assumption -> assumption.text().startsWith("No failure outlasts"))) {
+      return false;
+    }
+    return switch (verdict.guarantee()) {
       case EXACTLY_ONCE, EFFECTIVELY_ONCE -> true;
       case AT_LEAST_ONCE -> harm.loss();
       case AT_MOST_ONCE -> !harm.loss();
       default -> false;
     };
+  }
+
+  /** Says whether a warning has its place, a related place or a step of its path at a harm. */
+  boolean warnsAtHarm() {
+    Set<String> harmful =
+        observation.harms().stream()
+            .filter(Observation.Harm::harmful)
+            .flatMap(harm -> harm.places().stream())
+            .map(this::statementAt)
+            .collect(Collectors.toSet());
+    return findings.stream()
+        .flatMap(Comparison::places)
+        .anyMatch(place -> harmful.contains(statementAt(place)));
+  }
+
+  private static Stream<String> places(Finding finding) {
+    Stream<Site> others =
+        Stream.concat(finding.related().stream(), finding.path().stream()).map(RelatedSite::site);
+    return Stream.concat(Stream.of(finding.site()), others)
+        .map(
+            site ->
+                site.file().substring(site.file().lastIndexOf('/') + 1) + ":" + site.startLine());
+  }
+
+  /** Moves a place in a chain of calls to the line on which the chain begins. */
+  private String statementAt(String place) {
+    String file = place.substring(0, place.indexOf(':'));
+    int line = Integer.parseInt(place.substring(file.length() + 1));
+    List<String> lines =
+        program.files().entrySet().stream()
+            .filter(source -> source.getKey().endsWith("/" + file))
+            .flatMap(source -> source.getValue().lines())
+            .toList();
+    while (line <= lines.size() && lines.get(line - 1).strip().startsWith(".")) {
+      line--;
+    }
+    return file + ":" + line;
   }
 
   /** Returns the ways in which eoslint and the runs disagree. */
@@ -130,6 +177,8 @@ record Comparison(
     if (observation.harmful()) {
       if (findings.isEmpty()) {
         kinds.add("NO-FINDING");
+      } else if (!warnsAtHarm()) {
+        kinds.add("ELSEWHERE");
       }
     } else {
       if (!hasObservedVerdict()) {
@@ -147,12 +196,12 @@ record Comparison(
     text.append(program.id()).append(' ').append(String.join(" ", disagreements()));
     text.append("\n  features: ").append(String.join(" ", program.features()));
     text.append("\n  observed: ").append(observed().label());
-    observation.harms().forEach(harm -> text.append("\n    ").append(harm));
+    observation
+        .harms()
+        .forEach(harm -> text.append("\n    ").append(harm).append(' ').append(harm.places()));
     text.append("\n  verdict: ").append(verdicts().stream().map(Guarantee::label).toList());
     for (Finding finding : findings) {
-      String file = finding.site().file();
-      text.append("\n    ").append(file.substring(file.lastIndexOf('/') + 1));
-      text.append(':').append(finding.site().startLine()).append(' ').append(finding.rule());
+      text.append("\n    ").append(places(finding).toList()).append(' ').append(finding.rule());
       text.append(": ").append(finding.message());
     }
     return text.append('\n').toString();

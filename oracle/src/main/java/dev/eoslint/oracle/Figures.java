@@ -60,7 +60,7 @@ record Figures(List<Comparison> comparisons) {
             "programs",
             "too strong",
             "at a sink",
-            "harmful: finding",
+            "harmful: warned",
             "harmless: verdict",
             "harmless: warned"));
     for (Family family : Family.values()) {
@@ -77,7 +77,7 @@ record Figures(List<Comparison> comparisons) {
         size(),
         where(Comparison::tooStrong).size(),
         where(Comparison::sinkTooStrong).size(),
-        harmful.withFinding().shareOf(harmful),
+        harmful.where(Comparison::warnsAtHarm).shareOf(harmful),
         harmless.where(Comparison::hasObservedVerdict).shareOf(harmless),
         harmless.withFinding().shareOf(harmless));
   }

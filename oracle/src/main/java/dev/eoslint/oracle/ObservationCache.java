@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** Keeps observations in a file, by the content of their programs. */
 final class ObservationCache {
 
-  private static final int FIELDS_PER_HARM = 4;
+  private static final int FIELDS_PER_HARM = 6;
 
   private ObservationCache() {}
 
@@ -44,7 +44,20 @@ final class ObservationCache {
 
   private static String print(Observation observation) {
     return observation.harms().stream()
-        .map(h -> "\t" + h.sink() + "\t" + h.kind() + "\t" + h.loss() + "\t" + h.evidence())
+        .map(
+            h ->
+                "\t"
+                    + h.sink()
+                    + "\t"
+                    + h.kind()
+                    + "\t"
+                    + h.loss()
+                    + "\t"
+                    + h.evidence()
+                    + "\t"
+                    + String.join(" ", h.places())
+                    + "\t"
+                    + h.pastRetries())
         .collect(Collectors.joining("", "", "\n"));
   }
 
@@ -56,7 +69,9 @@ final class ObservationCache {
               fields[i],
               Sink.Kind.valueOf(fields[i + 1]),
               Boolean.parseBoolean(fields[i + 2]),
-              fields[i + 3]));
+              fields[i + 3],
+              fields[i + 4].isEmpty() ? List.of() : List.of(fields[i + 4].split(" ", -1)),
+              Boolean.parseBoolean(fields[i + 5])));
     }
     return new Observation(harms);
   }

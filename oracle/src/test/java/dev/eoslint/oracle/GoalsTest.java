@@ -36,7 +36,7 @@ class GoalsTest {
                 .map(Comparison::describe))
         .as(table)
         .isEmpty();
-    assertThat(10 * harmful.withFinding().size())
+    assertThat(10 * harmful.where(Comparison::warnsAtHarm).size())
         .as(table)
         .isGreaterThanOrEqualTo(9 * harmful.size());
     assertThat(10 * harmless.where(Comparison::hasObservedVerdict).size())

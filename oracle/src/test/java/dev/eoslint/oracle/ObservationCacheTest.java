@@ -24,12 +24,14 @@ class ObservationCacheTest {
     assertThat(ObservationCache.observe(programs, file)).isEqualTo(observed);
 
     String first = Files.readAllLines(file).get(0).split("\t")[0];
-    Files.writeString(file, first + "\torders\tROWS\ttrue\tplanted\n");
+    Files.writeString(file, first + "\torders\tROWS\ttrue\tplanted\tA.java:1\tfalse\n");
 
     assertThat(ObservationCache.observe(programs, file))
         .containsExactly(
             new Observation(
-                List.of(new Observation.Harm("orders", Sink.Kind.ROWS, true, "planted"))),
+                List.of(
+                    new Observation.Harm(
+                        "orders", Sink.Kind.ROWS, true, "planted", List.of("A.java:1"), false))),
             observed.get(1),
             observed.get(2));
   }

@@ -37,22 +37,29 @@ final class JavaFile {
       org.springframework.beans.factory.annotation Qualifier
       org.springframework.boot SpringApplication
       org.springframework.boot.autoconfigure SpringBootApplication
-      org.springframework.context.annotation Bean Primary
+      org.springframework.context.annotation Bean Configuration Primary
       org.springframework.context ApplicationEventPublisher
-      org.springframework.dao DataIntegrityViolationException DuplicateKeyException
+      org.springframework.dao DataAccessException DataIntegrityViolationException DuplicateKeyException
       org.springframework.data.jpa.repository JpaRepository
       org.springframework.jdbc.core JdbcTemplate
       org.springframework.jdbc.support JdbcTransactionManager
-      org.springframework.kafka.annotation KafkaListener
+      org.springframework.kafka.annotation DltHandler KafkaListener RetryableTopic
       org.springframework.kafka.core KafkaTemplate
-      org.springframework.kafka.support Acknowledgment
+      org.springframework.kafka.listener AfterRollbackProcessor BatchListenerFailedException
+      org.springframework.kafka.listener CommonContainerStoppingErrorHandler CommonErrorHandler
+      org.springframework.kafka.listener CommonLoggingErrorHandler ConsumerRecordRecoverer
+      org.springframework.kafka.listener DeadLetterPublishingRecoverer DefaultAfterRollbackProcessor
+      org.springframework.kafka.listener DefaultErrorHandler KafkaListenerErrorHandler
+      org.springframework.kafka.retrytopic DltStrategy
+      org.springframework.kafka.support Acknowledgment ExponentialBackOffWithMaxRetries
       org.springframework.stereotype Component Service
       org.springframework.transaction.annotation Propagation Transactional
       org.springframework.scheduling.annotation EnableScheduling Scheduled
       org.springframework.transaction.event TransactionPhase TransactionalEventListener
       org.springframework.transaction.support TransactionSynchronization TransactionTemplate
       org.springframework.transaction.support TransactionSynchronizationManager
-      org.springframework.web.client RestClient
+      org.springframework.util.backoff FixedBackOff
+      org.springframework.web.client RestClient RestClientException
       """;
 
   private JavaFile() {}

@@ -1,21 +1,29 @@
 package dev.eoslint.oracle.generator;
 
-import dev.eoslint.oracle.program.Event;
-
 /** A method with {@code @KafkaListener}, and its application. */
 final class Listener {
 
   private final Draft draft;
   private final Dice dice;
+  private final boolean batch;
   private final String ackMode;
+  private final ErrorHandling errors;
 
   Listener(Draft draft) {
     this.draft = draft;
     this.dice = draft.dice;
+    this.batch = dice.maybe(30, "batch-listener");
     this.ackMode =
         draft.transactional
             ? "batch"
-            : dice.pick("batch", "batch", "batch", "record", "manual", "manual_immediate");
+            : dice.pick(
+                "batch",
+                "batch",
+                "batch",
+                batch ? "manual_immediate" : "record",
+                "manual",
+                "manual_immediate");
+    this.errors = new ErrorHandling(draft, batch);
   }
 
   void compose() {
@@ -29,20 +37,64 @@ final class Listener {
       dice.pick("transactional-listener");
       scope = scope.in(Scope.Within.DATABASE_TRANSACTION);
     }
-    Code work = new Work(draft).compose(manual ? scope : scope.exitingBy("return;"));
-    Code body = manual ? acknowledged(work, unit) : unit.around(work, Code.NONE, dice);
+    Code body = batch ? ofBatch(scope, unit, manual) : ofRecord(scope, unit, manual);
     if (!manual && dice.slips("listener-swallows")) {
       body = Wrappers.caught(body, "log.error(\"Failed\", e);").withChecked(false);
     }
     listener.method(
         Code.of(
-            "@KafkaListener(topics = \"$\")\n$\npublic void on($$)$ {\n$\n}",
-            Event.TOPIC,
+            "$\n$\npublic void on($$)$ {\n$\n}",
+            errors.configure(listener),
             annotated ? Transactions.annotation(body, dice) : "",
-            draft.input.parameter(),
+            batch ? "List<" + draft.input.type + "> batch" : draft.input.parameter(),
             manual ? ", Acknowledgment ack" : "",
             body.throwsClause(),
             body));
+  }
+
+  private Code ofRecord(Scope scope, Unit unit, boolean manual) {
+    Code work = work(manual ? scope : scope.exitingBy("return;"));
+    return manual ? acknowledged(work, unit) : unit.around(work, Code.NONE, dice);
+  }
+
+  private Code work(Scope scope) {
+    return errors.around(new Work(draft).compose(scope), scope.owner());
+  }
+
+  private Code ofBatch(Scope scope, Unit unit, boolean manual) {
+    Scope each = scope.exitingBy(dice.slips("return-for-continue") ? "return;" : "continue;");
+    String indexed = "for (int i = 0; i < batch.size(); i++) {\n$ = batch.get(i);\n$\n}";
+    String parameter = draft.input.parameter();
+    if (ackMode.equals("manual_immediate") && dice.maybe(50, "partial-ack")) {
+      Code work = work(each);
+      Code ack = Code.of("ack.acknowledge(i);");
+      boolean early = dice.slips("partial-ack-first");
+      Code step =
+          early ? ack.then(unit.around(work, Code.NONE, dice)) : unit.around(work, ack, dice);
+      return Code.of(indexed, parameter, step);
+    }
+    // The index commits the records before it, whose writes the method's transaction undoes.
+    if (dice.chance(50)
+        && (!scope.is(Scope.Within.DATABASE_TRANSACTION) || dice.slips("index-in-transaction"))) {
+      Code step = unit.around(work(each), Code.NONE, dice);
+      String failure = "throw new BatchListenerFailedException(\"Failed\", e, " + index() + ");";
+      Code loop = Code.of(indexed, parameter, Wrappers.caught(step, failure).withChecked(false));
+      return manual ? acknowledged(loop, new Unit()) : loop;
+    }
+    Code loop = Code.of("for ($ : batch) {\n$\n}", parameter, work(each));
+    return manual ? acknowledged(loop, unit) : unit.around(loop, Code.NONE, dice);
+  }
+
+  private String index() {
+    boolean byRecord = draft.input == Input.RECORD && dice.chance(50);
+    String careful = dice.pick(byRecord ? "failed-record" : "failed-index");
+    return switch (dice.slipOr(careful, "next-index", "last-index", "first-index")) {
+      case "failed-record" -> draft.input.variable;
+      case "next-index" -> "i + 1";
+      case "last-index" -> "batch.size() - 1";
+      case "first-index" -> "0";
+      default -> "i";
+    };
   }
 
   private Code acknowledged(Code work, Unit unit) {
@@ -51,7 +103,9 @@ final class Listener {
     return switch (dice.slipOr(careful, "ack-first", "ack-in-finally", "catch-without-ack")) {
       case "ack-last" -> unit.around(work, ack, dice);
       case "nack" ->
-          Wrappers.caught(unit.around(work, ack, dice), "ack.nack(Duration.ZERO);")
+          Wrappers.caught(
+                  unit.around(work, ack, dice),
+                  "ack.nack(" + (batch ? "0, " : "") + "Duration.ZERO);")
               .withChecked(false);
       case "ack-first" -> ack.then(unit.around(work, Code.NONE, dice));
       case "ack-in-finally" ->
@@ -69,6 +123,14 @@ final class Listener {
               properties:
                 spring.json.value.default.type: $.Payment
         """;
+    String listener =
+        (batch ? "      type: batch\n" : "")
+            + (ackMode.equals("batch") ? "" : "      ack-mode: " + ackMode + "\n");
+    String producer =
+        (draft.transactional ? "      transaction-id-prefix: billing-${HOSTNAME}-\n" : "")
+            + (draft.input == Input.PAYMENT && errors.republishes()
+                ? "      value-serializer: org.springframework.kafka.support.serializer.JsonSerializer\n"
+                : "");
     return Code.of(
             """
             spring:
@@ -80,10 +142,8 @@ final class Listener {
                   isolation-level: read_committed
             $$$""",
             draft.input == Input.PAYMENT ? Code.of(json, packageName) : "",
-            ackMode.equals("batch") ? "" : "    listener:\n      ack-mode: " + ackMode + "\n",
-            draft.transactional
-                ? "    producer:\n      transaction-id-prefix: billing-${HOSTNAME}-\n"
-                : "")
+            listener.isEmpty() ? "" : "    listener:\n" + listener,
+            producer.isEmpty() ? "" : "    producer:\n" + producer)
         .text();
   }
 

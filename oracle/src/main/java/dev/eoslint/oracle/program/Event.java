@@ -7,6 +7,9 @@ public record Event(int partition, String id, long amount) {
 
   public static final String TOPIC = "payments";
 
+  /** Where Spring sends the records on which it gives up. */
+  public static final String DEAD_LETTERS = TOPIC + "-dlt";
+
   /** Charges and refunds each occur twice in one poll of a partition, and share an offset. */
   public static final List<Event> ALL =
       List.of(

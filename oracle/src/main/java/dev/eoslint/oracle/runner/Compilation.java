@@ -48,6 +48,13 @@ final class Compilation extends ClassLoader {
           "CompletableFuture.runAsync(",
           Host.class.getName() + ".runAsync(");
 
+  /** Spring's handlers neither wait between attempts nor stop a container on another thread. */
+  private static final Map<String, String> HANDLERS =
+      Map.of(
+          "FixedBackOff(1000L", "FixedBackOff(0L",
+          "WithMaxRetries(2)", "WithMaxRetries(2) {{ setInitialInterval(1); }}",
+          "StoppingErrorHandler()", "StoppingErrorHandler(Runnable::run)");
+
   /** A switch over types becomes a series of tests, since the JDK may be older than 21. */
   private static final Pattern TYPE_CASE = Pattern.compile("case (Command\\.\\w+ \\w+) ->");
 
@@ -88,8 +95,10 @@ final class Compilation extends ClassLoader {
         TYPE_CASE
             .matcher(source.replace("switch (command) {", "{"))
             .replaceAll("if (command instanceof $1)");
-    for (Map.Entry<String, String> substitute : SUBSTITUTES.entrySet()) {
-      text = text.replace(substitute.getKey(), substitute.getValue());
+    for (Map<String, String> substitutes : List.of(SUBSTITUTES, HANDLERS)) {
+      for (Map.Entry<String, String> substitute : substitutes.entrySet()) {
+        text = text.replace(substitute.getKey(), substitute.getValue());
+      }
     }
     if (REAL_CLIENT.matcher(text).find()) {
       throw new IllegalArgumentException("A real client is left in:\n" + text);

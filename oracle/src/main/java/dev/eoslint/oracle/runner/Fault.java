@@ -1,7 +1,7 @@
 package dev.eoslint.oracle.runner;
 
 /**
- * What goes wrong, once, in a run.
+ * What goes wrong in a run.
  *
  * @param step the number of the step in the run without a fault, counted from 1
  * @param call what the step does
@@ -20,6 +20,8 @@ public record Fault(int step, String call, Kind kind) {
     FAILS("failure of"),
     FAILS_LATER("late failure of"),
     TAKES_EFFECT_AND_FAILS("effect, then failure of"),
+    /** The call fails for its record on every attempt, until the process ends. */
+    OUTAGE("outage from"),
     ERROR_STATUS("status 503 for"),
     REBALANCE("rebalance at"),
     SHUTDOWN("shutdown at");

@@ -7,6 +7,8 @@ import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class FaultyConnection {
 
   private static final String UPSERT = " ON CONFLICT (id) DO UPDATE SET amount = EXCLUDED.amount";
+
+  private static final Pattern EVENT_ID = Pattern.compile("'(e\\d)'");
 
   private final Life life;
   private final Database database;
@@ -62,13 +66,16 @@ final class FaultyConnection {
   }
 
   private PreparedStatement steps(Object statement, String sql) {
-    String call = sql.split("(?i) \\(| SET| WHERE", 2)[0];
+    String action = sql.split("(?i) \\(| SET| WHERE", 2)[0];
     return Proxies.of(
         PreparedStatement.class,
         (method, arguments) -> {
           if (!method.getName().startsWith("execute")) {
             return Proxies.call(statement, method, arguments);
           }
+          // H2 prints the parameters of a statement, and so the event that it is about.
+          Matcher event = EVENT_ID.matcher(statement.toString());
+          String call = event.find() ? action + " for " + event.group(1) : action;
           // In a transaction, a lost answer means a lost connection, which undoes the statement.
           Fault.Kind kind =
               connection.getAutoCommit() && !sql.toUpperCase(Locale.ROOT).startsWith("SELECT")

@@ -1,5 +1,6 @@
 package dev.eoslint.oracle.runner;
 
+import dev.eoslint.oracle.program.Event;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,14 +21,16 @@ public final class Host {
 
   private final Life life;
   private final Broker broker;
+  private final RetryLogs retries;
   private final RemoteService service;
   private final DataSource dataSource;
   private final Optional<Persistence> persistence;
   private Optional<StandInConsumer> consumer = Optional.empty();
 
-  Host(Life life, Broker broker, RemoteService service, Database database) {
+  Host(Life life, Broker broker, RetryLogs retries, RemoteService service, Database database) {
     this.life = life;
     this.broker = broker;
+    this.retries = retries;
     this.service = service;
     this.persistence = database.persistence();
     DataSource connections = FaultyConnection.dataSource(life, database);
@@ -36,8 +39,16 @@ public final class Host {
 
   public Consumer<String, String> consumer(Map<?, ?> settings) {
     boolean autoCommit = !String.valueOf(settings.get("enable.auto.commit")).equals("false");
-    consumer = Optional.of(new StandInConsumer(life, broker, autoCommit));
+    consumer = Optional.of(new StandInConsumer(life, this::join, autoCommit));
     return consumer.get().asConsumer();
+  }
+
+  private Broker.Member join(String topic) {
+    return topic.equals(Event.TOPIC) ? broker.join() : retries.join();
+  }
+
+  boolean hasRecords(String topic) {
+    return topic.equals(Event.TOPIC) || retries.hasRecords(topic);
   }
 
   public Producer<String, String> producer(Map<?, ?> settings) {
@@ -47,7 +58,7 @@ public final class Host {
   }
 
   Producer<String, String> producerWith(Fault.Kind... commitFailures) {
-    return new StandInProducer(life, broker, () -> consumer.orElseThrow(), commitFailures)
+    return new StandInProducer(life, broker, retries, () -> consumer.orElseThrow(), commitFailures)
         .asProducer();
   }
 

@@ -22,6 +22,7 @@ final class Life {
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private final List<Runnable> releases = new ArrayList<>();
   private final Script script;
+  private Runnable beforeDrain = () -> {};
   private boolean dead;
   private boolean drained;
 
@@ -96,8 +97,14 @@ final class Life {
     }
   }
 
+  /** Registers what still runs when a consumer has used up its input. */
+  void beforeDrain(Runnable rest) {
+    beforeDrain = rest;
+  }
+
   /** Ends the run, because the input is used up. */
   Death drain() {
+    beforeDrain.run();
     drained = true;
     die();
     return new Death();

@@ -18,7 +18,7 @@ final class MemoryBroker implements Broker {
 
   @Override
   public Member join() {
-    return new MemoryMember();
+    return new MemoryMember(MemoryBroker::input, committed);
   }
 
   @Override
@@ -31,57 +31,16 @@ final class MemoryBroker implements Broker {
     return visible.stream().filter(e -> e.getKey().equals(topic)).map(Map.Entry::getValue).toList();
   }
 
-  private final class MemoryMember implements Member {
-    private final long[] positions = new long[PARTITIONS.size()];
-
-    MemoryMember() {
-      committed.forEach((partition, offset) -> positions[partition.partition()] = offset.offset());
-    }
-
-    @Override
-    public List<ConsumerRecord<String, String>> fetch(TopicPartition partition) {
-      int number = partition.partition();
-      List<Event> log = Event.ALL.stream().filter(event -> event.partition() == number).toList();
-      List<ConsumerRecord<String, String>> records = new ArrayList<>();
-      while (positions[number] < log.size() && records.size() < FETCH_SIZE) {
-        long offset = positions[number]++;
-        Event event = log.get((int) offset);
+  private static List<ConsumerRecord<String, String>> input(TopicPartition partition) {
+    List<ConsumerRecord<String, String>> log = new ArrayList<>();
+    for (Event event : Event.ALL) {
+      if (event.partition() == partition.partition()) {
         String value = String.valueOf(event.amount());
-        records.add(new ConsumerRecord<>(Event.TOPIC, number, offset, event.id(), value));
+        log.add(
+            new ConsumerRecord<>(Event.TOPIC, event.partition(), log.size(), event.id(), value));
       }
-      return records;
     }
-
-    @Override
-    public long position(TopicPartition partition) {
-      return positions[partition.partition()];
-    }
-
-    @Override
-    public void seek(TopicPartition partition, long offset) {
-      positions[partition.partition()] = offset;
-    }
-
-    @Override
-    public void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
-      committed.putAll(offsets);
-    }
-
-    @Override
-    public Map<TopicPartition, OffsetAndMetadata> committed() {
-      return new HashMap<>(committed);
-    }
-
-    @Override
-    @SuppressWarnings("removal") // Only a real consumer has another way to make one.
-    public ConsumerGroupMetadata groupMetadata() {
-      return new ConsumerGroupMetadata("billing");
-    }
-
-    @Override
-    public void leave() {
-      // The positions go with this object.
-    }
+    return log;
   }
 
   private final class MemoryWriter implements Writer {

@@ -10,17 +10,32 @@ public record Observation(List<Harm> harms) {
    * A loss or a duplicate.
    *
    * @param evidence the events and the first fault that shows it
+   * @param places the lines of the sink's calls and of the steps that this fault struck, as {@code
+   *     File.java:12}
+   * @param pastRetries whether it takes a failure that outlasts the retries of a handler that skips
    */
-  public record Harm(String sink, Sink.Kind kind, boolean loss, String evidence) {
+  public record Harm(
+      String sink,
+      Sink.Kind kind,
+      boolean loss,
+      String evidence,
+      List<String> places,
+      boolean pastRetries) {
+    public Harm {
+      places = List.copyOf(places);
+    }
 
-    /** An at-least-once resend to a plain topic is ordinary. */
+    /** An at-least-once resend to a plain topic is ordinary, and so is a skip after retries. */
     public boolean harmful() {
-      return loss || kind != Sink.Kind.TOPIC;
+      return !pastRetries && (loss || kind != Sink.Kind.TOPIC);
     }
 
     @Override
     public String toString() {
-      return sink + (loss ? " loses " : " doubles ") + evidence;
+      return sink
+          + (loss ? " loses " : " doubles ")
+          + evidence
+          + (pastRetries ? ", past the retries" : "");
     }
   }
 

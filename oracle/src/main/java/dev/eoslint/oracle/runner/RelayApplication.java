@@ -31,7 +31,7 @@ final class RelayApplication {
         };
     Life life = host.life();
     Object relay =
-        new Beans(host, annotations, () -> ListenerApplication.template(producers, life))
+        new Beans(host, annotations, () -> SpringClients.template(producers, () -> host))
             .create(type);
     for (int round = 0; round < ROUNDS; round++) {
       try {

@@ -1,5 +1,6 @@
 package dev.eoslint.oracle.runner;
 
+import dev.eoslint.oracle.program.Family;
 import dev.eoslint.oracle.program.Program;
 import dev.eoslint.oracle.program.Sink;
 import java.io.IOException;
@@ -7,7 +8,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Runs programs without a fault, and then with each fault at each of their steps. */
 public final class Runner {
@@ -36,14 +40,22 @@ public final class Runner {
 
   private static Observation observe(Program program, Compilation compilation, Database database) {
     Map<String, Observation.Harm> harms = new TreeMap<>();
-    Fault current = Fault.NONE;
+    Script undisturbed = new Script(Fault.NONE);
+    Script current = undisturbed;
     try {
       Subject subject = new Subject(program, compilation, database);
-      Script undisturbed = new Script(current);
-      note(subject.run(undisturbed, new MemoryBroker()), current, harms);
-      for (Fault fault : undisturbed.possibleFaults()) {
-        current = fault;
-        note(subject.run(new Script(fault), new MemoryBroker()), fault, harms);
+      note(subject.run(undisturbed, new MemoryBroker()), undisturbed, undisturbed, harms);
+      List<Fault> faults = new ArrayList<>(undisturbed.possibleFaults());
+      if (program.family() == Family.LISTENER) {
+        faults.addAll(undisturbed.possibleOutages());
+      }
+      for (Fault fault : faults) {
+        current = new Script(fault);
+        note(subject.run(current, new MemoryBroker()), current, undisturbed, harms);
+        for (Fault second : current.possibleFaults()) {
+          current = new Script(fault, second);
+          note(subject.run(current, new MemoryBroker()), current, undisturbed, harms);
+        }
       }
     } catch (ReflectiveOperationException | SQLException | RuntimeException | AssertionError e) {
       throw new IllegalStateException(
@@ -52,16 +64,27 @@ public final class Runner {
     return new Observation(List.copyOf(harms.values()));
   }
 
-  private static void note(List<Tally> tallies, Fault fault, Map<String, Observation.Harm> harms) {
+  private static void note(
+      List<Tally> tallies, Script script, Script undisturbed, Map<String, Observation.Harm> harms) {
     for (Tally tally : tallies) {
       for (boolean loss : new boolean[] {true, false}) {
         List<String> events = loss ? tally.lost() : tally.doubled();
         Sink sink = tally.sink();
-        if (!events.isEmpty()) {
-          harms.computeIfAbsent(
-              sink.name() + " " + loss,
-              absent ->
-                  new Observation.Harm(sink.name(), sink.kind(), loss, events + ": " + fault));
+        String key = sink.name() + " " + loss;
+        boolean pastRetries = loss && script.outlastedRetries();
+        Observation.Harm known = harms.get(key);
+        if (!events.isEmpty() && (known == null || (known.pastRetries() && !pastRetries))) {
+          Set<String> places = new TreeSet<>(script.struck());
+          places.addAll(undisturbed.placesOf(Pattern.compile("\\b" + sink.name() + "\\b")));
+          harms.put(
+              key,
+              new Observation.Harm(
+                  sink.name(),
+                  sink.kind(),
+                  loss,
+                  events + ": " + script,
+                  List.copyOf(places),
+                  pastRetries));
         }
       }
     }

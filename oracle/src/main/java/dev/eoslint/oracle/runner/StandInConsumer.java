@@ -3,18 +3,21 @@ package dev.eoslint.oracle.runner;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
@@ -27,18 +30,20 @@ final class StandInConsumer {
   private static final int EMPTY_POLLS_AT_END = 3;
 
   private final Life life;
-  private final Broker.Member member;
+  private final Function<String, Broker.Member> groups;
   private final boolean autoCommit;
   private Optional<ConsumerRebalanceListener> listener = Optional.empty();
+  private Optional<Broker.Member> member = Optional.empty();
+  private List<TopicPartition> partitions = List.of();
+  private final Set<TopicPartition> paused = new HashSet<>();
   private boolean assigned;
   private boolean evicted;
   private int emptyPolls;
 
-  StandInConsumer(Life life, Broker broker, boolean autoCommit) {
+  StandInConsumer(Life life, Function<String, Broker.Member> groups, boolean autoCommit) {
     this.life = life;
-    this.member = broker.join();
+    this.groups = groups;
     this.autoCommit = autoCommit;
-    life.atDeath(member::leave);
   }
 
   Consumer<String, String> asConsumer() {
@@ -54,37 +59,58 @@ final class StandInConsumer {
         return Map.of();
       }
       case "wakeup", "unsubscribe" -> {}
-      case "subscribe" ->
-          listener =
-              arguments.length == 2
-                  ? Optional.of((ConsumerRebalanceListener) arguments[1])
-                  : Optional.empty();
+      case "pause" -> paused.addAll((Collection<TopicPartition>) first);
+      case "resume" -> paused.removeAll((Collection<TopicPartition>) first);
+      case "subscribe" -> {
+        join(((Collection<String>) first).iterator().next());
+        listener =
+            arguments.length == 2
+                ? Optional.of((ConsumerRebalanceListener) arguments[1])
+                : Optional.empty();
+      }
       case "commitSync" ->
           commit(
               first instanceof Map ? (Map<TopicPartition, OffsetAndMetadata>) first : positions());
       case "commitAsync" -> commitQuietly("commitAsync");
       case "seek" -> {
         life.requireAlive();
-        member.seek((TopicPartition) first, (Long) arguments[1]);
+        member().seek((TopicPartition) first, (Long) arguments[1]);
       }
       case "seekToBeginning" -> {
         life.requireAlive();
-        ((Collection<TopicPartition>) first).forEach(partition -> member.seek(partition, 0));
+        ((Collection<TopicPartition>) first).forEach(partition -> member().seek(partition, 0));
       }
       default -> {
         life.requireAlive();
         return switch (method.getName()) {
           case "poll" -> poll();
-          case "position" -> member.position((TopicPartition) first);
-          case "committed" -> member.committed();
-          case "assignment" -> new LinkedHashSet<>(Broker.PARTITIONS);
-          case "paused" -> Set.of();
-          case "groupMetadata" -> member.groupMetadata();
+          case "position" -> member().position((TopicPartition) first);
+          case "committed" -> member().committed();
+          case "assignment" -> new LinkedHashSet<>(partitions);
+          case "paused" -> Set.copyOf(paused);
+          case "partitionsFor" ->
+              partitions.stream()
+                  .map(p -> new PartitionInfo((String) first, p.partition(), null, null, null))
+                  .toList();
+          case "groupMetadata" -> member().groupMetadata();
           default -> throw Proxies.notModelled(method);
         };
       }
     }
     return null;
+  }
+
+  private void join(String topic) {
+    member = Optional.of(groups.apply(topic));
+    life.atDeath(member()::leave);
+    partitions =
+        Broker.PARTITIONS.stream()
+            .map(each -> new TopicPartition(topic, each.partition()))
+            .toList();
+  }
+
+  private Broker.Member member() {
+    return member.orElseThrow();
   }
 
   private ConsumerRecords<String, String> poll() {
@@ -101,15 +127,16 @@ final class StandInConsumer {
     }
     Map<TopicPartition, List<ConsumerRecord<String, String>>> records = new LinkedHashMap<>();
     Map<TopicPartition, OffsetAndMetadata> next = new LinkedHashMap<>();
-    for (TopicPartition partition : Broker.PARTITIONS) {
-      List<ConsumerRecord<String, String>> fetched = member.fetch(partition);
+    for (TopicPartition partition : partitions) {
+      List<ConsumerRecord<String, String>> fetched =
+          paused.contains(partition) ? List.of() : member().fetch(partition);
       if (!fetched.isEmpty()) {
         records.put(partition, fetched);
-        next.put(partition, new OffsetAndMetadata(member.position(partition)));
+        next.put(partition, new OffsetAndMetadata(member().position(partition)));
       }
     }
     life.end(kind);
-    emptyPolls = records.isEmpty() ? emptyPolls + 1 : 0;
+    emptyPolls = records.isEmpty() && paused.isEmpty() ? emptyPolls + 1 : 0;
     if (emptyPolls == EMPTY_POLLS_AT_END) {
       throw life.drain();
     }
@@ -119,13 +146,15 @@ final class StandInConsumer {
   /** The partitions go and come back, at their committed offsets. */
   private void rebalance() {
     giveUpPartitions();
+    paused.clear();
     evicted = false;
     assigned = true;
-    Map<TopicPartition, OffsetAndMetadata> committed = member.committed();
-    for (TopicPartition partition : Broker.PARTITIONS) {
-      member.seek(partition, committed.getOrDefault(partition, new OffsetAndMetadata(0)).offset());
+    Map<TopicPartition, OffsetAndMetadata> committed = member().committed();
+    for (TopicPartition partition : partitions) {
+      member()
+          .seek(partition, committed.getOrDefault(partition, new OffsetAndMetadata(0)).offset());
     }
-    listener.ifPresent(known -> known.onPartitionsAssigned(Broker.PARTITIONS));
+    listener.ifPresent(known -> known.onPartitionsAssigned(partitions));
   }
 
   private void giveUpPartitions() {
@@ -134,9 +163,9 @@ final class StandInConsumer {
       listener.ifPresent(
           known -> {
             if (evicted) {
-              known.onPartitionsLost(Broker.PARTITIONS);
+              known.onPartitionsLost(partitions);
             } else {
-              known.onPartitionsRevoked(Broker.PARTITIONS);
+              known.onPartitionsRevoked(partitions);
             }
           });
     }
@@ -151,7 +180,7 @@ final class StandInConsumer {
             Fault.Kind.REBALANCE);
     requireMembership(kind);
     if (kind != Fault.Kind.FAILS) {
-      member.commit(offsets);
+      member().commit(offsets);
     }
     life.end(kind);
     if (kind != Fault.Kind.NONE) {
@@ -162,7 +191,7 @@ final class StandInConsumer {
   private void commitQuietly(String call) {
     Fault.Kind kind = life.begin(call, Fault.Kind.FAILS);
     if (kind != Fault.Kind.FAILS && !evicted) {
-      member.commit(positions());
+      member().commit(positions());
     }
     life.end(kind);
   }
@@ -178,7 +207,7 @@ final class StandInConsumer {
   private Map<TopicPartition, OffsetAndMetadata> positions() {
     life.requireAlive();
     Map<TopicPartition, OffsetAndMetadata> positions = new HashMap<>();
-    Broker.PARTITIONS.forEach(p -> positions.put(p, new OffsetAndMetadata(member.position(p))));
+    partitions.forEach(p -> positions.put(p, new OffsetAndMetadata(member().position(p))));
     return positions;
   }
 

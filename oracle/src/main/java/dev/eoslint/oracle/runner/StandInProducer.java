@@ -27,6 +27,7 @@ final class StandInProducer {
 
   private final Life life;
   private final Broker.Writer writer;
+  private final RetryLogs retries;
   private final Supplier<StandInConsumer> consumer;
   private final boolean transactional;
   private final Fault.Kind[] commitFailures;
@@ -35,8 +36,13 @@ final class StandInProducer {
 
   /** Takes the ways in which a commit can fail, which are none without transactions. */
   StandInProducer(
-      Life life, Broker broker, Supplier<StandInConsumer> consumer, Fault.Kind... commitFailures) {
+      Life life,
+      Broker broker,
+      RetryLogs retries,
+      Supplier<StandInConsumer> consumer,
+      Fault.Kind... commitFailures) {
     this.life = life;
+    this.retries = retries;
     this.consumer = consumer;
     this.transactional = commitFailures.length > 0;
     this.commitFailures = commitFailures.clone();
@@ -97,6 +103,7 @@ final class StandInProducer {
         () -> {
           if (kind != Fault.Kind.FAILS_LATER && !aborting) {
             writer.write(record.topic(), record.value());
+            retries.offer(record);
           }
           RecordMetadata metadata =
               new RecordMetadata(new TopicPartition(record.topic(), 0), -1, 0, -1, 0, 0);

@@ -1,5 +1,6 @@
 package dev.eoslint.oracle.runner;
 
+import dev.eoslint.oracle.program.Event;
 import dev.eoslint.oracle.program.Family;
 import dev.eoslint.oracle.program.Program;
 import dev.eoslint.oracle.program.Sink;
@@ -32,10 +33,14 @@ final class Subject {
           case RELAY -> ".Relay";
         };
     this.type = compilation.loadClass(Program.packageOf(program.id()) + name);
+    Optional<Class<?>> configuration =
+        program.files().containsKey(Program.pathOf(program.id(), "KafkaConfig"))
+            ? Optional.of(compilation.loadClass(Program.packageOf(program.id()) + ".KafkaConfig"))
+            : Optional.empty();
     this.application =
         Optional.ofNullable(program.files().get(Program.SETTINGS))
             .filter(settings -> program.family() == Family.LISTENER)
-            .map(settings -> new ListenerApplication(type, settings));
+            .map(settings -> new ListenerApplication(type, configuration, settings));
     this.relay =
         program.family() == Family.RELAY
             ? Optional.of(new RelayApplication(type))
@@ -47,10 +52,12 @@ final class Subject {
   List<Tally> run(Script script, Broker broker) throws ReflectiveOperationException, SQLException {
     database.reset();
     RemoteService service = new RemoteService();
+    RetryLogs retries = new RetryLogs();
     for (int starts = 1; ; starts++) {
       Life life = new Life(script);
-      Optional<Throwable> end = live(new Host(life, broker, service, database));
+      Optional<Throwable> end = live(new Host(life, broker, retries, service, database));
       life.die();
+      script.restart();
       if (life.drained()) {
         break;
       }
@@ -58,6 +65,8 @@ final class Subject {
         throw new AssertionError("The program keeps dying.", end.orElse(null));
       }
     }
+    List<String> deadLetters =
+        retries.hasRecords(Event.DEAD_LETTERS) ? broker.read(Event.DEAD_LETTERS) : List.of();
     List<Tally> tallies = new ArrayList<>();
     for (Sink sink : program.sinks()) {
       List<String> amounts =
@@ -66,7 +75,7 @@ final class Subject {
             case SERVICE -> service.received(sink.name());
             case ROWS, BALANCES -> database.read(sink);
           };
-      tallies.add(Tally.of(sink, amounts));
+      tallies.add(Tally.of(sink, amounts, deadLetters));
     }
     return tallies;
   }

@@ -9,12 +9,12 @@ import java.util.List;
 /**
  * What one run left at a sink.
  *
- * @param lost the ids of the events that did not arrive
+ * @param lost the ids of the events that arrived neither there nor at the dead-letter topic
  * @param doubled the ids of the events that arrived again, once for each further arrival
  */
 public record Tally(Sink sink, List<String> lost, List<String> doubled) {
 
-  static Tally of(Sink sink, List<String> amounts) {
+  static Tally of(Sink sink, List<String> amounts, List<String> deadLetters) {
     List<String> lost = new ArrayList<>();
     List<String> doubled = new ArrayList<>();
     for (Event event : Event.ALL) {
@@ -23,10 +23,10 @@ public record Tally(Sink sink, List<String> lost, List<String> doubled) {
         if (arrivals > 0) {
           throw new AssertionError(event + " is not meant for " + sink);
         }
-      } else if (arrivals == 0) {
-        lost.add(event.id());
-      } else {
+      } else if (arrivals > 0) {
         doubled.addAll(Collections.nCopies(arrivals - 1, event.id()));
+      } else if (!deadLetters.contains(String.valueOf(event.amount()))) {
+        lost.add(event.id());
       }
     }
     return new Tally(sink, List.copyOf(lost), List.copyOf(doubled));
