@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
@@ -129,20 +130,30 @@ record Comparison(
     };
   }
 
-  /** Says whether a warning has its place, a related place or a step of its path at a harm. */
+  /**
+   * Says whether a warning has its place, a related place or a step of its path at a harm or slip.
+   */
   boolean warnsAtHarm() {
     Set<String> harmful =
-        observation.harms().stream()
-            .filter(Observation.Harm::harmful)
-            .flatMap(harm -> harm.places().stream())
+        Stream.concat(
+                program.slips().stream(),
+                observation.harms().stream()
+                    .filter(Observation.Harm::harmful)
+                    .flatMap(this::places))
             .map(this::statementAt)
             .collect(Collectors.toSet());
     return findings.stream()
-        .flatMap(Comparison::places)
+        .flatMap(Comparison::placesOf)
         .anyMatch(place -> harmful.contains(statementAt(place)));
   }
 
-  private static Stream<String> places(Finding finding) {
+  /** A call that no run without a fault reaches is found by the name of its sink. */
+  private Stream<String> places(Observation.Harm harm) {
+    Pattern named = Pattern.compile("\"[^\"]*\\b" + harm.sink() + "\\b");
+    return Stream.concat(harm.places().stream(), program.linesWhere(named.asPredicate()).stream());
+  }
+
+  private static Stream<String> placesOf(Finding finding) {
     Stream<Site> others =
         Stream.concat(finding.related().stream(), finding.path().stream()).map(RelatedSite::site);
     return Stream.concat(Stream.of(finding.site()), others)
@@ -201,7 +212,7 @@ record Comparison(
         .forEach(harm -> text.append("\n    ").append(harm).append(' ').append(harm.places()));
     text.append("\n  verdict: ").append(verdicts().stream().map(Guarantee::label).toList());
     for (Finding finding : findings) {
-      text.append("\n    ").append(places(finding).toList()).append(' ').append(finding.rule());
+      text.append("\n    ").append(placesOf(finding).toList()).append(' ').append(finding.rule());
       text.append(": ").append(finding.message());
     }
     return text.append('\n').toString();

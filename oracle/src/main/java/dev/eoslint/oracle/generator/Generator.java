@@ -52,7 +52,7 @@ public final class Generator {
     if (random.nextInt(100) < PERCENT_WITH_SECOND_SLIP) {
       slips.add(random.nextInt(careful.occasions()));
     }
-    return compose(id, new Draft(new Dice(seed, slips), family));
+    return compose(id, new Draft(new Dice(seed, slips), family)).slippedFrom(program);
   }
 
   private static Program compose(String id, Draft draft) {

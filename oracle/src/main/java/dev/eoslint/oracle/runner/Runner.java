@@ -70,21 +70,19 @@ public final class Runner {
       for (boolean loss : new boolean[] {true, false}) {
         List<String> events = loss ? tally.lost() : tally.doubled();
         Sink sink = tally.sink();
-        String key = sink.name() + " " + loss;
-        boolean pastRetries = loss && script.outlastedRetries();
-        Observation.Harm known = harms.get(key);
-        if (!events.isEmpty() && (known == null || (known.pastRetries() && !pastRetries))) {
+        if (!events.isEmpty()) {
           Set<String> places = new TreeSet<>(script.struck());
           places.addAll(undisturbed.placesOf(Pattern.compile("\\b" + sink.name() + "\\b")));
-          harms.put(
-              key,
+          harms.merge(
+              sink.name() + " " + loss,
               new Observation.Harm(
                   sink.name(),
                   sink.kind(),
                   loss,
                   events + ": " + script,
                   List.copyOf(places),
-                  pastRetries));
+                  loss && script.outlastedRetries()),
+              Observation.Harm::and);
         }
       }
     }

@@ -114,9 +114,12 @@ final class Script {
     return failures > 1 && !triedToSetAside;
   }
 
-  /** Returns the lines of the steps that a fault struck. */
+  /** Returns the lines of the steps that a fault struck. A crash is not the failure of a step. */
   Set<String> struck() {
-    return fault.kind() == Fault.Kind.NONE ? Set.of() : placesOf(Pattern.compile(""));
+    return Set.of(Fault.Kind.NONE, Fault.Kind.CRASH_BEFORE, Fault.Kind.CRASH_AFTER)
+            .contains(fault.kind())
+        ? Set.of()
+        : placesOf(Pattern.compile(""));
   }
 
   /** Returns the lines of the matching steps of a run without a fault. */
