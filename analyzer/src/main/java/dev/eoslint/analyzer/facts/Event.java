@@ -113,6 +113,8 @@ public record Event(int order, What what, Site site, Frame frame, List<Frame> st
 
   /** Events without details. */
   public enum Plain implements What {
+    /** A call of a state store of Kafka Streams. */
+    USES_STATE_STORE,
     READS_RECORD,
     /** Enters a method without statements, which is what a syntax error can leave of it. */
     ENTERS_EMPTY_METHOD,

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.hazard;
 
+import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Framework;
@@ -45,9 +46,23 @@ final class HarmAdvice {
                       any ->
                           "Commit only after the records have been processed, not in cleanup code.");
           case BUFFERED -> flow.flatMap(this::ofBuffer);
+          case SEND_SKIPPED -> topologyAt(harm.site()).map(HarmAdvice::ofSkippedOutput);
           default -> Optional.empty();
         };
     return advice.map(problem::withFix).orElse(problem);
+  }
+
+  private Optional<Flow> topologyAt(Site site) {
+    return application.flows().stream()
+        .filter(flow -> flow.origin().kind() == Flow.Kind.TOPOLOGY)
+        .filter(flow -> flow.reached().stream().anyMatch(code -> code.contains(site)))
+        .findFirst();
+  }
+
+  private static String ofSkippedOutput(Flow topology) {
+    return topology.claims().stream().anyMatch(claim -> claim.fact() == Claim.Commit.IN_TRANSACTION)
+        ? "Keep the marks in a state store, which an abort takes back with the output."
+        : "Set processing.guarantee to exactly_once_v2 and keep the marks in a state store, so that they commit with the output.";
   }
 
   private Optional<String> ofSend(ProvenHarm harm) {

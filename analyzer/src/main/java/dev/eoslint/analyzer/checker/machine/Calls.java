@@ -155,6 +155,10 @@ final class Calls {
       machine.done(step, records, machine.strand.handlers > 0);
       return Data.of("unseen", result).with(Data.OPAQUE);
 
+    } else if (action == Step.Marker.BUFFERED_WRITE) {
+      machine.buffers.add(step, records);
+    } else if (action == Step.Marker.FLUSH_FILE) {
+      machine.buffers.flushFiles();
     } else if (action == Step.Marker.KEY) {
       machine.stores.keyNextRequest(call.argument(1));
     } else if (call.derived().records() != 0 && machine.strand.handlers == 0) {

@@ -186,12 +186,17 @@ final class ContainerModel {
 
   /** For no result, an empty one or a refusal, nothing is passed on. */
   private void passOn(Val result, int records, Container container) {
+    machine.buffers.flushSends();
     Step output = container.signature().output();
     if (output != null
         && !result.equals(Val.NULL)
         && !result.equals(Val.FALSE)
         && !(result instanceof Aggregate all && all.elements().isEmpty())) {
       machine.run.reached.add(output);
+      if (output.action() instanceof Step.Send send && send.binding() == Step.Binding.THREAD) {
+        // The transaction of a topology aborts in a rebalance, and the process goes on.
+        machine.mayThrow(Fault.Kind.THROWS, output, records, List.of(Exceptions.KAFKA));
+      }
       machine.done(output, records, false);
     }
   }

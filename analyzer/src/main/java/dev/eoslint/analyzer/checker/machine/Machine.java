@@ -31,6 +31,7 @@ public final class Machine {
   final Stores stores = new Stores(this);
   final Lookups lookups = new Lookups(this);
   final LoadedRows loadedRows = new LoadedRows(this);
+  final Buffers buffers = new Buffers(this);
   final Jdbc jdbc = new Jdbc(this);
   final Host host = new LibraryHost(this);
   final ConsumerModel consumer;

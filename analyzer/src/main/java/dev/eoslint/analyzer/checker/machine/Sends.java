@@ -35,7 +35,11 @@ final class Sends {
 
   Val send(Step.Send send, Step step, int records, LibraryCall call) {
     boolean inHandler = machine.strand.handlers > 0;
-    if (send.completion() == Step.Completion.MANAGED) {
+    if (send.completion() == Step.Completion.BEFORE_COMMIT && machine.strand.start == null) {
+      machine.buffers.add(step, records);
+      return call.derived();
+    } else if (send.completion() == Step.Completion.MANAGED
+        || send.completion() == Step.Completion.BEFORE_COMMIT) {
       machine.done(step, records, inHandler);
       return call.derived();
     }

@@ -29,6 +29,7 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
     return action instanceof Send
         || action instanceof Unseen
         || action == Marker.OBSERVE
+        || action == Marker.BUFFERED_WRITE
         || (action instanceof Access access && access.repetition() != Repetition.READS);
   }
 
@@ -86,7 +87,11 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
     /** Prints or logs, in a pipeline that does nothing else with its records. */
     OBSERVE,
     /** Gives its second argument to the next request as its idempotency key. */
-    KEY
+    KEY,
+    /** Writes to a file through a buffer, which a crash loses. */
+    BUFFERED_WRITE,
+    /** Flushes or closes such a file. */
+    FLUSH_FILE
   }
 
   /** Reads a record's content, and throws {@code exception} for a malformed one. */
@@ -117,7 +122,12 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
     /** Not at all. */
     NEVER,
     /** The framework holds the input's offset back until the send has succeeded. */
-    MANAGED
+    MANAGED,
+    /**
+     * As {@link #MANAGED}, and the record stays in a buffer until the call of the container
+     * returns.
+     */
+    BEFORE_COMMIT
   }
 
   /**

@@ -106,6 +106,8 @@ final class CallActions {
         .or(() -> call.flatMap(known -> client(known, place.site(), events)))
         .or(() -> acknowledgment(call, events))
         .or(() -> Accesses.at(place, call, events, trace.meanings(), seesPositions))
+        .or(() -> call.flatMap(known -> stateStore(place.site(), known)))
+        .or(() -> call.flatMap(known -> file(known.type(), known.method(), known.name())))
         .or(() -> call.flatMap(this::marker))
         .or(() -> unseen(call, events))
         .or(() -> call.flatMap(known -> rejecting(known, events)))
@@ -132,6 +134,8 @@ final class CallActions {
     if (KafkaTypes.isProducer(closed)) {
       Optional<Event> close = first(events, event -> event.calls("close") && !isOfConsumer(event));
       return Optional.of(new Meaning("Producer.close", closing(close), close));
+    } else if (BufferedFiles.markerOf(type, "close").isPresent()) {
+      return file(type, "close", "close");
     }
     return first(
             events, event -> event.calls("close") && code.loop().isPresent() && isOfConsumer(event))
@@ -305,6 +309,19 @@ final class CallActions {
     return Completion.FUTURE;
   }
 
+  /** A transaction takes back the writes to a store with the output, so they need no search. */
+  private Optional<Meaning> stateStore(Site site, Call call) {
+    return StateStores.accessAt(site, call)
+        .filter(any -> role == Programs.Role.USER_CODE && !code.isTransactional())
+        .map(access -> new Meaning(call.name(), access, Optional.empty()));
+  }
+
+  private Optional<Meaning> file(String type, String method, String name) {
+    return BufferedFiles.markerOf(type, method)
+        .filter(any -> !code.onlyProduces())
+        .map(marker -> new Meaning(name, marker, Optional.empty()));
+  }
+
   private Optional<Meaning> marker(Call call) {
     Step.Action action;
     if (call.role() == LibraryCalls.Role.SETS_KEY) {
@@ -322,7 +339,7 @@ final class CallActions {
       // Connect waits for the dead-letter topic before it commits.
       action = new Step.Unseen(true, List.of(), List.of());
     } else if (role == Programs.Role.USER_CODE && passesOn(call)) {
-      action = new Step.Send("", Binding.NONE, Completion.MANAGED);
+      action = new Step.Send("", Binding.NONE, Completion.BEFORE_COMMIT);
     } else {
       return Optional.empty();
     }

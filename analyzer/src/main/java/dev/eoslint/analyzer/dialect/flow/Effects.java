@@ -31,9 +31,8 @@ record Effects(FlowCode code, Search search, FlowFacts flows) {
   }
 
   private void add(Effect effect, Event event, FlowFact flow) {
-    if (effect.isUnguarded()
-        || (effect.repetition() == Effect.Repetition.ADDS_OR_FAILS
-            && effect.evidence().isEmpty())) {
+    if (effect.repetition() != Effect.Repetition.SAME_END_STATE
+        && effect.evidence().stream().noneMatch(IdempotencyEvidence::accepted)) {
       search
           .guardOf(event)
           .ifPresent(

@@ -41,7 +41,9 @@ record FlowSemantics(FactCollector facts, CallRoles roles, ClientCalls clients, 
   }
 
   private static Optional<Event.What> plain(Invocation call) {
-    if (call.isOn(KafkaTypes.CONSUMER_RECORD)
+    if (StateStores.isStore(call.typeName())) {
+      return Optional.of(Event.Plain.USES_STATE_STORE);
+    } else if (call.isOn(KafkaTypes.CONSUMER_RECORD)
         || call.frame().iterations().stream()
             .flatMap(iteration -> iteration.element().stream())
             .anyMatch(element -> element.is(KafkaTypes.CONSUMER_RECORD))) {

@@ -34,15 +34,7 @@ final class Memory {
         || holdsProtocol(call)) {
       return Optional.empty();
     }
-    Optional<Expression> receiver =
-        Syntax.expressionsAround(call.site(), call.frame()).stream()
-            .filter(each -> each.site().equals(call.site()))
-            .flatMap(
-                each ->
-                    each instanceof Expression.Call written
-                        ? written.scope().stream()
-                        : Stream.empty())
-            .findFirst();
+    Optional<Expression> receiver = Syntax.receiverAt(call.site(), call.frame());
     return receiver.flatMap(Syntax::variableName).flatMap(name -> use(name, receiver.get(), call));
   }
 

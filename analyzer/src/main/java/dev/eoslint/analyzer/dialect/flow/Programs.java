@@ -316,6 +316,6 @@ final class Programs {
         /* awaitsResult= */ false,
         /* ordersAcknowledgments= */ false,
         new Failure(function.site(), true, Outcome.REDELIVERED, false),
-        Signatures.ofFunction(function));
+        Signatures.ofFunction(code, function));
   }
 }

@@ -6,15 +6,19 @@ import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.engine.record.Recording.Root;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.Flow;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** What a framework gives to the code of a pipeline, and what it does with the result. */
 final class Signatures {
+  private static final Set<String> OF_PROCESSORS = Set.of("process", "transform");
+
   private Signatures() {}
 
   static Signature ofListener(FlowCode code, Root listener) {
@@ -27,20 +31,29 @@ final class Signatures {
     boolean sendsResult =
         code.flow().outputs().stream()
             .anyMatch(output -> code.trace().calls().at(output.site()).findAny().isEmpty());
-    return new Signature(headers, sendsResult ? output(listener) : null);
+    return new Signature(headers, sendsResult ? output(listener, Step.Binding.NONE) : null);
   }
 
-  static Signature ofFunction(Root function) {
-    return new Signature(Map.of(), output(function));
+  /**
+   * Kafka Streams creates the processors of an aborted task anew, but keeps its lambdas and what
+   * they capture.
+   */
+  static Signature ofFunction(FlowCode code, Root function) {
+    boolean outlivesAbort =
+        code.flow().origin().kind() == Flow.Kind.TOPOLOGY
+            && code.isTransactional()
+            && (function.method().isEmpty() || !OF_PROCESSORS.contains(function.name()));
+    return new Signature(
+        Map.of(), output(function, outlivesAbort ? Step.Binding.THREAD : Step.Binding.NONE));
   }
 
-  private static Step output(Root code) {
+  private static Step output(Root code, Step.Binding binding) {
     return new Step(
         code.site(),
         List.of(),
         "the result",
         false,
-        new Step.Send("", Step.Binding.NONE, Step.Completion.MANAGED));
+        new Step.Send("", binding, Step.Completion.MANAGED));
   }
 
   /** Source: {@code KafkaHeaders}, whose constants and values both end in what they stand for. */

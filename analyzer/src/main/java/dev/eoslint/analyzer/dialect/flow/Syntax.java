@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Questions about the source code around an event. */
 final class Syntax {
@@ -90,5 +91,14 @@ final class Syntax {
     List<Statement> found = new ArrayList<>();
     new TreeWalk(found::add, expression -> {}).visit(code);
     return found;
+  }
+
+  /** Returns what the call at {@code site} is made on. */
+  static Optional<Expression> receiverAt(Site site, Frame frame) {
+    return expressionsAround(site, frame).stream()
+        .filter(each -> each.site().equals(site))
+        .flatMap(
+            each -> each instanceof Expression.Call call ? call.scope().stream() : Stream.empty())
+        .findFirst();
   }
 }

@@ -80,13 +80,10 @@ record UnseenCalls(CallDefaults defaults) {
   }
 
   private static boolean isOnField(UnfollowedCall call) {
-    return Syntax.expressionsAround(call.site(), call.frame()).stream()
-        .filter(each -> each.site().equals(call.site()))
-        .flatMap(
-            each ->
-                each instanceof Expression.Call written ? written.scope().stream() : Stream.empty())
-        .flatMap(receiver -> Syntax.variableName(receiver).stream())
-        .anyMatch(name -> call.frame().type().fieldInScope(name).isPresent());
+    return Syntax.receiverAt(call.site(), call.frame())
+        .flatMap(Syntax::variableName)
+        .flatMap(call.frame().type()::fieldInScope)
+        .isPresent();
   }
 
   /** Whether the result is dropped is only known once the call has returned. */

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
@@ -11,6 +12,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -175,5 +177,14 @@ public final class CallObjects {
   /** Returns an unknown result of the type that {@code method} declares. */
   public static AbstractValue typed(MethodSymbol method, Invocation invocation) {
     return invocation.materialised(method.owner().resolve(method.declaration().returnType()));
+  }
+
+  /** Runs {@code closure} in place, in a database transaction that the call opens or joins. */
+  public AbstractValue runInTransaction(AbstractValue closure, AbstractValue argument) {
+    closuresRun.add(closure);
+    Frame inside = TransactionBoundary.inDatabase(invocation.frame(), invocation.site());
+    return invocation
+        .engine()
+        .run(closure, List.of(argument), invocation.state(), inside, Timing.IN_PLACE);
   }
 }

@@ -127,7 +127,7 @@ public record StatementSteps(
     if (code.isPresent()) {
       AbstractValue given =
           step.text().isEmpty() ? AbstractValue.opaque() : objects.emptyObject(step.text());
-      outcome.returns(objects.run(code.get(), given));
+      outcome.returns(objects.runInTransaction(code.get(), given));
     }
     reporter.commits(EffectReporter.callOf(invocation), invocation);
   }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.spring.delivery;
 
 import dev.eoslint.analyzer.dialect.inject.Execution;
+import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.TreeWalk;
@@ -13,6 +14,7 @@ import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +58,7 @@ final class ProjectHandlers {
     Optional<Recording.Root> ran =
         at.state()
             .object(own, Closure.class)
+            .filter(closure -> closure.code() instanceof Expression.Lambda)
             .flatMap(closure -> recording.runOf(closure.code().site(), List.of()));
     return ran.or(() -> run(own, recording, at))
         .map(code -> new Handling.Recoverer(creation.orElse(code.site()), trace, code));
@@ -66,7 +69,12 @@ final class ProjectHandlers {
     int before = recording.roots().size();
     Frame frame = at.frame().elsewhere();
     if (at.state().object(handler, Closure.class).isPresent()) {
-      at.engine().run(handler, List.of(), at.state().fork(), frame, Engine.Timing.IN_PLACE);
+      // A method reference finds its method by the arguments: the record and the exception.
+      List<AbstractValue> arguments =
+          List.of(
+              AbstractValue.ofType(JavaType.library(KafkaTypes.CONSUMER_RECORD)),
+              AbstractValue.opaque());
+      at.engine().run(handler, arguments, at.state().fork(), frame, Engine.Timing.IN_PLACE);
     }
     at.state()
         .object(handler, Instance.class)

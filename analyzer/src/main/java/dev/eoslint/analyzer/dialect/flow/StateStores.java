@@ -1,0 +1,52 @@
+package dev.eoslint.analyzer.dialect.flow;
+
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.facts.LibraryCalls.Call;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The calls of a state store in a topology without transactions. A write can reach the changelog
+ * before the output of its record reaches Kafka, so it outlasts a crash like one to a database.
+ *
+ * <p>Source: KIP-129, and KAFKA-12508, which withdrew emit-on-change for this reason.
+ */
+final class StateStores {
+
+  private static final Pattern TYPE =
+      Pattern.compile("org\\.apache\\.kafka\\.streams\\.state\\.\\w+Store");
+  private static final Set<String> LOOKUPS = Set.of("get", "fetch", "putIfAbsent");
+  private static final Map<String, Step.Change> WRITES =
+      Map.of("put", Step.Change.PUT, "putIfAbsent", Step.Change.PUT, "delete", Step.Change.DELETE);
+
+  private StateStores() {}
+
+  static boolean isStore(String type) {
+    return TYPE.matcher(type).matches();
+  }
+
+  static Optional<Step.Access> accessAt(Site site, Call call) {
+    boolean looksUp = LOOKUPS.contains(call.method());
+    Step.Change change = WRITES.get(call.method());
+    if (!isStore(call.type()) || (!looksUp && change == null)) {
+      return Optional.empty();
+    }
+    String store =
+        "state store:"
+            + Syntax.receiverAt(site, call.frame()).flatMap(Syntax::variableName).orElse("");
+    return Optional.of(
+        new Step.Access(
+            change == null ? "the lookup" : "the write to the state store",
+            change == null ? Step.Repetition.READS : Step.Repetition.ABSORBED,
+            /* relational= */ false,
+            /* database= */ "",
+            /* failures= */ List.of(),
+            /* returnsStatus= */ false,
+            looksUp ? new Step.Check(store, false, false, false, "", false) : null,
+            change == null ? null : new Step.Write(store, change)));
+  }
+}
