@@ -50,6 +50,18 @@ final class LoadedRows {
         .orElse(null);
   }
 
+  /** Returns whether a call is given an entity as it was loaded, whose row it cannot insert. */
+  boolean isAmong(List<List<Val>> rows) {
+    return rows.stream()
+        .flatMap(List::stream)
+        .anyMatch(
+            each ->
+                each instanceof Data data
+                    && data.is(Data.ANSWER)
+                    && !data.is(Data.SCALAR)
+                    && isLoaded(data));
+  }
+
   boolean isLoaded(Data entity) {
     return Integer.bitCount(entity.records()) == 1 && loaded.containsKey(entity.symbol());
   }

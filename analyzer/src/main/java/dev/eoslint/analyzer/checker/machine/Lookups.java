@@ -29,6 +29,9 @@ final class Lookups {
   /** The last check of each store that has found no row of the search's own, by its symbol. */
   private final Map<String, Long> unanswered = new HashMap<>();
 
+  /** The symbol of what each query of a relay was first asked with. */
+  private final Map<Step, Long> firstOperands = new HashMap<>();
+
   private boolean readOffsets;
 
   Lookups(Machine machine) {
@@ -85,11 +88,15 @@ final class Lookups {
                       && own.write().change() != Change.DELETE)
               ? Data.YES
               : Data.NO);
+    } else if (isWorkList(check, key) && hasMoved(step, key)) {
+      return answer.with(Data.CHANGED);
     } else if (row.isEmpty()) {
       unanswered.put(check.store(), answer.symbol());
       return answer;
     } else if (gone) {
       return answer.with(Data.NO);
+    } else if (isRelay() && check.scalar() && !check.column().isEmpty() && key.fields() == 0) {
+      return answer.with(Data.CHANGED);
     } else if (check.scalar() && !check.guards() && setsOtherColumns(row.get(), key)) {
       return answer;
     } else if (isWorkList(check, key)) {
@@ -104,9 +111,17 @@ final class Lookups {
 
   /** What a relay writes takes a row out of its query, whatever the query is called. */
   private boolean isWorkList(Step.Check check, Data key) {
-    return !check.scalar()
-        && key.fields() == 0
-        && machine.program.container().filter(it -> it.commit() == Commit.SCHEDULE).isPresent();
+    return !check.scalar() && key.fields() == 0 && isRelay();
+  }
+
+  private boolean isRelay() {
+    return machine.program.container().filter(it -> it.commit() == Commit.SCHEDULE).isPresent();
+  }
+
+  /** A query that starts at a position, in a table or a field, omits a row once that has moved. */
+  private boolean hasMoved(Step query, Data key) {
+    long first = firstOperands.computeIfAbsent(query, absent -> key.symbol());
+    return key.is(Data.CHANGED) || (first != key.symbol() && !key.is(Data.LOAD));
   }
 
   /** Changing a loaded entity is no mark, unless it stores what the lookup asks for. */

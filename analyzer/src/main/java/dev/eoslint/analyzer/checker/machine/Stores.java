@@ -102,7 +102,9 @@ final class Stores {
     List<UnaryOperator<Durable>> changes = new ArrayList<>();
     Step.Write write =
         access.write() == null ? machine.loadedRows.savedAgain(rows) : access.write();
-    machine.lookups.noteInsert(access, step, write);
+    if (!machine.loadedRows.isAmong(rows)) {
+      machine.lookups.noteInsert(access, step, write);
+    }
     for (Rec record : machine.scenario.input().among(operands.records())) {
       if (write != null) {
         changes.add(rowOf(write, step, record, operands, rows, seenBy(transaction)));

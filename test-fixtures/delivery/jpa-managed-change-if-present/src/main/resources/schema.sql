@@ -1,0 +1,2 @@
+CREATE TABLE processed_events (id VARCHAR(100) PRIMARY KEY);
+CREATE TABLE wallets (id VARCHAR(100) PRIMARY KEY, balance BIGINT);
