@@ -46,7 +46,7 @@ public final class EffectDialect implements Dialect {
   public DialectSession open(ModuleContext module) {
     EffectPlacement placement = new EffectPlacement(module.facts());
     EffectReporter reporter = new EffectReporter(placement);
-    TableKeys keys = new TableKeys(module.project());
+    TableKeys keys = new TableKeys(module.project(), module.facts()::addGap);
     LibrarySemantics effects = libraries(reporter, placement, keys, module, catalogue.get());
     // A reactive client sends its request on subscription, which only Reactor's semantics see.
     List<LibrarySemantics> semantics =

@@ -56,16 +56,12 @@ final class ChangeLogs {
     return scriptOf(List.copyOf(changes.values()));
   }
 
-  /** Returns the script of a change log in XML; an empty one if it is malformed. */
-  static String scriptOf(String xml) {
+  /** Returns the script of a change log in XML. */
+  static String scriptOf(String xml) throws XMLStreamException {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-    try {
-      return scriptOf(changesIn(factory.createXMLStreamReader(new StringReader(xml))));
-    } catch (XMLStreamException malformed) {
-      return "";
-    }
+    return scriptOf(changesIn(factory.createXMLStreamReader(new StringReader(xml))));
   }
 
   private static String scriptOf(List<Change> changes) {

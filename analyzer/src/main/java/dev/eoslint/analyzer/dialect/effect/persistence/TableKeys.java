@@ -1,18 +1,17 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
-import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.sql.Schema;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
-import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,11 +20,6 @@ public final class TableKeys implements LibrarySemantics {
   /** How the reason ends for which an insert without a unique key is repeated. */
   public static final String NO_KEY = "the schema declares no unique key on its columns";
 
-  private static final Pattern DEFINITION =
-      Pattern.compile("(?i)\\b(create|alter|drop)\\s+(table|unique|index)\\b");
-  private static final Pattern UNDO =
-      Pattern.compile("(^|/)U\\d[^/]*__|(?i:rollback|[._/-]down[./])");
-  private static final Pattern NUMBER = Pattern.compile("\\d+");
   private static final Pattern GENERATION = Pattern.compile("ddl-auto[ \\t]*[:=][ \\t]*(\\S+)");
   private static final Pattern IDENTIFYING =
       Pattern.compile(
@@ -34,9 +28,12 @@ public final class TableKeys implements LibrarySemantics {
   private final Deferred<Schema> schema;
   private final Deferred<Boolean> generated;
 
-  /** Creates the keys that the SQL scripts and change logs of {@code project} declare. */
-  public TableKeys(JavaProject project) {
-    this.schema = new Deferred<>(() -> read(project));
+  /**
+   * Creates the keys that the SQL scripts and change logs of {@code project} declare. A file that
+   * cannot be parsed goes to {@code gaps} once a key is asked for.
+   */
+  public TableKeys(JavaProject project, Consumer<CoverageGap> gaps) {
+    this.schema = new Deferred<>(() -> SchemaFiles.read(project, gaps));
     this.generated = new Deferred<>(() -> generatesTables(project));
   }
 
@@ -82,39 +79,5 @@ public final class TableKeys implements LibrarySemantics {
             .map(setting -> setting.group(1))
             .toList();
     return !modes.isEmpty() && modes.stream().allMatch(mode -> mode.matches("create.*|update"));
-  }
-
-  private static Schema read(JavaProject project) {
-    Schema schema = new Schema();
-    Stream.of(FileKind.SQL, FileKind.XML, FileKind.YAML, FileKind.JSON)
-        .flatMap(kind -> project.sources().files(kind).stream())
-        .filter(file -> !UNDO.matcher(file.path()).find())
-        .sorted(Comparator.comparing(file -> inVersionOrder(file.path())))
-        .flatMap(file -> scriptsIn(file, project))
-        .filter(DEFINITION.asPredicate())
-        .forEach(schema::read);
-    return schema;
-  }
-
-  /** Pads numbers, so that {@code V10} follows {@code V9}, and {@code V1.1} follows {@code V1}. */
-  private static String inVersionOrder(String path) {
-    return NUMBER
-        .matcher(path.replace("__", " "))
-        .replaceAll(
-            number -> "0".repeat(Math.max(0, 20 - number.group().length())) + number.group());
-  }
-
-  private static Stream<String> scriptsIn(SourceFile file, JavaProject project) {
-    String content = project.contentOf(file);
-    if (FileKind.SQL.isOf(file.path())) {
-      return Stream.of(content);
-    } else if (!content.contains("databaseChangeLog")) {
-      return Stream.empty();
-    }
-    return FileKind.XML.isOf(file.path())
-        ? Stream.of(ChangeLogs.scriptOf(content))
-        : ConfigReaders.read(file, project.sources().text(file)).stream()
-            .flatMap(read -> read.documents().stream())
-            .map(ChangeLogs::scriptOf);
   }
 }

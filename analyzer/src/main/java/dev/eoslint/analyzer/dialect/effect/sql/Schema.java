@@ -7,18 +7,39 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The unique keys that SQL scripts leave behind, if they run in the order of reading. */
 public final class Schema {
+  /** Where MySQL and PostgreSQL allow a lone quote: escaped, after {@code #}, and in {@code $$}. */
+  private static final Pattern LONE_QUOTES =
+      Pattern.compile("\\\\[\\\\']|(?m:^[ \\t]*+#.*+)|(?s:\\$(\\w*+)\\$.*?\\$\\1\\$)");
+
   private final Set<String> created = new HashSet<>();
   private final Map<String, List<Key>> keys = new HashMap<>();
 
   private record Key(String name, boolean primary, List<String> columns) {}
 
-  /** Applies the definitions of tables and keys in {@code script}. */
-  public void read(String script) {
+  /**
+   * Applies the definitions of tables and keys in {@code script}.
+   *
+   * @return the offset of a quote, comment or parenthesis that is never closed, and hides the rest
+   */
+  public OptionalInt read(String script) {
+    if (Tokenizer.firstUnclosed(script).isEmpty()) {
+      apply(script);
+      return OptionalInt.empty();
+    }
+    String standard =
+        LONE_QUOTES.matcher(script).replaceAll(part -> " ".repeat(part.group().length()));
+    apply(standard);
+    return Tokenizer.firstUnclosed(standard);
+  }
+
+  private void apply(String script) {
     for (Tokens written : Tokens.of(Tokenizer.tokens(script)).split(";")) {
       // A definition may stand under a condition.
       Tokens statement = written.from(written.findAny(List.of("CREATE", "ALTER", "DROP"), 0));

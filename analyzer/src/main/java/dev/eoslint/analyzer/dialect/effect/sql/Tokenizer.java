@@ -1,7 +1,10 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * Cuts SQL text of any dialect into tokens: comments are left out, names lose their quotes, the
@@ -17,18 +20,34 @@ final class Tokenizer {
 
   private final String text;
   private final List<Token> tokens = new ArrayList<>();
+  private final Deque<Integer> parentheses = new ArrayDeque<>();
   private int at;
+
+  /** Where the quote or comment begins that the text does not close. */
+  private OptionalInt unclosed = OptionalInt.empty();
 
   private Tokenizer(String text) {
     this.text = text;
   }
 
   static List<Token> tokens(String text) {
+    return finished(text).tokens;
+  }
+
+  /** Returns the offset of a quote, comment or parenthesis that is never closed. */
+  static OptionalInt firstUnclosed(String text) {
+    Tokenizer tokenizer = finished(text);
+    return tokenizer.unclosed.isPresent() || tokenizer.parentheses.isEmpty()
+        ? tokenizer.unclosed
+        : OptionalInt.of(tokenizer.parentheses.getFirst());
+  }
+
+  private static Tokenizer finished(String text) {
     Tokenizer tokenizer = new Tokenizer(text);
     while (tokenizer.at < text.length()) {
       tokenizer.next();
     }
-    return tokenizer.tokens;
+    return tokenizer;
   }
 
   private void next() {
@@ -38,6 +57,7 @@ final class Tokenizer {
     } else if (text.startsWith("--", at)) {
       skipPast("\n");
     } else if (text.startsWith("/*", at)) {
+      expectClosed(text.indexOf("*/", at + 1) >= 0);
       skipPast("*/");
     } else if (c == '\'') {
       literal();
@@ -47,6 +67,12 @@ final class Tokenizer {
       number();
     } else if (!parameter(c)) {
       symbol();
+    }
+  }
+
+  private void expectClosed(boolean closed) {
+    if (!closed) {
+      unclosed = OptionalInt.of(at);
     }
   }
 
@@ -67,6 +93,7 @@ final class Tokenizer {
       }
       end++;
     }
+    expectClosed(end < text.length());
     at = Math.min(text.length(), end + 1);
     tokens.add(new Token(Token.Kind.LITERAL, "''"));
   }
@@ -96,6 +123,7 @@ final class Tokenizer {
     char closing = c == '[' ? ']' : c;
     if (c == '"' || c == '`' || c == '[') {
       int end = text.indexOf(closing, at + 1);
+      expectClosed(end >= 0);
       int stop = end < 0 ? text.length() : end;
       name.append(text, at + 1, stop);
       at = Math.min(text.length(), stop + 1);
@@ -154,6 +182,11 @@ final class Tokenizer {
         tokens.add(new Token(Token.Kind.SYMBOL, symbol));
         return;
       }
+    }
+    if (text.charAt(at) == '(') {
+      parentheses.addLast(at);
+    } else if (text.charAt(at) == ')') {
+      parentheses.pollLast();
     }
     tokens.add(new Token(Token.Kind.SYMBOL, text.substring(at, at + 1)));
     at++;

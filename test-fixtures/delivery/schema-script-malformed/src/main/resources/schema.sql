@@ -1,0 +1,2 @@
+CREATE TABLE account (state VARCHAR(10) DEFAULT 'OPEN);
+CREATE TABLE inbox (event_id VARCHAR(64));
