@@ -63,6 +63,31 @@ final class MapCommandTest {
   }
 
   @Test
+  void fencedContainerLosesItsEffectsToo() throws IOException {
+    project.replace(PROPERTIES, "${POD_NAME}", "pricing");
+    project.replace(
+        LISTENER,
+        "kafka.send(",
+        "jdbc.update(\"DELETE FROM quote WHERE id = ?\", id);\nkafka.send(");
+    project.write(
+        "deployment.yaml",
+        """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: pricing}
+        spec:
+          replicas: 3
+          template:
+            spec:
+              containers: [{name: pricing, image: pricing}]
+        """);
+
+    assertThat(project.run("map").out())
+        .containsPattern("at-most-once +JdbcTemplate.update")
+        .contains("Loss: 3 instances share the transactional id 'pricing-'");
+  }
+
+  @Test
   void checkWritesTheSamePage() {
     assertThat(project.run("map", "--format=html").out())
         .contains("Pricing.on")

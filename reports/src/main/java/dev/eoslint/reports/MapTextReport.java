@@ -143,7 +143,10 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
         : lines.stream().map(line -> line.toString().stripTrailing() + "\n").collect(joining());
   }
 
-  /** Prints each counterexample of a pipeline once, below the weaknesses that it shows. */
+  /**
+   * Prints each counterexample of a pipeline once, below the weaknesses that it shows, and then the
+   * losses that follow from settings alone.
+   */
   private String failures(LintResult result) {
     List<String> blocks = new ArrayList<>();
     for (PipelineVerdict pipeline : result.guarantees().map().pipelines()) {
@@ -152,6 +155,11 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
               .filter(weakness -> !weakness.counterexample().isEmpty())
               .collect(groupingBy(Grounds.Weakness::counterexample, LinkedHashMap::new, toList()));
       bySteps.values().forEach(alike -> blocks.add(failure(alike, pipeline, result)));
+      pipeline.verdict().grounds().weaknesses().stream()
+          .filter(
+              weakness ->
+                  weakness.harm() == Grounds.Harm.LOSS && weakness.counterexample().isEmpty())
+          .forEach(loss -> blocks.add(failure(List.of(loss), pipeline, result)));
     }
     return String.join("\n", blocks);
   }

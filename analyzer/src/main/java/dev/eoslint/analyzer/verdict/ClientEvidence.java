@@ -111,6 +111,17 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
     return autoCommit.text().isEmpty() ? autoCommit.caveats() : invalid(autoCommit, AUTO_COMMIT);
   }
 
+  /** A fenced container skips records, and with them their effects as well as their outputs. */
+  Grounds ofFencedContainer() {
+    return Grounds.all(
+        flow.outputs().stream()
+            .filter(FlowJudge::isSentInTransaction)
+            .flatMap(output -> output.producer().stream())
+            .filter(producer -> producer.framework().managesClients())
+            .map(surroundings.ids()::of)
+            .filter(fencing -> fencing.shows(Harm.LOSS)));
+  }
+
   private static Grounds invalid(SettingValue value, String key) {
     return Grounds.open(
         Doubt.LOSS_AND_DUPLICATE,

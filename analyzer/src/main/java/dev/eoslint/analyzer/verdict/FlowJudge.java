@@ -39,7 +39,9 @@ final class FlowJudge {
                 stated,
                 unstated(stated),
                 clients.ofInput(),
-                isTransactional() ? clients.ofTransactionalCommit() : Grounds.NONE));
+                isTransactional()
+                    ? clients.ofTransactionalCommit().and(clients.ofFencedContainer())
+                    : Grounds.NONE));
   }
 
   private boolean onlyProduces() {

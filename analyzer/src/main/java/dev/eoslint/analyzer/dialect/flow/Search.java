@@ -147,13 +147,15 @@ final class Search {
     return violations().filter(each -> isAt(each.step(), event));
   }
 
-  /** What happens on subscription has the path of the subscriber, and its step that of the call. */
+  /**
+   * A step has the path of its call. Its event may have another: that of the subscriber to a
+   * reactive call, or of the setter that changes an entity.
+   */
   boolean isAt(Step step, Event event) {
     return event.isAt(step.site(), step.path())
-        || (step.lazy()
-            && parts.stream()
-                .map(part -> part.described().events().get(step))
-                .anyMatch(seen -> seen != null && event.isAt(seen.site(), seen.frame().path())));
+        || parts.stream()
+            .map(part -> part.described().events().get(step))
+            .anyMatch(seen -> seen != null && event.isAt(seen.site(), seen.frame().path()));
   }
 
   /** Returns the guard of an effect, unless some run repeats the effect for all that. */

@@ -1,0 +1,4 @@
+package com.acme.app;
+
+public record PaymentEvent(String eventId, String walletId, long cents) {
+}

@@ -1,0 +1,4 @@
+package com.brightlane.miles;
+
+public record Flown(String couponId, String memberId, long miles) {
+}

@@ -1,0 +1,4 @@
+package io.northwind.claims;
+
+public record ClaimFiled(String claimId, String policyId, long cents) {
+}
