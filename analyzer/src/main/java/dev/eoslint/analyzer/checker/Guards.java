@@ -16,18 +16,25 @@ import java.util.Set;
 /** Finds what stops a step when a finished record is delivered again. */
 final class Guards {
   private final Lives lives;
-  private final Map<Route, Map<Step, Site>> byRoute = new HashMap<>();
+  private final Map<Route, Map<Step, Guard>> byRoute = new HashMap<>();
+
+  /**
+   * A lookup or seek.
+   *
+   * @param mark the write that it finds, if that is known
+   */
+  record Guard(Site check, Optional<Step> mark) {}
 
   Guards(Lives lives) {
     this.lives = lives;
   }
 
   /** Returns the lookup or seek that keeps a finished record from repeating {@code step}. */
-  Optional<Site> of(Step step, Route route) {
+  Optional<Guard> of(Step step, Route route) {
     return Optional.ofNullable(byRoute.computeIfAbsent(route, this::guardsOn).get(step));
   }
 
-  private Map<Step, Site> guardsOn(Route route) {
+  private Map<Step, Guard> guardsOn(Route route) {
     Scenario alone = lives.alone(route);
     Run first = lives.run(alone);
     Durable end = first.snapshots().get(first.snapshots().size() - 1).state();
@@ -36,7 +43,7 @@ final class Guards {
             .run(alone.after(new Durable(Durable.EMPTY.committed(), end.stored(), end.rows())))
             .events();
     Set<Step> repeated = History.counts(again, 1).keySet();
-    Map<Step, Site> found = new HashMap<>();
+    Map<Step, Guard> found = new HashMap<>();
     again.stream()
         .filter(History.is(Event.Kind.FOUND).or(History.is(Event.Kind.SOUGHT)))
         .findFirst()
@@ -44,7 +51,14 @@ final class Guards {
             check ->
                 History.counts(first.events(), 1).keySet().stream()
                     .filter(step -> !repeated.contains(step))
-                    .forEach(step -> found.put(step, check.site())));
+                    .forEach(
+                        step -> found.put(step, new Guard(check.site(), markOf(check, first)))));
     return found;
+  }
+
+  private static Optional<Step> markOf(Event check, Run first) {
+    return History.counts(first.events(), 1).keySet().stream()
+        .filter(step -> step.site().equals(check.other()))
+        .findFirst();
   }
 }

@@ -4,9 +4,11 @@ import dev.eoslint.analyzer.checker.Diagnosis.Blame;
 import dev.eoslint.analyzer.checker.Violation.Cause;
 import dev.eoslint.analyzer.checker.machine.Event;
 import dev.eoslint.analyzer.checker.machine.Fault;
+import dev.eoslint.analyzer.checker.machine.Route;
 import dev.eoslint.analyzer.checker.machine.Run;
 import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -98,7 +100,7 @@ final class Judge {
           && !guarded.containsKey(step)) {
         guards
             .of(step, scenario.routeOf(event.records()))
-            .ifPresent(check -> guarded.put(step, check));
+            .ifPresent(guard -> guarded.put(step, guard.check()));
       }
     }
   }
@@ -131,10 +133,23 @@ final class Judge {
                   blame.site(),
                   blame.other(),
                   doubt,
-                  harm.tell(lives.consumes())));
+                  tell(harm, blame, scenario, run)));
         }
       }
     }
+  }
+
+  private Counterexample tell(Harm harm, Blame blame, Scenario scenario, Run run) {
+    Narrative narrative = new Narrative(harm, run.reached(), lives.consumes());
+    if (blame.cause().loses()) {
+      return narrative.tell(Plot.ofLoss(harm, new History(run.events())), Optional.empty());
+    }
+    Route route = scenario.routeOf(harm.record());
+    return narrative.tell(
+        Plot.ofRepetition(harm, lives.expect(route).counts().getOrDefault(harm.step(), 1)),
+        blame.cause() == Cause.MARKED_LATE
+            ? guards.of(harm.step(), route).flatMap(Guards.Guard::mark)
+            : Optional.empty());
   }
 
   /**

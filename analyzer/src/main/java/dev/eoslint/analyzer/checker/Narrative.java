@@ -1,151 +1,217 @@
 package dev.eoslint.analyzer.checker;
 
+import static dev.eoslint.analyzer.model.Counterexample.Kind.ACTION;
+import static dev.eoslint.analyzer.model.Counterexample.Kind.FAULT;
+import static dev.eoslint.analyzer.model.Counterexample.Kind.HARM;
+import static dev.eoslint.analyzer.model.Counterexample.Kind.RECOVERY;
+
+import dev.eoslint.analyzer.checker.Violation.Cause;
 import dev.eoslint.analyzer.checker.machine.Event;
 import dev.eoslint.analyzer.checker.machine.Event.Detail;
 import dev.eoslint.analyzer.checker.machine.Event.Kind;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Counterexample;
+import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
-/**
- * Tells what happens to one record in a history, in plain words.
- *
- * @param consumes whether the record comes from a topic, and not from a caller
- */
-record Narrative(History history, Step step, int record, Set<Step> marks, boolean consumes) {
-  private static final int MOST_STEPS = 9;
+/** Words the events of a {@link Plot} as a counterexample. */
+final class Narrative {
+  private final Harm harm;
+  private final Cause cause;
+  private final Collection<Step> calls;
+  private final boolean consumes;
+  private final CallNames names = new CallNames();
+  private final List<Counterexample.Step> steps = new ArrayList<>();
+  private boolean arrived;
+  private boolean ended;
+  private boolean marked;
 
-  Counterexample tell(Violation.Cause cause) {
-    boolean lost = cause.loses();
-    List<Counterexample.Step> steps = new ArrayList<>();
-    int size = history.events().size();
-    int end = lost ? size : history.last(0, size, History.is(Kind.DONE, record, step)) + 1;
-    int start = history.first(0, size, History.is(Kind.DELIVERED, record));
-    boolean passed = false;
-    for (int index = Math.max(0, start); index < end; index++) {
-      Event event = history.at(index);
-      // Once the offset has passed the record, only what keeps its work from happening matters.
-      if (!passed || !lost || event.kind() == Kind.CRASHED || event.kind() == Kind.FAILED) {
-        describe(event, index == start, cause)
-            .filter(next -> steps.isEmpty() || !steps.get(steps.size() - 1).equals(next))
-            .ifPresent(steps::add);
-      }
-      passed |= event.kind() == Kind.PASSED && event.concerns(record);
-    }
-    while (steps.size() > MOST_STEPS) {
-      steps.remove(MOST_STEPS / 2);
-    }
-    steps.add(
-        new Counterexample.Step(
-            Counterexample.Kind.HARM,
-            step.site(),
-            nounOf(step) + (lost ? " never takes effect" : " has taken effect twice")));
+  /**
+   * Prepares one counterexample.
+   *
+   * @param calls the steps of the run, which give a commit its name
+   * @param consumes whether the record comes from a topic, and not from a caller
+   */
+  Narrative(Harm harm, Collection<Step> calls, boolean consumes) {
+    this.harm = harm;
+    this.cause = harm.blame().cause();
+    this.calls = calls;
+    this.consumes = consumes;
+  }
+
+  /**
+   * Tells the events and then the harm.
+   *
+   * @param lateMark the write that would have stopped a repetition, had it happened in time
+   */
+  Counterexample tell(List<Event> plot, Optional<Step> lateMark) {
+    plot.forEach(this::describe);
+    lateMark
+        .filter(any -> plot.get(plot.size() - 1).kind() == Kind.DELIVERED)
+        .ifPresent(
+            mark ->
+                add(
+                    ACTION,
+                    mark.site(),
+                    "the check lets it pass, since " + names.of(mark) + " has not marked it"));
+    add(HARM, harm.step().site(), names.of(harm.step()) + outcome());
     return new Counterexample(steps);
   }
 
-  static String nounOf(Step step) {
-    if (step.action() instanceof Step.Send send) {
-      return send.topic().isEmpty() ? "the send" : "the send to '%s'".formatted(send.topic());
-    } else if (step.action() instanceof Step.Access access) {
-      return access.noun();
+  private String outcome() {
+    if (cause == Cause.HANDLED_IN_TRANSACTION) {
+      return " takes effect without the rest of the record's work";
     }
-    return step.action() == Step.Marker.OBSERVE ? "the processing" : "'%s'".formatted(step.name());
+    return cause.loses() ? " never takes effect" : " takes effect a second time";
   }
 
-  private Optional<Counterexample.Step> describe(
-      Event event, boolean first, Violation.Cause cause) {
-    boolean own = event.concerns(record);
-    boolean ofStep = own && step.equals(event.step());
-    String noun = event.step() == null ? "the database commit" : nounOf(event.step());
-    return switch (event.kind()) {
-      case DELIVERED ->
-          step(
-              own,
-              first ? Counterexample.Kind.ACTION : Counterexample.Kind.RECOVERY,
-              event,
-              (consumes ? "the record arrives" : "the method is called") + (first ? "" : " again"));
+  private void add(Counterexample.Kind kind, Site site, String text) {
+    steps.add(new Counterexample.Step(kind, site, text));
+  }
+
+  private void describe(Event event) {
+    Site site = event.site();
+    switch (event.kind()) {
+      case DELIVERED -> delivery(event);
       case STARTED ->
-          action(
-              ofStep,
-              event,
-              noun
+          add(
+              ACTION,
+              site,
+              nameOf(event)
                   + (event.detail() == Detail.NONE
                       ? " is started"
                       : " joins the open transaction"));
-      case DONE ->
-          ofStep
-              ? action(!cause.loses(), event, noun + " takes effect")
-              : action(
-                  own && marks.contains(event.step()), event, "the record is marked as processed");
-      case FAILED ->
-          step(
-              true,
-              Counterexample.Kind.FAULT,
-              event,
-              noun
-                  + (own || event.records() == 0 ? "" : " for another record")
-                  + (event.detail() == Detail.AFTER_EFFECT
-                      ? " reports a failure all the same"
-                      : event.detail() == Detail.QUIETLY
-                          ? " fails without an exception"
-                          : " fails"));
-      case CAUGHT ->
-          action(
-              true,
-              event,
-              event.detail() == Detail.BY_CONTAINER
-                  ? "the error handler skips the record"
-                  : "the failure is caught");
-      case PASSED ->
-          action(
-              own,
-              event,
-              switch (event.detail()) {
-                case AUTOMATICALLY -> "auto-commit passes the record";
-                case ON_CLOSE -> "closing the consumer commits its offset";
-                case BY_CONTAINER ->
-                    consumes ? "the record counts as done" : "the method returns normally";
-                default -> "an offset past the record is committed";
-              });
-      case ABORTED ->
-          action(
-              own || event.detail() == Detail.IN_KAFKA_TRANSACTION,
-              event,
-              "the transaction is rolled back");
-      case SOUGHT ->
-          action(own && event.detail() != Detail.BY_CONTAINER, event, "the consumer seeks");
-      case FOUND ->
-          action(
-              own,
-              event,
-              event.detail() == Detail.BY_OTHER_RECORD
-                  ? "the check finds the mark of another record"
-                  : cause.loses()
-                      ? "the check takes it for a duplicate"
-                      : "the earlier write is read");
-      case HELD ->
-          action(own && cause == Violation.Cause.BUFFERED, event, "the record is kept in memory");
-      case SPAWNED -> action(own, event, "its work is handed to another thread");
-      case KEY_SHARED -> action(own, event, "a second request has the key of the first");
-      case TIMED_OUT -> step(true, Counterexample.Kind.FAULT, event, "the wait times out");
-      case STOPPED -> step(true, Counterexample.Kind.FAULT, event, "a shutdown begins");
-      case REBALANCED -> step(true, Counterexample.Kind.FAULT, event, "the group rebalances");
-      case CRASHED -> step(true, Counterexample.Kind.FAULT, event, "the process stops");
-      default -> Optional.empty();
+      case DONE -> done(event);
+      case FAILED -> add(FAULT, site, failure(event));
+      case CAUGHT -> add(ACTION, site, handling(event));
+      case PASSED -> add(ACTION, site, commit(event) + omission());
+      case ABORTED -> add(ACTION, site, "the transaction is rolled back");
+      case SOUGHT -> add(cause.loses() ? RECOVERY : ACTION, site, seek(site));
+      case FOUND -> add(ACTION, site, finding(event));
+      case HELD -> add(ACTION, site, "the record is kept in memory");
+      case SPAWNED -> add(ACTION, site, "its work is handed to another thread");
+      case LEFT -> add(ACTION, site, "the code skips the record");
+      case KEY_SHARED -> add(ACTION, site, "two different requests get the same idempotency key");
+      case TIMED_OUT -> add(FAULT, site, "the wait times out");
+      case STOPPED -> add(FAULT, site, "a shutdown begins");
+      case REBALANCED -> add(FAULT, site, "the group rebalances");
+      case CRASHED -> add(FAULT, site, "the process stops");
+      case ENDED -> ended = true;
+      default -> throw new IllegalArgumentException("No plot has such an event: " + event.kind());
+    }
+  }
+
+  private void delivery(Event event) {
+    String arrives = consumes ? "the record arrives" : "the method is called";
+    if (!event.concerns(harm.record())) {
+      add(ACTION, event.site(), "the next poll does not return the record again");
+    } else if (arrived) {
+      add(RECOVERY, event.site(), arrives + (ended ? " again after a restart" : " again"));
+    } else {
+      add(ACTION, event.site(), arrives);
+      arrived = true;
+    }
+  }
+
+  private void done(Event event) {
+    if (!cause.loses()) {
+      add(ACTION, event.site(), nameOf(event) + " takes effect");
+      if (cause == Cause.OFFSET_LEFT_OUT) {
+        add(ACTION, harm.blame().site(), "the transaction commits without the record's offset");
+      }
+      return;
+    }
+    String own = consumes ? "the record" : "the work";
+    String whose = event.concerns(harm.record()) ? own : "another record";
+    add(ACTION, event.site(), nameOf(event) + " marks " + whose + " as done");
+    marked = true;
+    if (cause == Cause.INVERTED_CHECK) {
+      add(ACTION, event.site(), "the code takes the new mark for a duplicate");
+    }
+  }
+
+  private String failure(Event event) {
+    boolean own = event.records() == 0 || event.concerns(harm.record());
+    String call = nameOf(event);
+    String whose = own ? "" : " for another record";
+    if (event.detail() == Detail.AFTER_EFFECT) {
+      return call + " reports a failure" + whose + ", although it has taken effect";
+    }
+    long attempts =
+        harm.history().events().stream()
+            .filter(History.is(Kind.FAILED))
+            .filter(other -> other.site().equals(event.site()))
+            .filter(other -> other.records() == event.records())
+            .count();
+    if (attempts > 1 && own) {
+      return call + " keeps failing";
+    }
+    boolean second = steps.stream().anyMatch(step -> step.kind() == FAULT);
+    return call
+        + (event.detail() == Detail.QUIETLY ? " fails silently" : " fails")
+        + whose
+        + (second && own ? " too" : "");
+  }
+
+  private static String handling(Event event) {
+    return switch (event.detail()) {
+      case BY_CONTAINER -> "the error handler skips the record";
+      case BY_RECOVERER -> "the recovery code does not keep the record";
+      case IN_KAFKA_TRANSACTION -> "the error handler lets the transaction commit";
+      default -> "the failure is caught";
     };
   }
 
-  private static Optional<Counterexample.Step> action(boolean matters, Event event, String text) {
-    return step(matters, Counterexample.Kind.ACTION, event, text);
+  private String commit(Event event) {
+    return switch (event.detail()) {
+      case AUTOMATICALLY -> "auto-commit moves the committed offset past the record";
+      case ON_CLOSE -> "closing the consumer commits an offset past the record";
+      case BY_CONTAINER ->
+          consumes ? "the record's offset is committed" : "the method returns normally";
+      default ->
+          callAt(event.site())
+              .map(call -> call + " moves the committed offset past the record")
+              .orElse("an offset past the record is committed");
+    };
   }
 
-  private static Optional<Counterexample.Step> step(
-      boolean matters, Counterexample.Kind kind, Event event, String text) {
-    return matters
-        ? Optional.of(new Counterexample.Step(kind, event.site(), text))
-        : Optional.empty();
+  /** Where no event shows why the work is missing, the commit has to say it. */
+  private String omission() {
+    if (!arrived) {
+      return ", before the code has got it";
+    }
+    return steps.size() == 1 ? ", although its work is not done" : "";
+  }
+
+  private String seek(Site site) {
+    return callAt(site).orElse("the consumer")
+        + (cause.loses() ? " resumes past the record" : " goes back to the record");
+  }
+
+  private String finding(Event event) {
+    String check = event.step() == null ? "the check" : nameOf(event);
+    if (event.detail() == Detail.BY_OTHER_RECORD) {
+      return check + " sees that record's mark under the same key";
+    } else if (event.detail() == Detail.GUESSED) {
+      return "the condition sees what the first attempt has written, and skips the work";
+    }
+
+    return check
+        + (marked ? " sees the mark" : " sees the mark of the first attempt")
+        + ", so the work is skipped";
+  }
+
+  private String nameOf(Event event) {
+    return event.step() == null ? "the database commit" : names.of(event.step());
+  }
+
+  private Optional<String> callAt(Site site) {
+    return calls.stream()
+        .filter(call -> call.action() instanceof Step.Client && call.site().equals(site))
+        .findFirst()
+        .map(names::of);
   }
 }
