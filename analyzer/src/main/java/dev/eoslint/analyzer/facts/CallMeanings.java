@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,8 @@ public final class CallMeanings {
   private final Map<Place, Supplier<Check>> checks = new HashMap<>();
   private final Map<Place, Supplier<Write>> writes = new HashMap<>();
   private final Map<Place, String> databases = new HashMap<>();
+  private final Set<Place> undeclaredKeys = new LinkedHashSet<>();
+  private final Set<Place> unplaced = new HashSet<>();
   private final Set<Site> managed = new HashSet<>();
   private final Set<Place> lazy = new HashSet<>();
   private final Set<Site> dropped = new HashSet<>();
@@ -68,6 +71,24 @@ public final class CallMeanings {
   /** Says how a call changes a store, whose name is only known once all code has run. */
   public void writes(Place place, Supplier<Write> write) {
     writes.putIfAbsent(place, write);
+  }
+
+  /** Says that {@code insert} is taken to have a unique key that no schema in the sources shows. */
+  public void assumesKey(Place insert) {
+    undeclaredKeys.add(insert);
+  }
+
+  public Stream<Place> insertsWithAssumedKey() {
+    return undeclaredKeys.stream();
+  }
+
+  /** Says that the beans do not show to which of several databases a call goes. */
+  public void mayGoToAnyDatabase(Place place) {
+    unplaced.add(place);
+  }
+
+  public boolean hasUnknownDatabase(Place place) {
+    return unplaced.contains(place);
   }
 
   public Optional<Check> checkAt(Place place) {

@@ -108,7 +108,9 @@ public record Event(int order, What what, Site site, Frame frame, List<Frame> st
     /** A cache matters around work or a duplicate check. */
     AROUND_WORK,
     /** A function or object matters unless its code was run. */
-    UNLESS_RUN
+    UNLESS_RUN,
+    /** It leaves no gap, and its reason is an assumption of the verdict. */
+    NEVER
   }
 
   /** Events without details. */

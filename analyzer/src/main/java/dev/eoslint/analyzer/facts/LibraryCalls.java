@@ -55,6 +55,12 @@ public final class LibraryCalls {
     return Optional.ofNullable(calls.getOrDefault(place.site(), Map.of()).get(place.path()));
   }
 
+  /** Returns where the call of this {@link Call#name name} is made. */
+  public Stream<Site> sitesOf(String name) {
+    return calls.keySet().stream()
+        .filter(site -> at(site).anyMatch(call -> call.name().equals(name)));
+  }
+
   /** Returns the call at {@code site} in each context. */
   public Stream<Call> all() {
     return calls.values().stream().flatMap(each -> each.values().stream());

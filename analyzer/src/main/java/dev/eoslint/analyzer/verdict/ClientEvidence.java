@@ -47,8 +47,22 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
   /** Returns what bears on everything that the flow does with its records. */
   Grounds ofInput() {
     return flow.consumer()
-        .map(consumer -> group(consumer).and(transactionalInput(consumer)))
+        .map(
+            consumer ->
+                group(consumer).and(transactionalInput(consumer)).and(interceptors(consumer)))
         .orElse(Grounds.NONE);
+  }
+
+  /** The code of a client's interceptors is not run. */
+  static Grounds interceptors(Client client) {
+    return Grounds.all(
+        settings(client, "interceptor.classes")
+            .filter(setting -> setting.value().text().filter(String::isBlank).isEmpty())
+            .map(
+                setting ->
+                    Grounds.assumed(
+                        setting.site(),
+                        "These interceptors have no effects, and neither drop nor reroute a record.")));
   }
 
   private static Grounds group(Consumer consumer) {

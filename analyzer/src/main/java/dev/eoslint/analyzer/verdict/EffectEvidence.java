@@ -69,7 +69,7 @@ final class EffectEvidence {
         .and(
             Grounds.assumed(
                 guard.site(),
-                "The key is the same in each retry, and %s honors it for as long as a retry can come."
+                "The key is the same in each retry and differs between records, and %s honors it for as long as a retry can come."
                     .formatted(system)));
   }
 

@@ -112,7 +112,10 @@ final class FlowJudge {
   }
 
   Grounds of(Flow.Output output) {
-    Grounds own = shared.and(output.grounds());
+    Grounds own =
+        shared
+            .and(output.grounds())
+            .and(output.producer().map(ClientEvidence::interceptors).orElse(Grounds.NONE));
     if (output.confirmation().isEmpty()) {
       return output.grounds().gaps().isEmpty()
           ? own.and(

@@ -97,7 +97,9 @@ final class Accesses {
         new Step.Access(
             reads
                 ? "the lookup"
-                : effect.map(known -> noun(known, call)).orElse("the database write"),
+                : effect
+                    .map(known -> noun(known, call))
+                    .orElse(call.isPresent() ? "the database write" : "the change of the entity"),
             repetition,
             relational,
             meanings.databaseAt(place),

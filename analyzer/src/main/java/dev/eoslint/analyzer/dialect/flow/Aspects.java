@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Finds the aspects, interceptors and advisors in the sources that do more than observe. */
 record Aspects(JavaProject project, Interception interception) {
 
-  private static final Set<String> ADVICE =
+  static final Set<String> ADVICE =
       Set.of("Around", "Before", "After", "AfterReturning", "AfterThrowing");
 
   private static final Set<String> ADVISORS =

@@ -41,6 +41,7 @@ final class Attachments implements CallObserver, FrameworkModel {
   private final HarmlessLibraries known;
   private final HandedCode functions;
   private final Deferred<List<Aspect>> aspects;
+  private final Deferred<List<AssumedAdvice.Assumption>> assumed;
   private final Map<MethodSymbol, List<Event.Attached>> ofMethods = new HashMap<>();
   private final Map<Signature, List<Event.Attached>> ofCalls = new HashMap<>();
 
@@ -56,6 +57,8 @@ final class Attachments implements CallObserver, FrameworkModel {
     this.facts = facts;
     this.known = annotations;
     this.functions = new HandedCode(new Interception(libraries));
+    this.assumed =
+        new Deferred<>(() -> new AssumedAdvice(project, new Interception(libraries)).find());
     this.aspects =
         new Deferred<>(
             () ->
@@ -103,7 +106,7 @@ final class Attachments implements CallObserver, FrameworkModel {
         List<MethodSymbol> entered = frame.entered();
         boolean woven = entered.size() > 1 && Weaver.hasWritten(entered.get(entered.size() - 2));
         add(
-            woven ? annotationsOf(Callee.of(method)).toList() : attached,
+            woven ? besideAspects(Callee.of(method)).toList() : attached,
             method.declaration().site(),
             frame);
       }
@@ -148,7 +151,17 @@ final class Attachments implements CallObserver, FrameworkModel {
   }
 
   private List<Event.Attached> to(Callee callee) {
-    return Stream.concat(annotationsOf(callee), applyingTo(callee).map(Attachments::of)).toList();
+    return Stream.concat(besideAspects(callee), applyingTo(callee).map(Attachments::of)).toList();
+  }
+
+  private Stream<Event.Attached> besideAspects(Callee callee) {
+    return Stream.concat(
+        annotationsOf(callee),
+        assumed.get().stream()
+            .filter(advice -> advice.mayApply().test(callee))
+            .map(
+                advice ->
+                    new Event.Attached(advice.site(), advice.text(), "", Event.Matters.NEVER)));
   }
 
   private Stream<Event.Attached> annotationsOf(Callee callee) {

@@ -36,7 +36,7 @@ record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPathHint h
         .forEach(event -> event.as(Event.Unseen.class).ifPresent(call -> add(call, event, flow)));
   }
 
-  /** Adds a gap for each annotation, aspect or handler that was not accounted for. */
+  /** Adds a gap or an assumption for each annotation, aspect or handler that was not run. */
   static void addAttached(FlowCode code) {
     code.events(event -> event.what() instanceof Event.Attached)
         .flatMap(
@@ -44,11 +44,16 @@ record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPathHint h
                 event.as(Event.Attached.class).stream()
                     .filter(attached -> matters(attached, event, code)))
         .forEach(it -> code.flow().leavesOpen(it.place(), it.reason(), it.remedy()));
+    code.events(event -> true)
+        .flatMap(event -> event.as(Event.Attached.class).stream())
+        .filter(attached -> attached.matters() == Event.Matters.NEVER)
+        .forEach(attached -> code.flow().assumes(attached.place(), attached.reason()));
   }
 
   private static boolean matters(Event.Attached attached, Event event, FlowCode code) {
     return switch (attached.matters()) {
       case ALWAYS -> true;
+      case NEVER -> false;
       case AROUND_WORK -> holdsWorkOrCheck(event.site(), code);
       case UNLESS_RUN ->
           !code.trace().recording().hasRun(attached.place())

@@ -45,13 +45,13 @@ record Effects(FlowCode code, Search search, FlowFacts flows) {
                           true)));
     }
     Effect guarded = flows.withGuard(effect);
-    flow.affects(
-        guarded,
+    Grounds found =
         search
             .of(event)
             .and(blocksRetry(guarded, event, flow))
             .and(races(guarded, event))
-            .and(readOnly(guarded, event)));
+            .and(readOnly(guarded, event));
+    flow.affects(guarded, found.and(new GuardAssumptions(code, guarded, event).given(found)));
   }
 
   /** Hibernate flushes nothing in a read-only transaction, and says nothing of it. */

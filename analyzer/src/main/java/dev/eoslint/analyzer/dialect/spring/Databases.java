@@ -133,9 +133,11 @@ final class Databases implements CallObserver {
       ofTemplate(call)
           .or(() -> ofHolder(call))
           .or(() -> ofRepository(call.typeName()))
-          .ifPresent(
+          .ifPresentOrElse(
               database ->
-                  facts.trace().meanings().goesTo(Place.of(call.site(), call.frame()), database));
+                  facts.trace().meanings().goesTo(Place.of(call.site(), call.frame()), database),
+              () ->
+                  facts.trace().meanings().mayGoToAnyDatabase(Place.of(call.site(), call.frame())));
     }
   }
 

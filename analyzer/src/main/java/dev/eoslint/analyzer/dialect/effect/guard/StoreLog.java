@@ -44,6 +44,15 @@ public final class StoreLog implements CallObserver {
     call.engine().semantics(StoreLog.class).forEach(log -> log.add(write, call));
   }
 
+  /** Says that the sources do not show whether a unique key stops a copy of {@code insert}. */
+  public static void assumesKey(Invocation insert) {
+    Place place = Place.of(insert.site(), insert.frame());
+    insert
+        .engine()
+        .semantics(StoreLog.class)
+        .forEach(log -> log.facts.trace().meanings().assumesKey(place));
+  }
+
   /** Says that {@code place} changes an entity that only a later save would write. */
   public static void changesDetached(
       Place place, Supplier<Optional<UnsavedChange>> change, Invocation call) {

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -213,6 +214,9 @@ public final class EntityWrites implements LibrarySemantics {
       Write.Kind kind =
           modified.isEmpty() && written.rejectsDuplicate() ? Write.Kind.UNIQUE_ROW : Write.Kind.ROW;
       reporter.writes(Write.of(store, kind), EffectReporter.callOf(invocation), invocation);
+      if (written.reliesOnUndeclaredKey()) {
+        StoreLog.assumesKey(invocation);
+      }
     }
     written.assignIdentifier();
     return returned;

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Computed;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.guard.Replacements;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
@@ -88,6 +89,9 @@ record SqlJudgement(Statement statement, StatementShape shape, Draft draft) {
           result,
           invocation);
     }
+    if (reliesOnUndeclaredKey(invocation)) {
+      StoreLog.assumesKey(invocation);
+    }
     Store store = Store.of(domain, table());
     AbstractValue count =
         claim()
@@ -100,6 +104,13 @@ record SqlJudgement(Statement statement, StatementShape shape, Draft draft) {
                 new Write(store, kind, Optional.empty(), Optional.empty(), shape.updatedColumns()))
         .ifPresent(write -> reporter.writes(write, call, invocation));
     return count;
+  }
+
+  /** An upsert that names its key fails without one, so only other inserts can go unnoticed. */
+  private boolean reliesOnUndeclaredKey(Invocation invocation) {
+    return (statement.insert().isPresent() || !shape.columnsOfAnyConflict().isEmpty())
+        && invocation.engine().semantics(TableKeys.class).stream()
+            .noneMatch(keys -> keys.declares(table()));
   }
 
   /** Returns in what way the update count tells the first attempt from a retry, if it does. */

@@ -58,6 +58,11 @@ public final class TableKeys implements LibrarySemantics {
     return !columns.isEmpty() && !schema.get().hasKeyWithin(table, columns).orElse(true);
   }
 
+  /** Returns whether the schema has the table. */
+  boolean declares(String table) {
+    return schema.get().secondaryKeys(table).isPresent();
+  }
+
   /** Returns the unique keys beside the primary one, if the schema has a table of such a name. */
   Optional<List<List<String>>> secondaryKeys(List<String> names) {
     return names.stream()

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -134,6 +135,13 @@ final class WrittenEntity {
             EntityMappings.storeOf(type(), Optional.empty()), invocation.state()));
     String schema = lacksKey() ? " and " + TableKeys.NO_KEY : "";
     return Judgement.adds("a retry " + what + schema).with(evidence);
+  }
+
+  /** Returns whether only a key that neither the mapping nor a schema shows could stop a copy. */
+  boolean reliesOnUndeclaredKey() {
+    return mapping.uniqueKeys().isEmpty()
+        && !mapping.hasNoOtherKey()
+        && judgement().repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT;
   }
 
   private boolean lacksKey() {

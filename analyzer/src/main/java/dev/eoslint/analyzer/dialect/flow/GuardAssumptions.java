@@ -1,0 +1,168 @@
+package dev.eoslint.analyzer.dialect.flow;
+
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.facts.CallMeanings;
+import dev.eoslint.analyzer.facts.CallMeanings.Place;
+import dev.eoslint.analyzer.facts.Event;
+import dev.eoslint.analyzer.facts.Transactions;
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a verdict takes for granted when it says that a repetition of an effect is absorbed. */
+record GuardAssumptions(FlowCode code, Effect effect, Event event) {
+
+  /** Returns nothing if {@code found} already shows or suspects a duplicate. */
+  Grounds given(Grounds found) {
+    boolean absorbed =
+        effect.repetition() == Effect.Repetition.SAME_END_STATE || !guards().isEmpty();
+    if (!absorbed
+        || found.shows(Grounds.Harm.DUPLICATE)
+        || found.shows(Grounds.Harm.REPETITION)
+        || found.gaps().stream().anyMatch(gap -> gap.doubt() == Grounds.Doubt.DUPLICATE)) {
+      return Grounds.NONE;
+    }
+    return Grounds.all(
+        Stream.of(uniqueKeys(), noRace(), unseenChecks(), oneTransaction()).flatMap(each -> each));
+  }
+
+  /** An idempotent effect needs none of its guards. */
+  private List<IdempotencyEvidence> guards() {
+    return effect.repetition() == Effect.Repetition.SAME_END_STATE
+        ? List.of()
+        : effect.evidence().stream().filter(IdempotencyEvidence::accepted).toList();
+  }
+
+  private CallMeanings meanings() {
+    return code.trace().meanings();
+  }
+
+  private boolean isGuardedAt(Site site) {
+    return guards().stream().anyMatch(guard -> guard.site().equals(site));
+  }
+
+  private List<Step.Check> checks() {
+    return meanings()
+        .accesses()
+        .filter(place -> isGuardedAt(place.site()))
+        .flatMap(place -> meanings().checkAt(place).stream())
+        .toList();
+  }
+
+  private boolean isChecked(Step.Write write) {
+    return checks().stream().anyMatch(check -> check.store().equals(write.store()));
+  }
+
+  /** The insert is the guard, is what a guard looks for, or is an upsert that names no key. */
+  private Stream<Grounds> uniqueKeys() {
+    return meanings()
+        .insertsWithAssumedKey()
+        .filter(
+            insert ->
+                isGuardedAt(insert.site())
+                    || meanings().writeAt(insert).filter(this::isChecked).isPresent()
+                    || (guards().isEmpty() && insert.site().equals(effect.site())))
+        .map(
+            insert ->
+                Grounds.assumed(
+                    insert.site(),
+                    "A unique key stops a second copy of this row. The table's schema is not in the sources."));
+  }
+
+  /** A lookup does not stop a second consumer, unless a unique insert then rolls its work back. */
+  private Stream<Grounds> noRace() {
+    List<Step.Check> checks = checks();
+    boolean onlyLookups =
+        !checks.isEmpty()
+            && checks.stream().noneMatch(Step.Check::claims)
+            && guards().stream()
+                .allMatch(guard -> guard.description().endsWith("checks for a duplicate"));
+    boolean rolledBack =
+        isRelational()
+            && meanings()
+                .accesses()
+                .filter(
+                    place ->
+                        meanings()
+                            .writeAt(place)
+                            .filter(
+                                write ->
+                                    write.change() == Step.Change.INSERT_UNIQUE && isChecked(write))
+                            .isPresent())
+                .findAny()
+                .isPresent();
+    return guards().stream()
+        .filter(guard -> onlyLookups && !rolledBack)
+        .limit(1)
+        .map(
+            guard ->
+                Grounds.assumed(
+                    guard.site(),
+                    "Two consumers never pass this check for the same event at once."));
+  }
+
+  private Stream<Grounds> unseenChecks() {
+    return guards().stream()
+        .filter(
+            guard ->
+                guard.domain().isEmpty() && guard.description().endsWith("checks for a duplicate"))
+        .map(
+            guard ->
+                Grounds.assumed(
+                    guard.site(),
+                    "This check, whose store is not seen, remembers a record if and only if its work is done."));
+  }
+
+  /** A mark and the work that it guards only commit together in one transaction of one database. */
+  private Stream<Grounds> oneTransaction() {
+    if (!isRelational()
+        || guards().stream().allMatch(guard -> guard.site().equals(effect.site()))) {
+      return Stream.empty();
+    } else if (Transactions.around(event.frame()).database().isEmpty()) {
+      return sessionUnderSpring().stream()
+          .map(
+              opened ->
+                  Grounds.assumed(
+                      opened,
+                      "This session is one transaction. It is not if Spring manages its connection and the pool has auto-commit on."));
+    }
+    return meanings()
+        .accesses()
+        .filter(place -> place.site().equals(effect.site()) || isGuardedAt(place.site()))
+        .filter(meanings()::hasUnknownDatabase)
+        .map(Place::site)
+        .sorted()
+        .map(
+            call ->
+                Grounds.assumed(
+                    call,
+                    "Of the application's databases, this call goes to that of the transaction."));
+  }
+
+  private Optional<Site> sessionUnderSpring() {
+    return code.trace()
+        .calls()
+        .sitesOf("SqlSessionFactory.openSession")
+        .filter(
+            any ->
+                event
+                    .frame()
+                    .method()
+                    .filter(
+                        it ->
+                            it.owner()
+                                .project()
+                                .mentions("org.springframework", "org.mybatis.spring"))
+                    .isPresent())
+        .min(Site::compareTo);
+  }
+
+  private boolean isRelational() {
+    return effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE;
+  }
+}
