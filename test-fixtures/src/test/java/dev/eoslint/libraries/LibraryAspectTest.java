@@ -46,7 +46,15 @@ final class LibraryAspectTest {
     Path jar =
         Packaging.jar(
             root.resolve("repository/starter.jar"),
-            Map.of("shop/starter/Lenient.java", ASPECT.formatted(advised)),
+            Map.of(
+                "shop/starter/Lenient.java",
+                ASPECT.formatted(advised),
+                "org/aspectj/lang/ProceedingJoinPoint.java",
+                "package org.aspectj.lang; public interface ProceedingJoinPoint { Object proceed(); }",
+                "org/aspectj/lang/annotation/Aspect.java",
+                "package org.aspectj.lang.annotation; public @interface Aspect {}",
+                "org/aspectj/lang/annotation/Around.java",
+                "package org.aspectj.lang.annotation; public @interface Around { String value(); }"),
             true);
     Path project =
         new SplitProject(Map.of("src/main/java/shop/Billing.java", LISTENER), Map.of())
