@@ -57,6 +57,9 @@ final class Narrative {
                     ACTION,
                     mark.site(),
                     "the check lets it pass, since " + names.of(mark) + " has not marked it"));
+    if (!cause.loses() && steps.stream().allMatch(step -> step.kind() == ACTION)) {
+      add(ACTION, harm.step().site(), "the code makes the call again for the same record");
+    }
     add(HARM, harm.step().site(), names.of(harm.step()) + outcome());
     return new Counterexample(steps);
   }
