@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.checker.program;
 
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** The exception classes of libraries, by their simple names. */
+/** The exception classes of libraries, as {@code exceptions.txt} lists them. */
 public final class Exceptions {
   public static final String ANY = "Throwable";
   public static final String UNCHECKED = "RuntimeException";
@@ -15,48 +15,31 @@ public final class Exceptions {
   /** {@code java.util.concurrent.TimeoutException}, which shares its name with Kafka's. */
   public static final String FUTURE_TIMEOUT = "FutureTimeoutException";
 
-  /** Each line is a class and its direct subclasses. */
+  /** The simple name of the super class, by the listed name of a class. */
+  private static final Map<String, String> LISTED =
+      NameTable.read("exceptions.txt", row -> row.get(0));
+
   private static final Map<String, String> SUPER_CLASSES =
-      superClasses(
-          """
-          Throwable Exception Error
-          Exception RuntimeException IOException SQLException InterruptedException ExecutionException FutureTimeoutException MessagingException
-          IOException ConnectException SocketTimeoutException HttpTimeoutException JsonProcessingException InvalidProtocolBufferException
-          JsonProcessingException JsonParseException JsonMappingException
-          SQLException SQLIntegrityConstraintViolationException SQLTransientException
-          IllegalArgumentException NumberFormatException
-          KafkaException ApiException SerializationException WakeupException InterruptException CommitFailedException KafkaProducerException
-          ApiException RetriableException ProducerFencedException TransactionAbortableException
-          RetriableException TimeoutException
-          DataAccessException NonTransientDataAccessException TransientDataAccessException
-          NonTransientDataAccessException NonTransientDataAccessResourceException DataIntegrityViolationException
-          NonTransientDataAccessResourceException DataAccessResourceFailureException
-          DataAccessResourceFailureException RedisConnectionFailureException CannotGetJdbcConnectionException
-          DataIntegrityViolationException DuplicateKeyException
-          TransactionException UnexpectedRollbackException TransactionSystemException
-          PersistenceException EntityExistsException ConstraintViolationException
-          RestClientException ResourceAccessException RestClientResponseException
-          RestClientResponseException HttpStatusCodeException
-          HttpStatusCodeException HttpServerErrorException HttpClientErrorException
-          WebClientException WebClientRequestException WebClientResponseException
-          MailException MailSendException
-          AmazonClientException SdkException
-          SdkException SdkClientException SdkServiceException
-          SdkServiceException AwsServiceException
-          AwsServiceException S3Exception SesException SesV2Exception SqsException SnsException KinesisException EventBridgeException DynamoDbException
-          SdkClientException AmazonServiceException
-          AmazonServiceException AmazonS3Exception AmazonSimpleEmailServiceException AmazonSQSException AmazonSNSException AmazonDynamoDBException
-          """);
+      LISTED.entrySet().stream()
+          .collect(
+              Collectors.toUnmodifiableMap(
+                  row -> nameOf(row.getKey()), Map.Entry::getValue, (one, same) -> one));
 
   private Exceptions() {}
 
-  private static Map<String, String> superClasses(String table) {
-    Map<String, String> found = new HashMap<>();
-    table
-        .lines()
-        .map(line -> line.split(" "))
-        .forEach(names -> Arrays.stream(names).skip(1).forEach(name -> found.put(name, names[0])));
-    return Map.copyOf(found);
+  /** Returns the qualified name of the super class of a class that is listed with its package. */
+  public static Optional<String> superClassOf(String qualifiedName) {
+    return Optional.ofNullable(LISTED.get(qualifiedName))
+        .filter(parent -> qualifiedName.contains("."))
+        .map(Exceptions::qualified);
+  }
+
+  /** Each super class but {@code Throwable} is itself listed, under one package. */
+  private static String qualified(String superClass) {
+    return LISTED.keySet().stream()
+        .filter(name -> name.endsWith("." + superClass))
+        .findAny()
+        .orElse("java.lang." + ANY);
   }
 
   /** Returns the name under which a program knows a class. */

@@ -45,6 +45,6 @@ final class NameTable {
   }
 
   static String key(String heading, String name) {
-    return heading.isEmpty() ? name : heading + "#" + name;
+    return heading.isEmpty() ? name : heading + "." + name;
   }
 }

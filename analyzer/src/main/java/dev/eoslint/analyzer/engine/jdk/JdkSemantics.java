@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.jdk;
 
+import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.CompositeSemantics;
 import dev.eoslint.analyzer.engine.spi.Failure;
@@ -68,7 +69,7 @@ public final class JdkSemantics implements LibrarySemantics {
 
   @Override
   public Optional<String> superClassOf(String exception) {
-    return CheckedExceptions.superClassOf(exception);
+    return Exceptions.superClassOf(exception);
   }
 
   @Override

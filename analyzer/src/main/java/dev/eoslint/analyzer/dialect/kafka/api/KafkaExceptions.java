@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.kafka.api;
 
+import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,34 +29,6 @@ public final class KafkaExceptions {
   private static final String RECOVERABLE = ERRORS + "ApplicationRecoverableException";
   private static final String CONFIGURATION = ERRORS + "InvalidConfigurationException";
   private static final String AUTHORIZATION = ERRORS + "AuthorizationException";
-
-  private static final Map<String, String> SUPER_CLASSES =
-      Map.ofEntries(
-          Map.entry(KAFKA, "java.lang.RuntimeException"),
-          Map.entry(API, KAFKA),
-          Map.entry(INTERRUPT, KAFKA),
-          Map.entry(SERIALIZATION, KAFKA),
-          Map.entry(COMMIT_FAILED, KAFKA),
-          Map.entry(WAKEUP, KAFKA),
-          Map.entry(ERRORS + "OutOfOrderSequenceException", API),
-          Map.entry(ERRORS + "TransactionAbortableException", API),
-          Map.entry(ERRORS + "InvalidTxnStateException", API),
-          Map.entry(ERRORS + "UnknownProducerIdException", API),
-          Map.entry(ERRORS + "RecordTooLargeException", API),
-          Map.entry(RETRIABLE, API),
-          Map.entry(TIMEOUT, RETRIABLE),
-          Map.entry(RECOVERABLE, API),
-          Map.entry(CONFIGURATION, API),
-          Map.entry(FENCED, RECOVERABLE),
-          Map.entry(ERRORS + "InvalidProducerEpochException", RECOVERABLE),
-          Map.entry(ERRORS + "InvalidPidMappingException", RECOVERABLE),
-          Map.entry(ERRORS + "FencedInstanceIdException", RECOVERABLE),
-          Map.entry(AUTHORIZATION, CONFIGURATION),
-          Map.entry(ERRORS + "UnsupportedVersionException", CONFIGURATION),
-          Map.entry(ERRORS + "TransactionalIdAuthorizationException", AUTHORIZATION),
-          Map.entry(ERRORS + "ClusterAuthorizationException", AUTHORIZATION),
-          Map.entry(ERRORS + "TopicAuthorizationException", AUTHORIZATION),
-          Map.entry(ERRORS + "GroupAuthorizationException", AUTHORIZATION));
 
   private static final Set<String> FATAL =
       Set.of(
@@ -115,12 +87,12 @@ public final class KafkaExceptions {
 
   /** Returns whether a name that an import on demand could mean is one of these exceptions. */
   static boolean isKnown(String exception) {
-    return SUPER_CLASSES.containsKey(exception);
+    return isKafkas(exception) && Exceptions.superClassOf(exception).isPresent();
   }
 
   /** Returns the super class of an exception of kafka-clients. */
   public static Optional<String> superClassOf(String exception) {
-    return Optional.ofNullable(SUPER_CLASSES.get(exception))
+    return Exceptions.superClassOf(exception)
         .or(() -> Optional.of(API).filter(any -> exception.startsWith(ERRORS)))
         .or(() -> Optional.of(KAFKA).filter(any -> isKafkas(exception)));
   }
