@@ -49,7 +49,8 @@ final class Threads {
   static @Nullable Val call(Val receiver, LibraryCall call) {
     String method = call.method();
     if (LibraryMethod.SUBMITS.has(method)
-        || method.matches("schedule(AtFixedRate|WithFixedDelay)")) {
+        || method.equals("scheduleAtFixedRate")
+        || method.equals("scheduleWithFixedDelay")) {
       return startsTask(receiver, call) ? submit(receiver, call.argument(0), call) : null;
     }
     return switch (method) {

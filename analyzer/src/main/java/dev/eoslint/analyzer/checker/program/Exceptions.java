@@ -25,21 +25,19 @@ public final class Exceptions {
               Collectors.toUnmodifiableMap(
                   row -> nameOf(row.getKey()), Map.Entry::getValue, (one, same) -> one));
 
+  /** Each super class but {@code Throwable} is itself listed, and under one package only. */
+  private static final Map<String, String> QUALIFIED =
+      LISTED.keySet().stream()
+          .filter(name -> LISTED.containsValue(nameOf(name)))
+          .collect(Collectors.toUnmodifiableMap(Exceptions::nameOf, name -> name));
+
   private Exceptions() {}
 
   /** Returns the qualified name of the super class of a class that is listed with its package. */
   public static Optional<String> superClassOf(String qualifiedName) {
     return Optional.ofNullable(LISTED.get(qualifiedName))
         .filter(parent -> qualifiedName.contains("."))
-        .map(Exceptions::qualified);
-  }
-
-  /** Each super class but {@code Throwable} is itself listed, under one package. */
-  private static String qualified(String superClass) {
-    return LISTED.keySet().stream()
-        .filter(name -> name.endsWith("." + superClass))
-        .findAny()
-        .orElse("java.lang." + ANY);
+        .map(parent -> QUALIFIED.getOrDefault(parent, "java.lang." + ANY));
   }
 
   /** Returns the name under which a program knows a class. */

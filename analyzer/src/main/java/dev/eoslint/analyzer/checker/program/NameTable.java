@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Reads the tables of this package, whose rows are {@code words : names}. */
 final class NameTable {
@@ -42,6 +43,16 @@ final class NameTable {
       }
     }
     return Map.copyOf(found);
+  }
+
+  /** Returns the part of a table that stands under {@code heading}, by the plain names. */
+  static <T> Map<String, T> under(String heading, Map<String, T> table) {
+    String prefix = key(heading, "");
+    return table.entrySet().stream()
+        .filter(row -> row.getKey().startsWith(prefix))
+        .collect(
+            Collectors.toUnmodifiableMap(
+                row -> row.getKey().substring(prefix.length()), Map.Entry::getValue));
   }
 
   static String key(String heading, String name) {

@@ -13,6 +13,9 @@ public record ReactiveOperator(Kind kind, List<Trait> traits) {
               new ReactiveOperator(
                   Kind.valueOf(row.get(0)), row.stream().skip(1).map(Trait::valueOf).toList()));
 
+  private static final Map<String, ReactiveOperator> REACTOR = NameTable.under("reactor", ALL);
+  private static final Map<String, ReactiveOperator> MUTINY = NameTable.under("mutiny", ALL);
+
   /** What an operator does. */
   public enum Kind {
     MAP,
@@ -122,17 +125,17 @@ public record ReactiveOperator(Kind kind, List<Trait> traits) {
 
   /** Returns the operator of Reactor that has this name. */
   public static ReactiveOperator ofReactor(String method) {
-    return ALL.getOrDefault(NameTable.key("reactor", method), UNLISTED);
+    return REACTOR.getOrDefault(method, UNLISTED);
   }
 
   /** Returns the operator that only Mutiny has under this name. */
   public static ReactiveOperator ofMutiny(String method) {
-    return ALL.getOrDefault(NameTable.key("mutiny", method), UNLISTED);
+    return MUTINY.getOrDefault(method, UNLISTED);
   }
 
   /** Returns the operator of either library. For a name that both list, it is Reactor's. */
   public static ReactiveOperator of(String method) {
-    return ALL.getOrDefault(NameTable.key("reactor", method), ofMutiny(method));
+    return REACTOR.getOrDefault(method, ofMutiny(method));
   }
 
   public boolean is(Trait trait) {

@@ -107,7 +107,7 @@ record TraceSemantics(FactCollector facts) implements CallObserver {
         || LibraryMethod.AWAITS_TASKS.has(method)
         || LibraryMethod.INVOKES_TASKS.has(method)
         || ReactiveOperator.ofReactor(method).blocks()
-        || method.matches("take|isDone|isCompletedExceptionally");
+        || Set.of("take", "isDone", "isCompletedExceptionally").contains(method);
   }
 
   /** Only lambdas and method references are run, so a callback object may deal with a failure. */

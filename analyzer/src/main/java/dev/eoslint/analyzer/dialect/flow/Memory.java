@@ -27,7 +27,8 @@ final class Memory {
     boolean collection =
         call.type().isEmpty()
             || LibraryTypes.isCollection(call.typeName())
-            || call.typeName().matches(".*\\.(Loading)?Cache");
+            || call.typeName().endsWith(".Cache")
+            || call.typeName().endsWith(".LoadingCache");
     if (!LibraryMethod.ADDS.has(call.method())
         || !collection
         || Sources.ofAll(call.arguments(), call.state()).isEmpty()

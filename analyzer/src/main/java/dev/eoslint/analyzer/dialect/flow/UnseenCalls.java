@@ -55,7 +55,7 @@ record UnseenCalls(CallDefaults defaults) {
   private static boolean runsForEffect(String method) {
     return LibraryMethod.FOR_EACH.has(method)
         || LibraryMethod.STARTS_TASK.has(method)
-        || method.matches("ifPresent(OrElse)?|peek|submit");
+        || Set.of("ifPresent", "ifPresentOrElse", "peek", "submit").contains(method);
   }
 
   private Optional<Risk> risk(UnfollowedCall call) {

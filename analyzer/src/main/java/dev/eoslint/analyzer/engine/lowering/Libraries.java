@@ -87,7 +87,7 @@ final class Libraries {
               CONCURRENT.matcher(call.type()).matches()
                   || LibraryMethod.STAGE.has(method)
                   || ReactiveOperator.ofReactor(method).blocks()
-                  || method.matches("parallel(Stream)?|subscribe");
+                  || Set.of("parallel", "parallelStream", "subscribe").contains(method);
         };
   }
 }
