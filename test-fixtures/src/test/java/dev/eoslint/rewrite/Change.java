@@ -1,0 +1,103 @@
+package dev.eoslint.rewrite;
+
+import com.github.javaparser.ast.Node;
+import com.github.javaparser.ast.body.ClassOrInterfaceDeclaration;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * The edits of one rewrite at one place. New code names library types in full, and gets imports.
+ */
+final class Change {
+  private static final Pattern QUALIFIED =
+      Pattern.compile("\\b(?:java|org|io)(?:\\.[a-z0-9]+)+\\.([A-Z]\\w*)");
+
+  private record Splice(JavaFile file, int start, int end, String code) {}
+
+  private final JavaFile file;
+  private final Node place;
+  private final List<Splice> splices = new ArrayList<>();
+
+  Change(JavaFile file, Node place) {
+    this.file = file;
+    this.place = place;
+  }
+
+  String path() {
+    return file.path().toString().replace('\\', '/');
+  }
+
+  int line() {
+    return place.getBegin().orElseThrow().line;
+  }
+
+  Change replace(Node node, String code) {
+    splices.add(new Splice(file, file.start(node), file.end(node), code));
+    return this;
+  }
+
+  Change insert(JavaFile into, int offset, String code) {
+    splices.add(new Splice(into, offset, offset, code));
+    return this;
+  }
+
+  /** Adds members at the top of the class, so that new fields are set before any code runs. */
+  Change declare(String members) {
+    ClassOrInterfaceDeclaration type =
+        Syntax.around(place, ClassOrInterfaceDeclaration.class).orElseThrow();
+    return insert(file, file.start(type.getMember(0)), members + "\n");
+  }
+
+  /** Declares the logger {@code STEP_LOG}. */
+  Change withLogger() {
+    return declare(
+        "private static final org.slf4j.Logger STEP_LOG = org.slf4j.LoggerFactory.getLogger(\"steps\");");
+  }
+
+  /** Returns the new text of each file that changes. */
+  Map<Path, String> texts(Fixture fixture) {
+    Map<Path, String> texts = new TreeMap<>();
+    for (JavaFile source : fixture.sources()) {
+      List<Splice> own =
+          splices.stream()
+              .filter(splice -> splice.file().path().equals(source.path()))
+              .sorted(Comparator.comparingInt(Splice::start).reversed())
+              .toList();
+      if (!own.isEmpty()) {
+        texts.put(source.path(), apply(own, source, fixture));
+      }
+    }
+    return texts;
+  }
+
+  private static String apply(List<Splice> lastFirst, JavaFile source, Fixture fixture) {
+    StringBuilder text = new StringBuilder(source.text());
+    Set<String> imports = new TreeSet<>();
+    for (Splice splice : lastFirst) {
+      String code =
+          QUALIFIED
+              .matcher(splice.code())
+              .replaceAll(
+                  type -> {
+                    String line = "import " + type.group() + ";";
+                    if (source.text().contains(line)) {
+                      return type.group(1);
+                    } else if (fixture.mentions("\\b" + type.group(1) + "\\b")) {
+                      return type.group();
+                    }
+                    imports.add("\n" + line);
+                    return type.group(1);
+                  });
+      text.replace(splice.start(), splice.end(), code);
+    }
+    int header = source.unit().getPackageDeclaration().map(source::end).orElse(0);
+    return text.insert(header, String.join("", imports)).toString();
+  }
+}

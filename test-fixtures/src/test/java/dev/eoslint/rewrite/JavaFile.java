@@ -1,0 +1,48 @@
+package dev.eoslint.rewrite;
+
+import com.github.javaparser.JavaParser;
+import com.github.javaparser.ParserConfiguration;
+import com.github.javaparser.Position;
+import com.github.javaparser.ast.CompilationUnit;
+import com.github.javaparser.ast.Node;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * A parsed source file of a fixture.
+ *
+ * @param path relative to the fixture
+ */
+record JavaFile(Path path, String text, CompilationUnit unit) {
+
+  static Optional<JavaFile> parse(Path path, String text) {
+    var parsed =
+        new JavaParser(
+                new ParserConfiguration().setLanguageLevel(ParserConfiguration.LanguageLevel.RAW))
+            .parse(text);
+    return parsed
+        .getResult()
+        .filter(unit -> parsed.isSuccessful())
+        .map(unit -> new JavaFile(path, text, unit));
+  }
+
+  int start(Node node) {
+    return offset(node.getBegin().orElseThrow());
+  }
+
+  int end(Node node) {
+    return offset(node.getEnd().orElseThrow()) + 1;
+  }
+
+  String source(Node node) {
+    return text.substring(start(node), end(node));
+  }
+
+  private int offset(Position position) {
+    int lineStart = 0;
+    for (int line = 1; line < position.line; line++) {
+      lineStart = text.indexOf('\n', lineStart) + 1;
+    }
+    return lineStart + position.column - 1;
+  }
+}

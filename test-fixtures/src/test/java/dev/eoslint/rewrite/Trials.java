@@ -1,0 +1,175 @@
+package dev.eoslint.rewrite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.rules.BuiltInRules;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Applies rewrites to copies of fixtures, and compares what the linter says before and after. */
+final class Trials {
+  /** Trials in a row prefer the same fixture, which is then linted unchanged only once. */
+  private static final int TRIALS_PER_FIXTURE = 6;
+
+  /**
+   * One rewrite at one place.
+   *
+   * @param lost the findings and verdicts that only the original has
+   * @param gained those that only the rewritten copy has
+   */
+  record Trial(String rewrite, String place, List<String> lost, List<String> gained, Path copy) {
+    boolean differs() {
+      return !lost.isEmpty() || !gained.isEmpty();
+    }
+
+    @Override
+    public String toString() {
+      return "%s at %s: lost %s, gained %s, see %s%n".formatted(rewrite, place, lost, gained, copy);
+    }
+  }
+
+  private final Linter linter = new Linter(BuiltInRules.ruleSet());
+  private final Map<String, Fixture> fixtures = new HashMap<>();
+  private final Map<String, LintResult> originals = new HashMap<>();
+  private final Path folder;
+
+  Trials(Path folder) {
+    this.folder = folder;
+  }
+
+  /**
+   * Runs the rewrites in turn. A trial depends on the seed and its number, and rarely on new
+   * fixtures.
+   */
+  List<Trial> run(long seed, IntStream numbers) throws IOException {
+    List<Rewrite> rewrites = Rewrite.all();
+    List<String> names;
+    try (Stream<Path> folders = Files.list(Fixture.folder())) {
+      names =
+          folders
+              .filter(Files::isDirectory)
+              .map(each -> String.valueOf(each.getFileName()))
+              .sorted()
+              .toList();
+    }
+    List<Trial> trials = new ArrayList<>();
+    for (int number : numbers.toArray()) {
+      long round = mix(seed, number / TRIALS_PER_FIXTURE);
+      for (String name :
+          names.stream()
+              .sorted(Comparator.comparingLong(each -> mix(round, each.hashCode())))
+              .toList()) {
+        Optional<Trial> trial =
+            run(rewrites.get(number % rewrites.size()), name, mix(round, number), number);
+        if (trial.isPresent()) {
+          trials.add(trial.get());
+          break;
+        }
+      }
+    }
+    return trials;
+  }
+
+  /** Rewrites one place that a pipeline runs; empty if the rewrite applies to none. */
+  Optional<Trial> run(Rewrite rewrite, String name, long choice, int number) throws IOException {
+    if (!fixtures.containsKey(name)) {
+      fixtures.put(name, Fixture.read(name));
+    }
+    Fixture fixture = fixtures.get(name);
+    List<Change> possible = rewrite.changes().apply(fixture).toList();
+    if (possible.isEmpty()) {
+      return Optional.empty();
+    }
+    if (!originals.containsKey(name)) {
+      originals.put(name, lint(fixture, Map.of(), folder.resolve("original").resolve(name)));
+    }
+    LintResult original = originals.get(name);
+    List<Change> changes = possible.stream().filter(change -> isRun(change, original)).toList();
+    if (changes.isEmpty()) {
+      return Optional.empty();
+    }
+    Change change = changes.get(Math.floorMod(choice, changes.size()));
+    Map<Path, String> texts = change.texts(fixture);
+    texts.forEach(
+        (path, text) ->
+            assertThat(JavaFile.parse(path, text))
+                .as("%s parses:%n%s", rewrite.name(), text)
+                .isPresent());
+    Path copy = folder.resolve(Integer.toString(number)).resolve(name);
+    List<String> before = summary(original);
+    List<String> after = summary(lint(fixture, texts, copy));
+    return Optional.of(
+        new Trial(
+            rewrite.name(),
+            change.path() + ":" + change.line(),
+            without(before, after),
+            without(after, before),
+            copy));
+  }
+
+  private static long mix(long seed, int value) {
+    return new SplittableRandom(new SplittableRandom(seed).nextLong() + value).nextLong();
+  }
+
+  private static boolean isRun(Change change, LintResult result) {
+    return result.guarantees().map().pipelines().stream()
+        .flatMap(pipeline -> pipeline.extent().stream())
+        .anyMatch(
+            part ->
+                part.file().equals(change.path())
+                    && part.startLine() <= change.line()
+                    && change.line() <= part.endLine());
+  }
+
+  private LintResult lint(Fixture fixture, Map<Path, String> changed, Path root)
+      throws IOException {
+    fixture.write(root, changed);
+    return linter.lint(new LintRequest(root, List.of(root), LintSettings.defaults()));
+  }
+
+  /**
+   * Lines move and methods are added, so a finding is known by its file and a pipeline by its
+   * class.
+   */
+  private static List<String> summary(LintResult result) {
+    return Stream.of(
+            result.findings().stream()
+                .map(
+                    finding ->
+                        "%s %s in %s"
+                            .formatted(
+                                finding.severity(),
+                                finding.rule(),
+                                Path.of(finding.site().file()).getFileName())),
+            result.guarantees().map().pipelines().stream()
+                .map(
+                    pipeline ->
+                        pipeline.name().replaceFirst("\\.\\w+$", "")
+                            + " is "
+                            + pipeline.verdict().guarantee().label()),
+            result.incomplete() ? Stream.of("incomplete") : Stream.<String>empty())
+        .flatMap(Function.identity())
+        .toList();
+  }
+
+  private static List<String> without(List<String> all, List<String> others) {
+    List<String> rest = new ArrayList<>(all);
+    others.forEach(rest::remove);
+    return rest;
+  }
+}
