@@ -27,6 +27,29 @@ final class Carriers {
                     }"""
                             .formatted(input.type().orElseThrow()))),
         Rewrite.withInput(
+            "record patterns",
+            target -> !Syntax.jumps(target.statement()),
+            (target, input) ->
+                target
+                    .becomes(
+                        """
+                switch (commandOf(%s)) {
+                  case SkipStep(String stepReason) when stepReason.isEmpty() -> STEP_LOG.debug("Skipped");
+                  case RunStep(%s stepInput) -> {
+                    %s
+                  }
+                  case SkipStep skipStep -> STEP_LOG.debug(skipStep.reason());
+                }"""
+                            .formatted(
+                                input.name(),
+                                input.type().orElseThrow(),
+                                target.codeWith(input, "stepInput")))
+                    .withLogger()
+                    .declare(commands(input))
+                    .declare(
+                        "private static StepCommand commandOf(%s source) {\nreturn new RunStep(source);\n}"
+                            .formatted(input.type().orElseThrow()))),
+        Rewrite.withInput(
             "sealed switch",
             target -> !Syntax.jumps(target.statement()),
             (target, input) ->
@@ -42,11 +65,14 @@ final class Carriers {
                 }"""
                             .formatted(input.name(), target.codeWith(input, "runStep.content()")))
                     .withLogger()
-                    .declare(
-                        """
-                    private sealed interface StepCommand permits RunStep, SkipStep {}
-                    private record RunStep(%s content) implements StepCommand {}
-                    private record SkipStep() implements StepCommand {}"""
-                            .formatted(input.type().orElseThrow()))));
+                    .declare(commands(input))));
+  }
+
+  private static String commands(Local input) {
+    return """
+    private sealed interface StepCommand permits RunStep, SkipStep {}
+    private record RunStep(%s content) implements StepCommand {}
+    private record SkipStep(String reason) implements StepCommand {}"""
+        .formatted(input.type().orElseThrow());
   }
 }

@@ -23,6 +23,7 @@ final class Change {
 
   private final JavaFile file;
   private final Node place;
+  private final Map<Path, String> newFiles = new TreeMap<>();
   private final List<Splice> splices = new ArrayList<>();
 
   Change(JavaFile file, Node place) {
@@ -48,6 +49,13 @@ final class Change {
     return this;
   }
 
+  /** Adds a file for a type, with the package and the imports of {@code neighbor}. */
+  Change addType(JavaFile neighbor, String name, String code) {
+    String header = neighbor.text().substring(0, neighbor.start(neighbor.unit().getType(0)));
+    newFiles.put(neighbor.path().resolveSibling(name + ".java"), header + code);
+    return this;
+  }
+
   /** Adds members at the top of the class, so that new fields are set before any code runs. */
   Change declare(String members) {
     ClassOrInterfaceDeclaration type =
@@ -63,7 +71,7 @@ final class Change {
 
   /** Returns the new text of each file that changes. */
   Map<Path, String> texts(Fixture fixture) {
-    Map<Path, String> texts = new TreeMap<>();
+    Map<Path, String> texts = new TreeMap<>(newFiles);
     for (JavaFile source : fixture.sources()) {
       List<Splice> own =
           splices.stream()

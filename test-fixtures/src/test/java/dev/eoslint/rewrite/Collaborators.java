@@ -19,7 +19,11 @@ final class Collaborators {
   static List<Rewrite> all() {
     return List.of(
         new Rewrite(
-            "bean behind an interface", fixture -> injections(fixture).map(Injection::byInterface)),
+            "bean behind an interface",
+            fixture -> injections(fixture).map(Injection::withInterfaceFile)),
+        new Rewrite(
+            "interface in the file of its bean",
+            fixture -> injections(fixture).map(Injection::withInterfaceInSameFile)),
         // An aspect could apply to the decorator too.
         new Rewrite(
             "primary decorator bean",
@@ -88,7 +92,7 @@ final class Collaborators {
                                   .anyMatch(method -> method.getName().equals(call.getName()))));
     }
 
-    Change byInterface() {
+    private Change byInterface() {
       Change change = new Change(user, calls().get(0)).replace(field.getType(), "Port");
       user.unit()
           .findAll(
@@ -97,18 +101,28 @@ final class Collaborators {
                   parameter.getName().equals(field.getName())
                       && parameter.getType().equals(field.getType()))
           .forEach(parameter -> change.replace(parameter.getType(), "Port"));
-      String methods =
-          methods().stream().map(method -> signature(method) + ";\n").collect(Collectors.joining());
-      return change
-          .insert(bean, bean.end(type.getName()), " implements Port")
-          .insert(bean, bean.end(type), "\ninterface Port {\n" + methods + "}\n");
+      return change.insert(bean, bean.end(type.getName()), " implements Port");
+    }
+
+    private String port() {
+      return methods().stream()
+          .map(method -> signature(method) + ";\n")
+          .collect(Collectors.joining("", "\ninterface Port {\n", "}\n"));
+    }
+
+    Change withInterfaceFile() {
+      return byInterface().addType(bean, "Port", port());
+    }
+
+    Change withInterfaceInSameFile() {
+      return byInterface().insert(bean, bean.end(type), port());
     }
 
     Change decorated() {
-      return byInterface()
-          .insert(
+      return withInterfaceFile()
+          .addType(
               bean,
-              bean.end(type),
+              "LoggedPort",
               """
 
           @org.springframework.context.annotation.Primary

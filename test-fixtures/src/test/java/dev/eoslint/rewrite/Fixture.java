@@ -53,9 +53,12 @@ record Fixture(String name, Map<Path, String> texts, List<JavaFile> sources) {
 
   /** Writes the project, with the {@code changed} files in place of its own. */
   void write(Path root, Map<Path, String> changed) throws IOException {
-    for (Path file : texts.keySet()) {
-      Files.createDirectories(root.resolve(file).resolveSibling(""));
-      Files.writeString(root.resolve(file), changed.getOrDefault(file, texts.get(file)));
+    Map<Path, String> all = new TreeMap<>(texts);
+    all.putAll(changed);
+    for (Map.Entry<Path, String> file : all.entrySet()) {
+      Path copy = root.resolve(file.getKey());
+      Files.createDirectories(copy.getParent());
+      Files.writeString(copy, file.getValue());
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.rewrite;
 
+import com.github.javaparser.ast.stmt.ForEachStmt;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -70,9 +71,9 @@ final class Functions {
 
   private static Optional<Change> forEach(Target target) {
     // An array has no forEach.
-    return target
-        .statement()
-        .toForEachStmt()
+    return Optional.of(target.statement())
+        .filter(ForEachStmt.class::isInstance)
+        .map(ForEachStmt.class::cast)
         .filter(
             loop ->
                 loop.getBody().isBlockStmt()

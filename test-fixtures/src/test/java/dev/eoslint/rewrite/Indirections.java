@@ -45,8 +45,9 @@ final class Indirections {
             (target, input) ->
                 through(
                     target,
-                    "nextSteps.get(%s == null ? \"empty\" : \"full\")".formatted(input.name()),
-                    "java.util.Map<String, NextStep> nextSteps = java.util.Map.of(\"empty\", new PlainStep(), \"full\", %s::runStep)"
+                    "nextSteps.get(java.util.Objects.hashCode(%s) > 0 ? \"left\" : \"right\")"
+                        .formatted(input.name()),
+                    "java.util.Map<String, NextStep> nextSteps = java.util.Map.of(\"left\", new PlainStep(), \"right\", %s::runStep)"
                         .formatted(target.self()))));
   }
 

@@ -61,16 +61,21 @@ record Local(String name, Optional<String> type) {
 
   private static boolean isInScope(VariableDeclarator variable, Node code) {
     Statement owner = Syntax.around(variable, Statement.class).orElseThrow();
-    return variable.getBegin().orElseThrow().isBefore(code.getBegin().orElseThrow())
+    return variable.getEnd().orElseThrow().isBefore(code.getBegin().orElseThrow())
         && (owner.isExpressionStmt() ? isAround(owner, code) : Syntax.contains(owner, code));
   }
 
   private static Local typed(String name, Type type, String suffix) {
+    return new Local(name, canBeNamed(type) ? Optional.of(type + suffix) : Optional.empty());
+  }
+
+  /** Returns whether any member of the class can be declared with {@code type}. */
+  static boolean canBeNamed(Type type) {
     boolean generic =
         type.findCompilationUnit().orElseThrow().findAll(TypeParameter.class).stream()
             .anyMatch(parameter -> type.findAll(SimpleName.class).contains(parameter.getName()));
     boolean written =
         !type.isUnknownType() && !type.isUnionType() && !type.toString().equals("var");
-    return new Local(name, written && !generic ? Optional.of(type + suffix) : Optional.empty());
+    return written && !generic;
   }
 }

@@ -74,7 +74,8 @@ final class References {
 
   private static Optional<String> lambda(MethodReferenceExpr reference, Fixture fixture) {
     String scope = reference.getScope().toString();
-    if (!isFixed(reference.getScope())) {
+    // MyBatis-Plus takes the name of a column from the reference, and fails for a lambda.
+    if (!isFixed(reference.getScope()) || fixture.mentions("mybatisplus")) {
       return Optional.empty();
     }
     return onlyMethod(reference.getIdentifier(), fixture)

@@ -19,6 +19,7 @@ record Rewrite(String name, Function<Fixture, Stream<Change>> changes) {
             Wrappers.all(),
             Functions.all(),
             References.all(),
+            Values.all(),
             Indirections.all(),
             Collaborators.all(),
             Carriers.all(),

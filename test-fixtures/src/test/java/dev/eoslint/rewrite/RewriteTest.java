@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Equivalent code gets the same findings and verdicts. CONTRIBUTING.md says how to run other seeds.
@@ -39,6 +41,33 @@ final class RewriteTest {
             .filter(number -> only.matcher(Integer.toString(number)).matches());
 
     assertSame(new Trials(folder).run(Long.getLong("rewrites.seed", 2), numbers));
+  }
+
+  /** Each of these needs a mechanism of the engine that a random batch seldom meets. */
+  @ParameterizedTest
+  @CsvSource({
+    "interface in the file of its bean, recover-returns-false-bad, 16",
+    "lambda to method reference, plain-commit-after-enqueue-good, 41",
+    "strategy chosen by data, subclass-producer-in-transaction, 13",
+    "sealed switch, db-offset-on-other-connection-good, 43",
+    "record patterns, tx-per-record, 41",
+    "mapper, swallowed-insert-behind-optional-of-a-mapper, 20",
+    "log before, decorated-supplier-in-try, 23",
+    "Optional.ifPresent, static-topic-name-is-reassigned, 13",
+    "stream of one, ack-in-finally-after-helper-mono, 21",
+    "value from a helper, post-without-record-data-is-no-effect, 41",
+    "joined task, work-in-function-of-inherited-library-method, 14",
+    "joined task that unwraps its failure, loop-batch-executed-later, 12",
+    "joined task that unwraps its failure, revoke-commits-unwritten-buffer-bad, 30"
+  })
+  void rewriteAtLineKeepsTheResult(String name, String fixture, int line) throws IOException {
+    Rewrite anywhere =
+        Rewrite.all().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+    Rewrite atLine =
+        new Rewrite(
+            name, anywhere.changes().andThen(all -> all.filter(each -> each.line() == line)));
+
+    assertSame(new Trials(folder).run(atLine, fixture, 0, 0).stream().toList());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.eoslint.rewrite;
 
+import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.body.BodyDeclaration;
 import com.github.javaparser.ast.body.ClassOrInterfaceDeclaration;
 import com.github.javaparser.ast.body.MethodDeclaration;
@@ -17,28 +18,28 @@ import com.github.javaparser.ast.type.Type;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A statement in a method of a class that can complete normally, with what rewrites ask about it.
- */
+/** A statement in a method of a class, with what rewrites ask about it. */
 record Target(
-    Fixture fixture,
-    JavaFile file,
-    MethodDeclaration method,
-    Statement statement,
-    List<Local> locals) {
+    Fixture fixture, JavaFile file, MethodDeclaration method, Node statement, List<Local> locals) {
   private static final Pattern UNCHECKED =
       Pattern.compile(
           "(Runtime|Illegal\\w+|Kafka|Wakeup|DataAccess|DuplicateKey|DataIntegrityViolation|RestClient|ProducerFenced)Exception");
 
+  /** Returns the statements that can complete normally and declare nothing for later ones. */
   static Stream<Target> in(Fixture fixture) {
+    return in(fixture, Target::fits);
+  }
+
+  static Stream<Target> in(Fixture fixture, Predicate<Statement> form) {
     return fixture.sources().stream()
         .flatMap(
             file ->
-                file.unit().findAll(Statement.class, Target::fits).stream()
+                file.unit().findAll(Statement.class, form).stream()
                     .flatMap(statement -> of(fixture, file, statement).stream()));
   }
 
@@ -63,6 +64,11 @@ record Target(
     return statement.isForEachStmt()
         || (statement instanceof ExpressionStmt simple
             && simple.getExpression().isMethodCallExpr());
+  }
+
+  /** Returns a target whose preconditions hold for {@code part} of the statement alone. */
+  Target narrowedTo(Node part) {
+    return new Target(fixture, file, method, part, Local.of(part, method));
   }
 
   String code() {
@@ -128,7 +134,12 @@ record Target(
   }
 
   String signature(String name) {
-    return "void "
+    return signature("void", name);
+  }
+
+  String signature(String result, String name) {
+    return result
+        + " "
         + name
         + locals.stream().map(Local::declaration).collect(Collectors.joining(", ", "(", ")"))
         + throwsClause();

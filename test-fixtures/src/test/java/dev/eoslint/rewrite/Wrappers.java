@@ -2,6 +2,7 @@ package dev.eoslint.rewrite;
 
 import com.github.javaparser.ast.expr.LambdaExpr;
 import com.github.javaparser.ast.expr.MethodCallExpr;
+import com.github.javaparser.ast.stmt.ExpressionStmt;
 import java.util.List;
 
 /** Surrounds a statement with code that runs it once, in place, and lets its failure pass. */
@@ -84,7 +85,7 @@ final class Wrappers {
 
   /** {@code Optional.of} fails for null, and so does a plain statement that calls its input. */
   private static boolean needsItsInput(Target target) {
-    return target.statement().isExpressionStmt()
+    return target.statement() instanceof ExpressionStmt
         && target.statement().findAll(LambdaExpr.class).isEmpty()
         && target.input().stream()
             .flatMap(input -> Syntax.uses(input.name(), target.statement()).stream())

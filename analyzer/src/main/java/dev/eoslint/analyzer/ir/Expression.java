@@ -61,7 +61,10 @@ public sealed interface Expression {
 
   /** A method call. */
   record Call(Site site, Optional<Expression> scope, String name, List<Expression> arguments)
-      implements Expression {}
+      implements Expression {
+    /** Starts the name under which a record pattern reads a component; its index follows. */
+    public static final String COMPONENT = "component#";
+  }
 
   /**
    * An object creation.
@@ -111,7 +114,7 @@ public sealed interface Expression {
   /**
    * A case of a switch.
    *
-   * @param labels the labels; empty for patterns
+   * @param labels the constants; a switch with patterns is read as type tests in one default case
    * @param isDefault whether it is or includes {@code default}
    * @param arrow whether it is written with {@code ->}, without falling through
    * @param body the statements; a single expression of an arrow case is a {@link Statement.Yield}

@@ -39,6 +39,7 @@ public final class JavaProject {
   private final IdentityHashMap<TypeDeclaration, TypeSymbol> symbols = new IdentityHashMap<>();
   private final Map<Reference, Optional<TypeSymbol>> typesByName = new HashMap<>();
 
+  private final Map<Reference, Optional<TypeSymbol>> secondaryTypes = new HashMap<>();
   private final Hierarchy hierarchy = new Hierarchy(this);
 
   /**
@@ -161,6 +162,36 @@ public final class JavaProject {
   /** Returns those of {@link #subtypesOf} whose files hold one of the words, and perhaps more. */
   public Stream<TypeSymbol> subtypesMentioning(TypeSymbol type, String... words) {
     return hierarchy.subtypesOf(type, sources.perhapsContaining(List.of(words)));
+  }
+
+  /**
+   * Returns a top-level type of the package of {@code user} that shares the file of another type.
+   */
+  Optional<TypeSymbol> inFileOfOtherName(String simpleName, JavaFile user) {
+    if (!startsUpperCase(simpleName) || simpleName.length() == 1) {
+      return Optional.empty();
+    }
+    String folder = folderOf(user.path());
+    return secondaryTypes.computeIfAbsent(
+        new Reference(simpleName, folder),
+        unknown ->
+            sources.javaFilesPerhapsContaining(simpleName).stream()
+                .filter(
+                    file ->
+                        folderOf(file.path()).equals(folder)
+                            && packageOf(file).equals(user.packageName()))
+                .filter(
+                    file ->
+                        frontend.declarations(file).types().stream()
+                            .anyMatch(header -> header.name().equals(simpleName)))
+                .flatMap(file -> typesIn(file).stream())
+                .filter(
+                    type -> type.outer().isEmpty() && type.declaration().name().equals(simpleName))
+                .findFirst());
+  }
+
+  private static String folderOf(String path) {
+    return path.substring(0, path.lastIndexOf('/') + 1);
   }
 
   /** Returns whether a file in the package of a top-level type has its name. */

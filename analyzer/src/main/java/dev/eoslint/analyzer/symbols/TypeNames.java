@@ -112,7 +112,8 @@ record TypeNames(JavaProject project) {
     return imported(written, file)
         .or(() -> inPackage(written, file))
         .or(() -> importedOnDemand(written, file))
-        .or(() -> javaLang(written));
+        .or(() -> javaLang(written))
+        .or(() -> project.inFileOfOtherName(written, file).map(JavaType::of));
   }
 
   private Optional<JavaType> inPackage(String name, JavaFile file) {

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.symbols;
 
 import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
@@ -230,6 +231,13 @@ public final class TypeSymbol {
   }
 
   private List<MethodSymbol> findMethods(String name, int count) {
+    if (name.startsWith(Expression.Call.COMPONENT)) {
+      return declaration.recordComponents().stream()
+          .skip(Integer.parseInt(name.substring(Expression.Call.COMPONENT.length())))
+          .limit(1)
+          .flatMap(component -> findMethods(component.name(), 0).stream())
+          .toList();
+    }
     List<MethodSymbol> found = new ArrayList<>();
     for (TypeSymbol symbol : lineage()) {
       for (Method method : symbol.declaration.methods(name, count)) {

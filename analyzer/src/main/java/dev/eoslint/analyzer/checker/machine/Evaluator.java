@@ -63,7 +63,7 @@ final class Evaluator {
     } else if (op instanceof Op.New creation) {
       return machine.routines.create(creation, evaluateAll(creation.arguments(), at), at);
     } else if (op instanceof Op.TypeTest test) {
-      return isInstance(evaluate(test.operand(), at), test.type());
+      return isInstance(evaluate(test.operand(), at), test);
     }
     return control(op, at);
   }
@@ -151,7 +151,8 @@ final class Evaluator {
       at.variables.put(local.name(), before == null ? value : joined(before, value));
     } else if (assign.target() instanceof Op.Field field) {
       Val owner = evaluate(field.owner(), at);
-      if (value instanceof Failure) {
+      // A constructor only wraps the failure; it is kept once the wrapper is stored.
+      if (holdsFailure(value) && !(owner instanceof Instance object && object.inConstruction)) {
         machine.run.keptFailure = assign.site();
       }
       machine.heap.write(
@@ -248,9 +249,18 @@ final class Evaluator {
     return Data.of(op.operator(), left, right);
   }
 
-  private static Val isInstance(Val value, String type) {
+  private static boolean holdsFailure(Val value) {
+    return value instanceof Failure
+        || (value instanceof Instance wrapper
+            && wrapper.fields.values().stream().anyMatch(Failure.class::isInstance));
+  }
+
+  private static Val isInstance(Val value, Op.TypeTest test) {
+    String type = test.type();
     if (value instanceof Failure failure) {
       return Val.of(failure.is(type));
+    } else if (value instanceof Instance object && test.ofProject()) {
+      return Val.of(object.types.stream().map(Exceptions::nameOf).anyMatch(type::equals));
     }
     return value.equals(Val.NULL) ? Val.FALSE : Data.of("instanceof " + type, value);
   }

@@ -12,6 +12,7 @@ final class Instance implements Val.Composite {
   final Val outer;
   final Map<String, Val> captured;
   final Map<Slot, Val> fields = new LinkedHashMap<>();
+  boolean inConstruction = true;
 
   Instance(List<String> types, Val outer, Map<String, Val> captured) {
     this.types = types;

@@ -96,6 +96,7 @@ final class Routines {
             at.self,
             creation.captures() ? new HashMap<>(at.variables) : Map.of());
     enter(creation.constructor(), object, arguments);
+    object.inConstruction = false;
     return object;
   }
 

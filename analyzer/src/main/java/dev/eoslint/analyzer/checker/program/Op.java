@@ -43,8 +43,12 @@ public sealed interface Op {
   /** A binary operator of Java, {@code &&} and {@code ||} included, or {@code !} on the left. */
   record Operator(Site site, String operator, Op left, Op right) implements Op {}
 
-  /** {@code instanceof}, with the type named as by {@link Exceptions#nameOf}. */
-  record TypeTest(Op operand, String type) implements Op {}
+  /**
+   * {@code instanceof}, with the type named as by {@link Exceptions#nameOf}.
+   *
+   * @param ofProject whether the sources declare the type, and thus all its subtypes
+   */
+  record TypeTest(Op operand, String type, boolean ofProject) implements Op {}
 
   /** Runs its parts in order, and has the value of the last. */
   record Block(List<Op> parts) implements Op {}

@@ -51,6 +51,12 @@ final class CallbackSemantics implements LibrarySemantics {
           Map.entry(RETRY + "Registry.retry", RETRY),
           Map.entry(CIRCUIT_BREAKER + "Registry.circuitBreaker", CIRCUIT_BREAKER),
           Map.entry("io.micrometer.core.instrument.MeterRegistry.timer", TIMER),
+          Map.entry("io.micrometer.core.instrument.Metrics.timer", TIMER),
+          Map.entry(TIMER + ".builder", TIMER + ".Builder"),
+          Map.entry(TIMER + ".Builder.tag", TIMER + ".Builder"),
+          Map.entry(TIMER + ".Builder.tags", TIMER + ".Builder"),
+          Map.entry(TIMER + ".Builder.description", TIMER + ".Builder"),
+          Map.entry(TIMER + ".Builder.register", TIMER),
           Map.entry(OBSERVATION + ".createNotStarted", OBSERVATION),
           Map.entry(OBSERVATION + ".lowCardinalityKeyValue", OBSERVATION));
 

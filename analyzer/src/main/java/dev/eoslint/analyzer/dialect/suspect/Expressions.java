@@ -20,12 +20,9 @@ final class Expressions {
   }
 
   /** Walks an expression whose value nothing uses. */
-  void drop(Expression code, Scope scope) {
-    if (code instanceof Expression.Call call) {
-      call(call, true, scope);
-    } else {
-      evaluate(code, scope);
-    }
+  @CanIgnoreReturnValue
+  Operand drop(Expression code, Scope scope) {
+    return code instanceof Expression.Call call ? call(call, true, scope) : evaluate(code, scope);
   }
 
   @CanIgnoreReturnValue
@@ -63,7 +60,7 @@ final class Expressions {
     } else if (code instanceof Expression.Switch choice) {
       Operand selector = evaluate(choice.selector(), scope);
       choice.cases().forEach(each -> pass.statements.perhaps(each.body(), scope));
-      return Operand.from(List.of(selector));
+      return Operand.from(List.of(selector, scope.summary().yielded));
     }
     return Operand.from(evaluateAll(TreeParts.of(code), scope));
   }

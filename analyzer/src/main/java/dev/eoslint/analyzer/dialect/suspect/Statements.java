@@ -71,7 +71,7 @@ final class Statements {
         scope.summary().thrown = exception.type();
       }
     } else if (statement instanceof Statement.Yield result) {
-      expressions.drop(result.value(), scope);
+      scope.summary().yielded = expressions.drop(result.value(), scope);
     } else if (statement instanceof Statement.Labeled labeled) {
       walk(labeled.body(), scope);
     } else if (statement instanceof Statement.Synchronized guarded) {

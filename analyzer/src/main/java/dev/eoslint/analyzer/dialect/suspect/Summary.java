@@ -50,6 +50,9 @@ final class Summary {
 
   Operand result = Operand.UNKNOWN;
 
+  /** What the cases of a switch expression in it yield. */
+  Operand yielded = Operand.UNKNOWN;
+
   /** The exception that a {@code throw} in it creates. */
   Optional<JavaType> thrown = Optional.empty();
 
@@ -80,5 +83,6 @@ final class Summary {
     addCalled(part);
     answers.addAll(part.answers);
     result = result.or(part.result);
+    yielded = yielded.or(part.yielded);
   }
 }

@@ -341,7 +341,9 @@ public record Frame(
 
   /** Returns this frame in a function that a library may run here or elsewhere. */
   public Frame calledBack() {
-    return elsewhere().inScope(new Callback(ownDetachments())).inScopesOf(this, Processing.class);
+    return elsewhere()
+        .inScope(new Callback(ownDetachments()))
+        .inScopesOf(onWaitingThread(), Processing.class);
   }
 
   /** Returns this frame inside the scopes of one form that {@code other} is in. */

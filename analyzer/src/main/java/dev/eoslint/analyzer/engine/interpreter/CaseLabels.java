@@ -63,10 +63,8 @@ record CaseLabels(
             .or(() -> selector.typeIfOpaque().flatMap(JavaType::symbol))
             .filter(PossibleConstants::areToldApart);
     List<Flag> flags = TestedFlags.flags(choice.selector(), at);
-    boolean patterns =
-        choice.cases().stream().anyMatch(each -> each.labels().isEmpty() && !each.isDefault());
-    return type.filter(known -> !flags.isEmpty() && !patterns)
-        .map(known -> new Selecting(flags, known));
+
+    return type.filter(known -> !flags.isEmpty()).map(known -> new Selecting(flags, known));
   }
 
   /** Returns the state in which {@code candidate} is entered by its label, if it can be. */

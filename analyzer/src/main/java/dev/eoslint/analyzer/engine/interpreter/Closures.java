@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.domain.Locals;
 import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
@@ -30,7 +31,14 @@ record Closures(Interpreter interpreter) {
     boolean detached = timing == Timing.ELSEWHERE || timing == Timing.UNKNOWN;
     if (timing == Timing.IN_PLACE) {
       return apply(closure, arguments, at);
-    } else if (detached && interpreter.beans().hasStarted(at.frame())) {
+    }
+    boolean joined =
+        timing == Timing.ELSEWHERE
+            && JoinedTasks.isJoined(creationOf(closure, at.state()), at.frame());
+    if (detached && !joined && interpreter.beans().hasStarted(at.frame())) {
+      if (timing == Timing.UNKNOWN) {
+        doubtCapturedMaps(closure, at.state());
+      }
       return AbstractValue.opaque();
     }
     State path = at.state().fork();
@@ -44,11 +52,15 @@ record Closures(Interpreter interpreter) {
                       ? at.frame().calledBack()
                       : JoinedTasks.frameOf(creationOf(closure, path), at.frame()),
                   at);
+
       interpreter.laterChanges().forgetFlags(ownerOf(closure, path), path);
       apply(closure, arguments, new ExecutionContext(path, elsewhere, ends));
       interpreter.ended(path, ends, elsewhere);
       if (path.isReachable()) {
         at.state().protocol().afterTask(path.protocol());
+        if (timing == Timing.UNKNOWN || joined) {
+          at.state().adoptSettings(path, joined);
+        }
       }
       return AbstractValue.opaque();
     }
@@ -62,6 +74,15 @@ record Closures(Interpreter interpreter) {
     }
     at.goOn(List.of(at.state().fork(), path));
     return result;
+  }
+
+  /** A function that is not run again may still add to the maps that it captures. */
+  private static void doubtCapturedMaps(AbstractValue function, State state) {
+    for (Closure closure : state.objects(function, Closure.class)) {
+      for (int id : AbstractValue.referencesOf(List.copyOf(closure.captured().values()))) {
+        state.object(id, ConfigMap.class).ifPresent(map -> state.update(id, map.incomplete()));
+      }
+    }
   }
 
   private static Optional<Site> creationOf(AbstractValue task, State state) {
@@ -148,7 +169,8 @@ record Closures(Interpreter interpreter) {
       ExecutionContext at) {
     Locals caller = at.state().locals();
     at.state().enter(closure.captured());
-    ExecutionContext inside = at.with(at.frame().within(closure.in(), closure.self()));
+    ExecutionContext inside =
+        at.with(at.frame().within(closure.in(), closure.self())).with(at.exits().nested());
     AbstractValue result =
         interpreter
             .recorder()
@@ -157,6 +179,7 @@ record Closures(Interpreter interpreter) {
                 reference.name(),
                 inside.frame(),
                 () -> interpreter.calls().refer(reference, arguments, inside));
+    inside.exits().passExceptionsTo(at.exits(), caller);
     CallResults.passOn(at.state(), caller);
     return result;
   }

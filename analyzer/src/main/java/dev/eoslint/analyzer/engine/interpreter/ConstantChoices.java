@@ -24,14 +24,8 @@ record ConstantChoices(TypeSymbol type, Predicate<String> isVariable) {
 
   /** Returns whether each value that {@code choice} chooses is one that flags tell. */
   boolean areIn(Expression.Switch choice) {
-    return hasConstantLabels(choice)
-        && choice.cases().stream()
-            .allMatch(each -> yields(each.body()).stream().allMatch(this::isTold));
-  }
-
-  /** Returns whether {@code choice} asks for constants, and not for types. */
-  static boolean hasConstantLabels(Expression.Switch choice) {
-    return choice.cases().stream().allMatch(each -> each.isDefault() || !each.labels().isEmpty());
+    return choice.cases().stream()
+        .allMatch(each -> yields(each.body()).stream().allMatch(this::isTold));
   }
 
   private static List<Expression> yields(List<Statement> body) {

@@ -58,9 +58,16 @@ record Dispatch(Interpreter interpreter) {
     } else if (object.get() instanceof Instance instance) {
       return onInstance(receiver, instance, call, at);
     }
+    JavaType type = typeOf(object.get());
+    // An Optional is represented by its content, and a client has no such method.
+    boolean wrapped = call.name().startsWith("ifPresent") && interpreter.relevance().isClient(type);
     return interpreter
         .libraryCalls()
-        .call(Optional.of(typeOf(object.get())), Optional.of(receiver), call, at);
+        .call(
+            Optional.of(wrapped ? JavaType.library("java.util.Optional") : type),
+            Optional.of(receiver),
+            call,
+            at);
   }
 
   private static JavaType typeOf(HeapObject object) {

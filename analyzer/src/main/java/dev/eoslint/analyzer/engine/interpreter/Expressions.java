@@ -8,6 +8,8 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.TypeName;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -53,7 +55,7 @@ record Expressions(Interpreter interpreter) {
     } else if (expression instanceof Expression.Switch choice) {
       return interpreter.switches().evaluate(choice, at).orElseGet(() -> unreachable(at));
     } else if (expression instanceof Expression.Cast cast) {
-      return interpreter.typed(interpreter.evaluate(cast.operand(), at), cast.type(), at);
+      return narrowed(interpreter.evaluate(cast.operand(), at), cast.type(), at);
     } else if (expression instanceof Expression.InstanceOf test) {
       return instanceOf(test, at);
     } else if (expression instanceof Expression.ArrayCreation array) {
@@ -197,6 +199,21 @@ record Expressions(Interpreter interpreter) {
     };
   }
 
+  /**
+   * Returns {@code value} where a cast or a pattern has shown it to be of the type {@code written}.
+   */
+  private AbstractValue narrowed(AbstractValue value, TypeName written, ExecutionContext at) {
+    return interpreter.typed(
+        at.frame()
+            .type()
+            .resolve(written)
+            .symbol()
+            .map(type -> ProjectTypes.narrowed(value, type, at.state()))
+            .orElse(value),
+        written,
+        at);
+  }
+
   private AbstractValue instanceOf(Expression.InstanceOf test, ExecutionContext at) {
     AbstractValue operand = interpreter.evaluate(test.operand(), at);
     test.binding()
@@ -205,14 +222,17 @@ record Expressions(Interpreter interpreter) {
                 at.state()
                     .assign(
                         binding.name(),
-                        interpreter.typed(
+                        narrowed(
                             operand instanceof AbstractValue.Opaque
                                 ? AbstractValue.derivedFrom(operand.sources())
                                 : operand,
                             binding.type(),
                             at)));
-    return interpreter
-        .exceptionTypes()
-        .test(operand, at.frame().type().resolve(test.type()), test.site(), at);
+    JavaType tested = at.frame().type().resolve(test.type());
+    return tested
+        .symbol()
+        .flatMap(type -> ProjectTypes.isInstance(operand, type, at.state()))
+        .<AbstractValue>map(is -> AbstractValue.known(is.toString(), test.site()))
+        .orElseGet(() -> interpreter.exceptionTypes().test(operand, tested, test.site(), at));
   }
 }

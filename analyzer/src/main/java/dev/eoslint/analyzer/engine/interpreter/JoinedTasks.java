@@ -21,9 +21,11 @@ final class JoinedTasks {
 
   /** Returns the frame of a task that runs on another thread, and is started at {@code start}. */
   static Frame frameOf(Optional<Site> start, Frame starter) {
-    return start.filter(site -> isJoined(site, starter)).isPresent()
-        ? starter.elsewhere().joinedBy(starter)
-        : starter.elsewhere();
+    return isJoined(start, starter) ? starter.elsewhere().joinedBy(starter) : starter.elsewhere();
+  }
+
+  static boolean isJoined(Optional<Site> start, Frame starter) {
+    return start.filter(site -> isJoined(site, starter)).isPresent();
   }
 
   /** A method that returns a future may leave the wait to its caller. */

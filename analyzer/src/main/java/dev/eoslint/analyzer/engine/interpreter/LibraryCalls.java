@@ -216,7 +216,9 @@ record LibraryCalls(Interpreter interpreter) {
                 .toList(),
             written.site());
     interpreter.notFollowed(UnfollowedCall.Reason.NOT_IN_VIEW, type, receiver, call, at);
-    for (AbstractValue argument : call.arguments()) {
+    // SLF4J only prints its arguments.
+    boolean prints = type.filter(known -> known.is("org.slf4j.Logger")).isPresent();
+    for (AbstractValue argument : prints ? List.<AbstractValue>of() : call.arguments()) {
       if (isTask(argument, at.state())) {
         interpreter.closures().run(argument, List.of(), at, timingOf(type, receiver, call));
       } else if (call.name().equals("invokeAll")) {

@@ -131,11 +131,7 @@ final class ResultUses {
       plain.add(call.site());
       parts(call);
     } else if (expression instanceof Expression.Switch choice) {
-      if (ConstantChoices.hasConstantLabels(choice)) {
-        subject(choice.selector());
-      } else {
-        other(choice.selector());
-      }
+      subject(choice.selector());
       choice.cases().forEach(this::take);
     } else if (expression instanceof Expression.Assignment assignment
         && assignment.operator().equals("=")

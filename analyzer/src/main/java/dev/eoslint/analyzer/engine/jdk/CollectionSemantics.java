@@ -68,6 +68,8 @@ final class CollectionSemantics implements LibrarySemantics {
   public Optional<AbstractValue> call(Invocation invocation) {
     if (invocation.receiver().isEmpty()) {
       return staticCall(invocation);
+    } else if (OptionalSemantics.unwraps(invocation)) {
+      return Optional.empty();
     }
     AbstractValue receiver = invocation.receiver().get();
     if (MapCollectors.isCollecting(invocation)) {
@@ -346,7 +348,11 @@ final class CollectionSemantics implements LibrarySemantics {
       AbstractValue closure, AbstractValue collection, Invocation invocation) {
     AbstractValue element = Sequences.element(collection, invocation.state());
     Frame frame = frameOfRound(collection, invocation);
-    List<AbstractValue> apart = Sequences.apart(collection, invocation.state());
+    List<AbstractValue> fixed = Sequences.fixed(collection, invocation.state());
+    List<AbstractValue> apart =
+        fixed.size() == 1 && invocation.method().equals("forEach")
+            ? fixed
+            : Sequences.apart(collection, invocation.state());
     if (apart.isEmpty()) {
       return runOver(closure, List.of(element), frame, invocation);
     }

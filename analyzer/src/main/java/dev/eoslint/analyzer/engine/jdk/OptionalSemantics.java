@@ -47,7 +47,16 @@ final class OptionalSemantics implements LibrarySemantics {
           value.reply().map(reply -> value.saying(invocation.method().equals("isEmpty")));
       case "get" -> isOptional(invocation) ? Optional.of(content(value)) : Optional.empty();
       case "ifPresent" ->
-          invocation.argument(0).map(action -> run(action, List.of(content(value)), invocation));
+          invocation
+              .argument(0)
+              .map(
+                  action ->
+                      invocation.run(
+                          action,
+                          List.of(content(value)),
+                          value instanceof AbstractValue.Reference
+                              ? Timing.IN_PLACE
+                              : Timing.MAYBE));
       case "ifPresentOrElse" -> {
         invocation
             .argument(0)
@@ -86,9 +95,9 @@ final class OptionalSemantics implements LibrarySemantics {
     return wrapped(invocation.run(mapper, List.of(content(value)), timing));
   }
 
-  /** Returns whether a call on a map is one on the optional that holds it. */
+  /** Returns whether a call on a map or a list is one on the optional that holds it. */
   static boolean unwraps(Invocation invocation) {
-    return invocation.method().equals("orElseThrow") || invocation.method().equals("ifPresent");
+    return invocation.method().equals("orElseThrow") || invocation.method().startsWith("ifPresent");
   }
 
   private static boolean isOptional(Invocation invocation) {

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -131,7 +132,8 @@ record Expressions(Session session) {
       scope.declare(binding);
       operand = new Op.Assign(binding.site(), new Op.Local(binding.name()), operand, false);
     }
-    return new Op.TypeTest(operand, Exceptions.nameOf(scope.type().resolve(test.type()).name()));
+    JavaType tested = scope.type().resolve(test.type());
+    return new Op.TypeTest(operand, Exceptions.nameOf(tested.name()), tested.symbol().isPresent());
   }
 
   private Op unary(Expression.Unary unary, Scope scope) {

@@ -129,7 +129,7 @@ public final class Recorder {
   /** A fallback has the name of the method that it stands in for, and runs as a handler. */
   private static boolean isTarget(Visit call, Recording.Root code) {
     List<CallStep> path = code.frame().path();
-    return call.name().equals(code.name())
+    return (call.name().equals(code.name()) || call.name().startsWith(Expression.Call.COMPONENT))
         && !path.isEmpty()
         && path.get(path.size() - 1).site().equals(call.site())
         && !code.frame().scopes().contains(new Frame.ExceptionHandler(call.site()));

@@ -303,6 +303,26 @@ public final class State {
     return different;
   }
 
+  /**
+   * Takes over what a function, which has run on the fork {@code task}, has put into maps and
+   * library objects.
+   *
+   * @param certain whether the function is known to have run when this path goes on
+   */
+  public void adoptSettings(State task, boolean certain) {
+    task.objectsBeside(this)
+        .forEach(
+            (id, changed) -> {
+              Optional<HeapObject> own = object(id);
+              if (own.isEmpty()) {
+                update(id, changed);
+              } else if (changed instanceof ConfigMap
+                  || changed instanceof HeapObject.LibraryObject) {
+                update(id, certain ? changed : HeapObject.join(own.get(), changed));
+              }
+            });
+  }
+
   /** Gives the object {@code id} the name {@code name}, under which no other one is used. */
   void rename(int id, int name) {
     variables.rename(id, name);

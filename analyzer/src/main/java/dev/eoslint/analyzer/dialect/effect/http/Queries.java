@@ -74,14 +74,14 @@ final class Queries {
    * does that fetches a credential.
    */
   static boolean carriesNothing(AbstractValue body, Invocation request) {
+    List<Method> callers =
+        request.frame().entered().stream().map(MethodSymbol::declaration).toList();
+    // It may leave the request itself to a helper.
     return body.text().isPresent()
-        && request
-            .frame()
-            .method()
-            .map(MethodSymbol::declaration)
-            .filter(
-                method -> method.parameters().isEmpty() && keepsResponse(method, request.site()))
-            .isPresent();
+        && !callers.isEmpty()
+        && keepsResponse(callers.get(callers.size() - 1), request.site())
+        && callers.subList(Math.max(0, callers.size() - 2), callers.size()).stream()
+            .anyMatch(method -> method.parameters().isEmpty() && returnsValue(method));
   }
 
   /** Returns whether {@code method} creates an object such as a {@code SearchRequest}. */

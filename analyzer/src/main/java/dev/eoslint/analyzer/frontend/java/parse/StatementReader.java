@@ -124,6 +124,9 @@ record StatementReader(Conversion conversion) {
   /** Reads a switch; both forms of it are one node of our tree. */
   Expression.Switch switchOver(
       Site site, com.github.javaparser.ast.expr.Expression selector, List<SwitchEntry> entries) {
+    if (PatternSwitches.hasPatterns(entries)) {
+      return new PatternSwitches(conversion).read(site, read(selector), entries);
+    }
     return new Expression.Switch(
         site, read(selector), entries.stream().map(this::switchCase).toList());
   }
@@ -136,8 +139,7 @@ record StatementReader(Conversion conversion) {
         && body.get(0) instanceof Statement.ExpressionStatement only) {
       body = List.of(new Statement.Yield(only.site(), only.expression()));
     }
-    List<Expression> labels =
-        entry.getLabels().stream().filter(label -> !label.isPatternExpr()).map(this::read).toList();
+    List<Expression> labels = entry.getLabels().stream().map(this::read).toList();
     boolean isDefault = entry.isDefault() || entry.getLabels().isEmpty();
     return new Expression.Case(conversion.site(entry), labels, isDefault, arrow, body);
   }
