@@ -54,7 +54,7 @@ final class RewriteTest {
     "mapper, swallowed-insert-behind-optional-of-a-mapper, 20",
     "log before, decorated-supplier-in-try, 23",
     "Optional.ifPresent, static-topic-name-is-reassigned, 13",
-    "stream of one, ack-in-finally-after-helper-mono, 21",
+    "stream of one, connect-task-rethrows-in-helper, 26",
     "value from a helper, post-without-record-data-is-no-effect, 41",
     "joined task, work-in-function-of-inherited-library-method, 14",
     "joined task that unwraps its failure, loop-batch-executed-later, 12",

@@ -98,7 +98,12 @@ final class Syntax {
     return expressionsAround(site, frame).stream()
         .filter(each -> each.site().equals(site))
         .flatMap(
-            each -> each instanceof Expression.Call call ? call.scope().stream() : Stream.empty())
+            each ->
+                each instanceof Expression.Call call
+                    ? call.scope().stream()
+                    : each instanceof Expression.MethodReference reference
+                        ? Stream.of(reference.scope())
+                        : Stream.empty())
         .findFirst();
   }
 }
