@@ -124,8 +124,12 @@ final class Calls {
     Summary caller = call.summary();
     boolean threw = caller.does(Act.THROWS);
     caller.addCalled(callee);
-    // A helper that checks its own input throws too, but rethrows nothing.
-    if (!threw && !call.getsFailure()) {
+    // A helper that checks its own input throws too, but rethrows nothing. A function can capture
+    // the failure.
+    boolean runsFunction =
+        Stream.concat(Stream.of(call.target()), call.arguments().stream())
+            .anyMatch(each -> !each.functions().isEmpty());
+    if (!threw && !call.getsFailure() && !runsFunction) {
       caller.acts.remove(Act.THROWS);
     }
     caller.commits.addAll(callee.commits);
@@ -244,6 +248,8 @@ final class Calls {
       result = element.or(result);
     } else if (KEEPS_ELEMENTS.matcher(call.method()).matches()) {
       result = target;
+    } else if (call.getsFailure() && call.method().matches("of|ofNullable")) {
+      result = result.with(Trait.FAILURE);
     } else if (meaning.role() == Role.POLL || (call.getsFailure() && passesFailure(call))) {
       result = result.with(meaning.role() == Role.POLL ? Trait.DATA : Trait.FAILURE);
     }
@@ -251,8 +257,8 @@ final class Calls {
     if (meaning.role() == Role.WORK) {
       chain.add(new Work(call.site(), meaning, target.typeName(), call.scope().path()));
     }
-    List<Operand> given =
-        List.of(call.derived().typed(element.type()).awaiting(target.unfinished(), List.of()));
+    Operand content = call.derived().typed(element.type()).awaiting(target.unfinished(), List.of());
+    List<Operand> given = List.of(target.is(Trait.FAILURE) ? content.with(Trait.FAILURE) : content);
     for (Operand argument : call.arguments()) {
       argument.exempt(Exemption.RESULT_KEPT);
       if (!argument.functions().isEmpty() || isAnonymous(argument)) {

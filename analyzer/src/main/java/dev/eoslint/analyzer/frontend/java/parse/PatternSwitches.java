@@ -73,8 +73,7 @@ record PatternSwitches(Conversion conversion) {
       pattern.ifPresent(each -> matched.add(0, declaration(variableOf(each), selected)));
       return joined(matched, body);
     }
-    Expression test =
-        pattern.map(each -> test(each, selected)).orElseGet(() -> isLabel(entry, selected));
+    Expression test = matches(entry, selected);
     if (conditions.isEmpty()) {
       return List.of(
           new Statement.If(
@@ -149,12 +148,17 @@ record PatternSwitches(Conversion conversion) {
     return body;
   }
 
-  private Expression isLabel(SwitchEntry entry, Expression selected) {
+  private Expression matches(SwitchEntry entry, Expression selected) {
     return entry.getLabels().stream()
         .<Expression>map(
             label ->
-                new Expression.Binary(
-                    conversion.site(label), "==", selected, conversion.expressions().read(label)))
+                label instanceof PatternExpr pattern
+                    ? test(pattern, selected)
+                    : new Expression.Binary(
+                        conversion.site(label),
+                        "==",
+                        selected,
+                        conversion.expressions().read(label)))
         .reduce((left, right) -> new Expression.Binary(conversion.site(entry), "||", left, right))
         .orElseThrow();
   }
