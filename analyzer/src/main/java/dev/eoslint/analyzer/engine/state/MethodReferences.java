@@ -37,7 +37,8 @@ public final class MethodReferences {
     if (scope instanceof Expression.This) {
       return Optional.of(closure.in());
     }
-    Optional<AbstractValue> local = scope.simpleName().map(closure.captured()::get);
+    Optional<AbstractValue> local =
+        scope.simpleName().flatMap(name -> Optional.ofNullable(closure.captured().get(name)));
     if (local.isPresent()) {
       return state
           .object(local.get(), Instance.class)
