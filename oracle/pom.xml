@@ -35,6 +35,12 @@
         <artifactId>micrometer-observation</artifactId>
         <version>1.14.11</version>
       </dependency>
+      <!-- Hibernate's XML libraries ask for two releases of it. -->
+      <dependency>
+        <groupId>jakarta.activation</groupId>
+        <artifactId>jakarta.activation-api</artifactId>
+        <version>2.1.4</version>
+      </dependency>
       <!-- Hibernate asks for an older one than AssertJ. -->
       <dependency>
         <groupId>net.bytebuddy</groupId>

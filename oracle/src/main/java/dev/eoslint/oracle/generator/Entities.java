@@ -37,11 +37,24 @@ enum Entities {
               repository,
               type,
               this == BOOKING ? "Long" : "String",
-              this == OUTBOX ? "List<OutboxEvent> findTop4BySentFalseOrderById();" : ""));
+              queries()));
     }
     String field = repository.substring(0, 1).toLowerCase(Locale.ROOT) + repository.substring(1);
     owner.inject(repository, field);
     return field;
+  }
+
+  private String queries() {
+    return switch (this) {
+      case OUTBOX -> "List<OutboxEvent> findTop4BySentFalseOrderById();";
+      case WALLET ->
+          """
+          @Transactional
+          @Modifying
+          @Query("UPDATE Wallet w SET w.balance = w.balance + ?2 WHERE w.id = ?1")
+          void add(String id, long amount);""";
+      default -> "";
+    };
   }
 
   private Code entity() {

@@ -40,7 +40,7 @@ final class JavaFile {
       org.springframework.context.annotation Bean Configuration Primary
       org.springframework.context ApplicationEventPublisher
       org.springframework.dao DataAccessException DataIntegrityViolationException DuplicateKeyException
-      org.springframework.data.jpa.repository JpaRepository
+      org.springframework.data.jpa.repository JpaRepository Modifying Query
       org.springframework.jdbc.core JdbcTemplate
       org.springframework.jdbc.support JdbcTransactionManager
       org.springframework.kafka.annotation DltHandler KafkaListener RetryableTopic

@@ -47,18 +47,34 @@ final class JpaWrites {
   }
 
   private Code change(String repository, boolean adds, Scope scope) {
-    boolean saved =
-        scope.is(Scope.Within.DATABASE_TRANSACTION)
-            ? !dice.maybe(60, "managed-entity")
-            : !dice.slips("detached-entity");
+    if (adds && dice.maybe(25, "modifying-query")) {
+      return Code.of("$.add($, $);", repository, input.id, input.amount);
+    }
+    boolean managed = scope.is(Scope.Within.DATABASE_TRANSACTION);
+    String slip =
+        managed
+            ? ""
+            : dice.slip(
+                "detached-entity", "loaded-before-transaction", "changed-after-transaction");
+    boolean saved = managed ? !dice.maybe(60, "managed-entity") : slip.isEmpty();
     Code change =
         Code.of(
             "wallet.setBalance($$);\n$",
             adds ? "wallet.getBalance() + " : "",
             input.amount,
             saved ? repository + ".save(wallet);" : "");
+    Code load = Code.of("$.findById($).orElseThrow()", repository, input.id);
+    if (slip.endsWith("-transaction")) {
+      scope.owner().inject("TransactionTemplate", "transactions");
+      return Code.of(
+          slip.startsWith("loaded")
+              ? "Wallet wallet = $;\ntransactions.executeWithoutResult(status -> {\n$\n});"
+              : "Wallet wallet = transactions.execute(status -> $);\n$",
+          load,
+          change);
+    }
     return dice.maybe(30, "if-present")
         ? Code.of("$.findById($).ifPresent(wallet -> {\n$\n});", repository, input.id, change)
-        : Code.of("Wallet wallet = $.findById($).orElseThrow();\n$", repository, input.id, change);
+        : Code.of("Wallet wallet = $;\n$", load, change);
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.oracle.generator;
 
 import dev.eoslint.oracle.program.Program;
+import dev.eoslint.oracle.program.Sink;
 import java.util.List;
 
 /** A scheduled job that sends the rows of an outbox and takes them out of its query. */
@@ -33,9 +34,20 @@ final class Relay {
   void compose() {
     Scope scope = Scope.of(relay, new Unit()).withoutUnit();
     Code select = draft.jpa ? selectEntities() : selectRows();
-    Code send =
-        new Work(draft).sending(annotated ? scope.in(Scope.Within.DATABASE_TRANSACTION) : scope);
-    Code body = select.then(dice.maybe(35, "settle-batch") ? perBatch(send) : perRow(send));
+    Scope place = annotated ? scope.in(Scope.Within.DATABASE_TRANSACTION) : scope;
+    Code body =
+        select.then(
+            switch (dice.pick(
+                "per-row",
+                "per-row",
+                "per-batch",
+                "futures",
+                annotated || skips() ? "per-row" : "callback")) {
+              case "per-row" -> perRow(new Work(draft).sending(place));
+              case "per-batch" -> perBatch(new Work(draft).sending(place));
+              case "futures" -> awaitedTogether(future(place));
+              default -> inCallback(future(place));
+            });
     relay.method(
         Code.of(
             "@Scheduled(fixedDelay = 500)\n$\npublic void publish()$ {\n$\n}",
@@ -91,12 +103,69 @@ final class Relay {
 
   private Code perBatch(Code send) {
     Code settle = settleBatch();
-    return switch (dice.slip("claim-first", "failed-row-settled", "break-then-settle-all")) {
+    return switch (dice.slip(
+        "claim-first", "failed-row-settled", "break-then-settle-all", "settle-unselected")) {
+      case "settle-unselected" -> each(send).then(settleTable());
       case "claim-first" -> settle.then(each(send));
       case "failed-row-settled" -> each(handled(send, "log.error(\"Not sent\", e);")).then(settle);
       case "break-then-settle-all" -> each(handled(send, "break;")).then(settle);
       default -> each(send).then(settle);
     };
+  }
+
+  private Code future(Scope scope) {
+    relay.inject("KafkaTemplate<String, String>", "kafka");
+    String topic = draft.sink("invoices", Sink.Kind.TOPIC, scope);
+    return Code.of("kafka.send(\"$\", $, $)", topic, draft.input.id, draft.input.text);
+  }
+
+  private Code awaitedTogether(Code future) {
+    String wait =
+        switch (dice.slip("last-send-awaited", "failed-wait-logged")) {
+          case "last-send-awaited" ->
+              "if (!sends.isEmpty()) {\nsends.get(sends.size() - 1).join();\n}";
+          case "failed-wait-logged" ->
+              handled(
+                      Code.of("sends.forEach(CompletableFuture::join);"),
+                      "log.error(\"Not sent\", e);")
+                  .text();
+          default -> "sends.forEach(CompletableFuture::join);";
+        };
+    return Code.of(
+        "List<CompletableFuture<?>> sends = new ArrayList<>();\n$\n$\n$",
+        each(Code.of("sends.add($);", future)),
+        wait,
+        settleBatch());
+  }
+
+  private Code inCallback(Code future) {
+    String callback =
+        switch (dice.slipOr(dice.pick("on-success", "unless-failed"), "settled-on-completion")) {
+          case "on-success" -> "$.thenAccept(result -> {\n$\n});";
+          case "unless-failed" ->
+              "$.whenComplete((result, error) -> {\nif (error == null) {\n$\n}\n});";
+          default -> "$.whenComplete((result, error) -> {\n$\n});";
+        };
+    return each(Code.of(callback, future, settleRow()));
+  }
+
+  /** Settles all rows, also those past the limit of the query. */
+  private Code settleTable() {
+    if (draft.jpa) {
+      return Code.of("$.deleteAll();", repository());
+    }
+    String change =
+        switch (style) {
+          case "delete-row" -> "DELETE FROM " + Program.OUTBOX + " WHERE sent = ?";
+          case "mark-row" -> "UPDATE " + Program.OUTBOX + " SET sent = TRUE WHERE sent = ?";
+          default ->
+              "UPDATE "
+                  + Program.OUTBOX_POSITION
+                  + " SET last_id = (SELECT MAX(id) FROM "
+                  + Program.OUTBOX
+                  + " WHERE sent = ?)";
+        };
+    return Code.of("jdbc.update(\"$\", false);", change);
   }
 
   private static Code handled(Code body, String handler) {

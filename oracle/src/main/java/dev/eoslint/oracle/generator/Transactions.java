@@ -48,7 +48,9 @@ final class Transactions {
 
   private Code bySpring(Scope scope, Function<Scope, Code> inner) {
     String careful = dice.pick("transactional-bean", "transactional-bean", "transaction-template");
-    return switch (dice.slipOr(careful, "self-invocation")) {
+    return switch (dice.slipOr(
+        careful, "self-invocation", draft.jpa ? "read-only" : "self-invocation")) {
+      case "read-only" -> wrappers.inBean(scope, body -> "@Transactional(readOnly = true)", inner);
       case "transactional-bean" -> wrappers.inBean(scope, body -> annotation(body, dice), inner);
       case "transaction-template" -> {
         scope.owner().inject("TransactionTemplate", "transactions");
