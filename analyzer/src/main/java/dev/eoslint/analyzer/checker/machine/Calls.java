@@ -78,6 +78,7 @@ final class Calls {
             .or(() -> machine.jdbc.call(call))
             .or(() -> Library.call(call))
             .orElseGet(() -> unknown(call));
+    machine.rounds.noteResult(call, result);
     if (result instanceof Data data
         && receiver instanceof Data builder
         && op.receiver() instanceof Op.Local local

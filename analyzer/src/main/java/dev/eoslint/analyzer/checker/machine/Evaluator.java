@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Promise;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
 import java.util.ArrayList;
@@ -36,6 +37,9 @@ final class Evaluator {
     machine.spend();
     if (op instanceof Op.Local local) {
       Val value = at.variables.get(local.name());
+      if (value instanceof Promise promise) {
+        machine.rounds.noteRead(local.name(), promise, at);
+      }
       return value == null ? Data.named(local.name()) : value;
     } else if (op instanceof Op.Constant constant) {
       return valueOf(constant);
@@ -147,6 +151,7 @@ final class Evaluator {
       value = new Val.Num(number.value(), ofRecords ? Val.Origin.SIZE : Val.Origin.COUNTER);
     }
     if (assign.target() instanceof Op.Local local) {
+      machine.rounds.noteAssignment(local.name());
       Val before = at.variables.get(local.name());
       at.variables.put(local.name(), before == null ? value : joined(before, value));
     } else if (assign.target() instanceof Op.Field field) {
@@ -332,12 +337,14 @@ final class Evaluator {
 
   private void each(Op.Each each, Activation at) {
     for (Val element : machine.host.elements(evaluate(each.elements(), at))) {
+      machine.rounds.noteAssignment(each.variable());
       at.variables.put(each.variable(), element);
       machine.host.forElement(element, () -> evaluate(each.body(), at));
       if (at.exit != null) {
         return;
       }
     }
+    machine.rounds.noteEnd(each, at);
   }
 
   private void loop(Op.Loop loop, Activation at) {
@@ -349,7 +356,7 @@ final class Evaluator {
         }
         throw new Halt(Run.End.STUCK);
       }
-      evaluate(loop.body(), at);
+      machine.rounds.forTakenRecord(() -> evaluate(loop.body(), at));
       if (at.exit != null) {
         return;
       }

@@ -68,15 +68,7 @@ record LibraryHost(Machine machine) implements Host {
 
   @Override
   public Val forElement(Val element, Supplier<Val> code) {
-    Strand strand = machine.strand;
-    int outer = strand.records;
-    int own = Data.of("", element).records();
-    strand.records = own == 0 ? outer : own;
-    try {
-      return code.get();
-    } finally {
-      strand.records = outer;
-    }
+    return machine.rounds.forElement(element, code);
   }
 
   @Override

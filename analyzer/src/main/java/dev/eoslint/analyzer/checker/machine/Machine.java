@@ -32,6 +32,7 @@ public final class Machine {
   final Lookups lookups = new Lookups(this);
   final LoadedRows loadedRows = new LoadedRows(this);
   final Buffers buffers = new Buffers(this);
+  final Rounds rounds = new Rounds(this);
   final Jdbc jdbc = new Jdbc(this);
   final Host host = new LibraryHost(this);
   final ConsumerModel consumer;

@@ -79,6 +79,8 @@ public final class Run {
     INSERTS_WHAT_IT_FOUND,
     /** One idempotency key stands for several records. */
     KEY_OF_BATCH,
+    /** Of the sends of a loop over rows or the parts of a record, the code takes only the last. */
+    LAST_SEND_ONLY,
     /** The producer rejects a call in its current state. */
     OUT_OF_ORDER
   }

@@ -65,6 +65,9 @@ final class Sends {
       transaction.add(step, records, machine);
     }
     Promise promise = new Promise();
+    if (transaction == null) {
+      machine.rounds.noteSend(promise);
+    }
     machine.scheduler.addSend(
         promise,
         step.site(),

@@ -15,6 +15,12 @@ final class Strand {
   /** The set of records that the code is processing. */
   int records;
 
+  /** Whether it is in the one round of a loop that stands for many. */
+  boolean standsForMany;
+
+  /** Whether it is in the round of a loop that may take a record from the batch. */
+  boolean takesRecord;
+
   /** How many handlers, and finally blocks of a failure, it is in. */
   int handlers;
 

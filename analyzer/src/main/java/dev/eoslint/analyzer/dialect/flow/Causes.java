@@ -114,6 +114,12 @@ final class Causes {
               site,
               "A failure of the punctuator ends here, and it is not known whether its work is tried again.",
               "Let the failure propagate.");
+      case LAST_SEND_ONLY ->
+          Grounds.open(
+              Doubt.LOSS,
+              site,
+              "Only the last send of the loop is checked, and an earlier one can fail on its own.",
+              "Wait for each send.");
       case KEY_OF_BATCH ->
           Grounds.open(
               Doubt.DUPLICATE,

@@ -1,0 +1,125 @@
+package dev.eoslint.analyzer.checker.machine;
+
+import dev.eoslint.analyzer.checker.library.LibraryCall;
+import dev.eoslint.analyzer.checker.program.Container;
+import dev.eoslint.analyzer.checker.program.Op;
+import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.model.Site;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The rounds of loops, and what each is for. A loop over rows, or over a list in a record, makes
+ * one round that stands for many, so a wait for the last send would seem to be one for all.
+ */
+final class Rounds {
+  private final Machine machine;
+
+  /** The sends of rounds that stand for many. */
+  private final Set<Promise> sends = new HashSet<>();
+
+  /** The variables in which a finished loop has left such a send. */
+  private final Map<String, LeftOver> leftOver = new HashMap<>();
+
+  private record LeftOver(Activation owner, Site loop) {}
+
+  Rounds(Machine machine) {
+    this.machine = machine;
+  }
+
+  Val forElement(Val element, Supplier<Val> code) {
+    Strand strand = machine.strand;
+    int outer = strand.records;
+    boolean outerStandsForMany = strand.standsForMany;
+    Data own = element instanceof Data data ? data : Data.of("", element);
+    strand.records = own.records() == 0 ? outer : own.records();
+    strand.standsForMany |= own.is(Data.ANSWER) || (own.fields() & Data.ELEMENT) != 0;
+    try {
+      return code.get();
+    } finally {
+      strand.records = outer;
+      strand.standsForMany = outerStandsForMany;
+    }
+  }
+
+  /** Runs a round that is for whichever record it takes from the batch, as by an index. */
+  void forTakenRecord(Runnable body) {
+    Strand strand = machine.strand;
+    if (strand.records != 0 || machine.program.container().filter(Container::batch).isEmpty()) {
+      body.run();
+      return;
+    }
+    boolean outer = strand.takesRecord;
+    strand.takesRecord = true;
+    try {
+      body.run();
+    } finally {
+      strand.takesRecord = outer;
+      strand.records = 0;
+    }
+  }
+
+  void noteSend(Promise send) {
+    if (machine.strand.standsForMany) {
+      sends.add(send);
+    }
+  }
+
+  /** Notes what a call of a library has returned, which may be an element of a list. */
+  void noteResult(LibraryCall call, Val result) {
+    if (result instanceof Val.Rec record
+        && machine.strand.takesRecord
+        && machine.strand.records == 0
+        && takesNext(call.op())) {
+      machine.strand.records = 1 << record.index();
+    } else if (result instanceof Promise send && sends.contains(send) && takesLast(call)) {
+      lastOnly(send, call.op().site());
+    }
+  }
+
+  private static boolean takesNext(Op.Call call) {
+    return call.method().equals("next")
+        || (call.method().equals("get")
+            && call.arguments().stream().anyMatch(Op.Local.class::isInstance));
+  }
+
+  private static boolean takesLast(LibraryCall call) {
+    return call.method().matches("getLast|peekLast|last")
+        || (call.method().equals("get")
+            && call.argument(0) instanceof Val.Num index
+            && index.origin() == Val.Origin.SIZE);
+  }
+
+  void noteEnd(Op.Each loop, Activation at) {
+    if (!sends.isEmpty()) {
+      at.variables.forEach(
+          (name, value) -> {
+            if (value instanceof Promise send && sends.contains(send)) {
+              leftOver.put(name, new LeftOver(at, loop.site()));
+            }
+          });
+    }
+  }
+
+  void noteAssignment(String variable) {
+    leftOver.remove(variable);
+  }
+
+  void noteRead(String variable, Promise value, Activation at) {
+    LeftOver left = leftOver.get(variable);
+    if (left != null && left.owner().equals(at)) {
+      lastOnly(value, left.loop());
+    }
+  }
+
+  private void lastOnly(Promise send, Site site) {
+    if (!send.isDone() && !machine.strand.standsForMany) {
+      machine.doubt(site, Run.Doubt.LAST_SEND_ONLY);
+    }
+  }
+}

@@ -1,0 +1,10 @@
+spring:
+  kafka:
+    bootstrap-servers: kafka:9092
+    consumer:
+      group-id: billing
+      auto-offset-reset: earliest
+      isolation-level: read_committed
+    listener:
+      type: batch
+      ack-mode: manual_immediate
