@@ -4,6 +4,7 @@ import static dev.eoslint.analyzer.model.guarantee.Guarantee.AT_LEAST_ONCE;
 import static dev.eoslint.analyzer.model.guarantee.Guarantee.AT_MOST_ONCE;
 import static dev.eoslint.analyzer.model.guarantee.Guarantee.EFFECTIVELY_ONCE;
 import static dev.eoslint.analyzer.model.guarantee.Guarantee.EXACTLY_ONCE;
+import static dev.eoslint.analyzer.model.guarantee.Guarantee.NONE;
 import static dev.eoslint.analyzer.model.guarantee.Guarantee.UNKNOWN;
 import static dev.eoslint.mutation.Variant.RELAY;
 import static dev.eoslint.mutation.Variant.before;
@@ -110,8 +111,8 @@ final class TopologyVariants {
                 "orders.groupByKey().count(Materialized.as(\"totals\").withLoggingDisabled());")),
         new Variant(
             "state in a field",
-            UNKNOWN,
-            "kept in memory",
+            NONE,
+            "the check skips a send",
             replace(MAP, "orders.filter((key, order) -> seen.add(key)).mapValues("),
             member("private final Set<String> seen = new HashSet<>();")),
         new Variant(

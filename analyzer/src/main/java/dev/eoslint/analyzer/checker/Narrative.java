@@ -94,7 +94,7 @@ final class Narrative {
       case ABORTED -> add(ACTION, site, "the transaction is rolled back");
       case SOUGHT -> add(cause.loses() ? RECOVERY : ACTION, site, seek(site));
       case FOUND -> add(ACTION, site, finding(event));
-      case HELD -> add(ACTION, site, "the record is kept in memory");
+      case HELD -> held(site);
       case SPAWNED -> add(ACTION, site, "its work is handed to another thread");
       case LEFT -> add(ACTION, site, "the code skips the record");
       case KEY_SHARED -> add(ACTION, site, "two different requests get the same idempotency key");
@@ -134,6 +134,12 @@ final class Narrative {
     if (cause == Cause.INVERTED_CHECK) {
       add(ACTION, event.site(), "the code takes the new mark for a duplicate");
     }
+  }
+
+  private void held(Site site) {
+    boolean isMark = cause == Cause.MARKED_EARLY || cause == Cause.SHARED_KEY;
+    add(ACTION, site, isMark ? "a mark is kept in memory" : "the record is kept in memory");
+    marked |= isMark;
   }
 
   private String failure(Event event) {

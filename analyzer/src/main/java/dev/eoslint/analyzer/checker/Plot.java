@@ -147,7 +147,8 @@ final class Plot {
   private int markOf(int found, int records) {
     Site write = history.at(found).other();
     if (write != null) {
-      int done = history.first(0, found, is(Kind.DONE, records).and(at(write)));
+      int done =
+          history.first(0, found, is(Kind.DONE, records).or(is(Kind.HELD, records)).and(at(write)));
       return done >= 0 ? done : history.first(0, found, is(Kind.STARTED, records).and(at(write)));
     }
     int again = history.last(0, found, is(Kind.DELIVERED, record));

@@ -47,9 +47,24 @@ final class HarmAdvice {
                           "Commit only after the records have been processed, not in cleanup code.");
           case BUFFERED -> flow.flatMap(this::ofBuffer);
           case SEND_SKIPPED -> topologyAt(harm.site()).map(HarmAdvice::ofSkippedOutput);
+          case MARKED_EARLY -> ofMark(harm);
           default -> Optional.empty();
         };
     return advice.map(problem::withFix).orElse(problem);
+  }
+
+  /** A mark that is no effect of any pipeline is in memory, or in a state store. */
+  private Optional<String> ofMark(ProvenHarm harm) {
+    Site mark = harm.other();
+    boolean inMemory =
+        !mark.equals(harm.site())
+            && !mark.equals(harm.work())
+            && !flowByWork.containsKey(mark)
+            && topologyAt(mark).isEmpty();
+    return inMemory
+        ? Optional.of(
+            "The mark is in memory, outside any transaction. Store it in the database with the work, or set it only after the work has been committed.")
+        : Optional.empty();
   }
 
   private Optional<Flow> topologyAt(Site site) {

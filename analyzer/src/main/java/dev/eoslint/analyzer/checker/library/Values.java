@@ -62,4 +62,9 @@ public final class Values {
     }
     return value instanceof Publisher publisher ? Operands.last(Signals.all(publisher)) : value;
   }
+
+  /** Returns the key of a map's entry, and any other element as it is. */
+  public static Val keyOf(Val element) {
+    return element instanceof Entry entry ? entry.key() : element;
+  }
 }

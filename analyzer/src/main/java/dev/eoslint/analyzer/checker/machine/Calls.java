@@ -121,7 +121,7 @@ final class Calls {
   private Val perform(Step step, LibraryCall call) {
     machine.run.reached.add(step);
     Step.Action action = step.action();
-    int records = machine.recordsOf(call.derived());
+    int records = machine.recordsOf(dataOf(action, call));
     if (action instanceof Step.Client client) {
       return machine.consumer.call(client, step, call);
     } else if (action instanceof Step.Send send) {
@@ -166,6 +166,12 @@ final class Calls {
       machine.done(step, records, false);
     }
     return call.derived();
+  }
+
+  /** A send is for the records in its arguments, whatever its producer has come with. */
+  private static Data dataOf(Step.Action action, LibraryCall call) {
+    Data given = Data.of(call.method(), call.arguments());
+    return action instanceof Step.Send && given.records() != 0 ? given : call.derived();
   }
 
   /** A repository calls the listeners of the events of what it has written. */

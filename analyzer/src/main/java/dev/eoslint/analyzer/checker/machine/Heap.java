@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.checker.program.Slot;
 import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.model.Site;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -25,6 +26,8 @@ final class Heap {
   private final Map<Integer, Map<String, Long>> changes = new HashMap<>();
   private final Set<Val> drained = Collections.newSetFromMap(new IdentityHashMap<>());
   private final IdentityHashMap<Val, Slot> signals = new IdentityHashMap<>();
+
+  private final Map<Val, Site> stored = new HashMap<>();
 
   Heap(Machine machine) {
     this.machine = machine;
@@ -158,5 +161,17 @@ final class Heap {
       machine.log(Event.Kind.STOPPED, machine.consumer.lastPoll(), 0);
     }
     return stops;
+  }
+
+  /**
+   * Notes where an element goes into a collection. A map is later asked for the key of its entry.
+   */
+  void noteStored(Val element, Site call) {
+    stored.put(Values.keyOf(element), call);
+  }
+
+  /** Returns where {@code key} was last put into a collection. */
+  Optional<Site> storedAt(Val key) {
+    return Optional.ofNullable(stored.get(key));
   }
 }

@@ -96,6 +96,7 @@ record LibraryHost(Machine machine) implements Host {
   public void stores(Aggregate collection, Val element, Op.Call call) {
     int records = Data.of("", element).records();
     if (records != 0) {
+      machine.heap.noteStored(element, call.site());
       machine.log(
           Event.Kind.HELD,
           call.site(),
@@ -108,7 +109,8 @@ record LibraryHost(Machine machine) implements Host {
   public void finds(Val key, Op.Call call) {
     Site site = call.site();
     int records = Data.of("", key).records();
-    machine.log(new Event(Event.Kind.FOUND, site, records, null, Event.Detail.NONE, site));
+    Site mark = machine.heap.storedAt(key).orElse(site);
+    machine.log(new Event(Event.Kind.FOUND, site, records, null, Event.Detail.NONE, mark));
   }
 
   @Override

@@ -15,6 +15,14 @@ public final class Exceptions {
   /** {@code java.util.concurrent.TimeoutException}, which shares its name with Kafka's. */
   public static final String FUTURE_TIMEOUT = "FutureTimeoutException";
 
+  /** Classes that share their simple name with another one of the table. */
+  private static final Map<String, String> RENAMED =
+      Map.of(
+          "java.util.concurrent.TimeoutException",
+          FUTURE_TIMEOUT,
+          "org.apache.kafka.connect.errors.ConnectException",
+          "KafkaConnectException");
+
   /** The simple name of the super class, by the listed name of a class. */
   private static final Map<String, String> LISTED =
       NameTable.read("exceptions.txt", row -> row.get(0));
@@ -42,9 +50,8 @@ public final class Exceptions {
 
   /** Returns the name under which a program knows a class. */
   public static String nameOf(String qualifiedName) {
-    return qualifiedName.equals("java.util.concurrent.TimeoutException")
-        ? FUTURE_TIMEOUT
-        : qualifiedName.substring(qualifiedName.lastIndexOf('.') + 1);
+    return RENAMED.getOrDefault(
+        qualifiedName, qualifiedName.substring(qualifiedName.lastIndexOf('.') + 1));
   }
 
   /** Returns a class and its super classes. One that is not listed is taken to be unchecked. */
