@@ -63,7 +63,12 @@ record Comparison(
 
   /** Returns the strongest verdict that the runs allow. */
   Guarantee observed() {
-    boolean loses = observation.harms().stream().anyMatch(h -> h.loss() && !h.pastRetries());
+    return observed(false);
+  }
+
+  private Guarantee observed(boolean pastRetries) {
+    boolean loses =
+        observation.harms().stream().anyMatch(h -> h.loss() && (pastRetries || !h.pastRetries()));
     boolean doubles = observation.harms().stream().anyMatch(harm -> !harm.loss());
     if (loses) {
       return doubles ? Guarantee.NONE : Guarantee.AT_MOST_ONCE;
@@ -82,8 +87,9 @@ record Comparison(
     return pipelines.stream().map(pipeline -> pipeline.verdict().guarantee()).toList();
   }
 
+  /** A verdict may count a loss past the retries, or assume that there is none. */
   boolean hasObservedVerdict() {
-    return verdicts().equals(List.of(observed()));
+    return verdicts().equals(List.of(observed())) || verdicts().equals(List.of(observed(true)));
   }
 
   /** Says whether the verdict of a pipeline rules out a harm that was observed. */

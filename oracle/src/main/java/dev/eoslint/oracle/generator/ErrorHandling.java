@@ -6,6 +6,7 @@ import dev.eoslint.oracle.program.Event;
 final class ErrorHandling {
 
   private static final String TEMPLATE = "KafkaTemplate<String, String> kafka";
+  private static final String PROCESSOR = "AfterRollbackProcessor<Object, Object> afterRollback";
   private static final String LOGGING = "(record, e) -> log.error(\"Skipped {}\", record.key(), e)";
 
   private final Draft draft;
@@ -101,22 +102,31 @@ final class ErrorHandling {
               "DataAccessException.class, RestClientException.class, org.springframework.kafka.KafkaException.class";
       default -> {}
     }
-    handler(
-        "",
+    boolean afterRollback = isAfterRollback();
+    bean(
+        afterRollback ? PROCESSOR + "()" : "CommonErrorHandler errorHandler()",
         Code.of(
-                "DefaultErrorHandler handler = new DefaultErrorHandler($$);\n$\nreturn handler;",
+                "var handler = new $($$);\n$\nreturn handler;",
+                afterRollback
+                    ? "DefaultAfterRollbackProcessor<Object, Object>"
+                    : "DefaultErrorHandler",
                 recoverer,
                 backOff,
                 fatal.isEmpty() ? "" : "handler.addNotRetryableExceptions(" + fatal + ");")
             .text());
   }
 
+  /** An error handler runs inside the container's transaction, which then commits. */
+  private boolean isAfterRollback() {
+    return draft.transactional && !dice.slips("recovered-inside-transaction");
+  }
+
   /** Adds a handler that gives a record to a {@code recoverer} when it gives up. */
   private void recovering(String declaration) {
     String backOff = dice.maybe(25, "no-retries") ? "new FixedBackOff(0L, 0)" : backOff();
-    if (draft.transactional && !dice.slips("recovered-inside-transaction")) {
+    if (isAfterRollback()) {
       bean(
-          "AfterRollbackProcessor<Object, Object> afterRollback(" + TEMPLATE + ")",
+          PROCESSOR + "(" + TEMPLATE + ")",
           Code.of(
                   "$\nreturn new DefaultAfterRollbackProcessor<>(recoverer, $, kafka, true);",
                   declaration,

@@ -16,8 +16,11 @@ final class FixedPrograms {
       import org.apache.kafka.clients.consumer.*;
       import org.apache.kafka.clients.producer.*;
       import org.apache.kafka.common.*;
+      import org.springframework.context.annotation.*;
       import org.springframework.jdbc.core.*;
       import org.springframework.kafka.annotation.*;
+      import org.springframework.kafka.core.*;
+      import org.springframework.kafka.listener.*;
       import org.springframework.transaction.annotation.*;
       """;
 
@@ -91,6 +94,45 @@ final class FixedPrograms {
             source(id, listener),
             Program.SCHEMA,
             schema,
+            Program.SETTINGS,
+            ""));
+  }
+
+  /** Returns a listener that sends and waits, with the handler that these statements return. */
+  static Program relay(String id, String onListener, String handler) {
+    String listener =
+        """
+        public class Listener {
+          private final KafkaTemplate<String, String> kafka;
+          public Listener(KafkaTemplate<String, String> kafka) {
+            this.kafka = kafka;
+          }
+          @KafkaListener(topics = "payments") ON_LISTENER
+          public void on(ConsumerRecord<String, String> r) {
+            kafka.send("out", r.key(), r.value()).join();
+          }
+        }"""
+            .replace("ON_LISTENER", onListener);
+    String configuration =
+        """
+        public class KafkaConfig {
+          @Bean
+          public CommonErrorHandler handler(KafkaTemplate<String, String> kafka) {
+            var recoverer = new DeadLetterPublishingRecoverer(kafka);
+            HANDLER
+          }
+        }"""
+            .replace("HANDLER", handler);
+    return new Program(
+        id,
+        Family.LISTENER,
+        List.of(),
+        List.of(new Sink("out", Sink.Kind.TOPIC, Sink.Share.ALL)),
+        Map.of(
+            Program.pathOf(id, "Listener"),
+            source(id, listener),
+            Program.pathOf(id, "KafkaConfig"),
+            source(id, configuration),
             Program.SETTINGS,
             ""));
   }

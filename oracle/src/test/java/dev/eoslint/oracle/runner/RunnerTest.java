@@ -89,12 +89,32 @@ class RunnerTest {
     assertThat(harms(observations.get(1))).containsExactly("accounts loses");
   }
 
+  @Test
+  void outageLosesItsRecordUnlessItsDeadLetterIsConfirmed() throws IOException {
+    String skipping = "return new DefaultErrorHandler();";
+    String keeping = "return new DefaultErrorHandler(recoverer);";
+    String unconfirmed = "recoverer.setFailIfSendResultIsError(false);" + keeping;
+    List<Observation> observations =
+        Runner.observe(
+            List.of(
+                FixedPrograms.relay("skipping", "", skipping),
+                FixedPrograms.relay("keeping", "", keeping),
+                FixedPrograms.relay("unconfirmed", "", unconfirmed),
+                FixedPrograms.relay("retrytopics", "@RetryableTopic", skipping)));
+
+    assertThat(observations).map(Observation::harmful).containsExactly(false, false, true, false);
+    assertThat(observations.get(0).harms()).anyMatch(Observation.Harm::pastRetries);
+    assertThat(observations.get(1).harms()).noneMatch(Observation.Harm::loss);
+    assertThat(observations.get(3).harms()).noneMatch(Observation.Harm::loss);
+  }
+
   private static Observation loop(boolean transactional, String body) throws IOException {
     return Runner.observe(List.of(FixedPrograms.loop("fixed", transactional, body))).get(0);
   }
 
   private static List<String> harms(Observation observation) {
     return observation.harms().stream()
+        .filter(harm -> !harm.pastRetries())
         .map(harm -> harm.sink() + (harm.loss() ? " loses" : " doubles"))
         .toList();
   }
