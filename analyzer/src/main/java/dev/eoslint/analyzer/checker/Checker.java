@@ -93,8 +93,18 @@ public final class Checker {
           && scenario.route().dependsOn(Choice.Kind.CONTENT)) {
         Scenario alike = scenario.with(scenario.input().allAlike());
         explore(alike, lives.run(alike));
+        failBeforeSubject(scenario);
       }
     }
+  }
+
+  /** A failure that ends the work on a poll also costs the later records their other branches. */
+  private void failBeforeSubject(Scenario scenario) {
+    Run run = lives.run(scenario);
+    run.possibleFaults().stream()
+        .filter(fault -> fault.kind() == Fault.Kind.THROWS && fault.records() == 1)
+        .findFirst()
+        .ifPresent(fault -> inject(scenario.with(fault), run));
   }
 
   /** Most branches of a large program only compute, as a run on one record shows at less cost. */

@@ -175,10 +175,16 @@ final class FlowJudge {
     return shared.and(redelivery().isPresent() ? own : withoutRepetition(side.grounds()));
   }
 
+  /**
+   * An early commit does not prevent the retries that the search has found, in place or by seek.
+   */
   private static Grounds withoutRepetition(Grounds grounds) {
     return new Grounds(
         grounds.evidence(),
-        grounds.weaknesses().stream().filter(weakness -> weakness.harm() == Harm.LOSS).toList(),
+        grounds.weaknesses().stream()
+            .filter(
+                weakness -> weakness.harm() == Harm.LOSS || !weakness.counterexample().isEmpty())
+            .toList(),
         grounds.assumptions(),
         grounds.gaps().stream().filter(gap -> gap.doubt() != Doubt.DUPLICATE).toList());
   }

@@ -1,6 +1,7 @@
 package dev.eoslint.oracle.generator;
 
 import dev.eoslint.oracle.program.Event;
+import dev.eoslint.oracle.program.Sink;
 
 /** What becomes of the failure of a listener: handlers, dead letters and retry topics. */
 final class ErrorHandling {
@@ -39,12 +40,14 @@ final class ErrorHandling {
   }
 
   /** Returns the work on a record, with the listener's own handler if it has one. */
-  Code around(Code work, ClassDraft listener) {
+  Code around(Code work, Scope scope) {
     if (!style.equals("dead-letter-in-catch")) {
       return work;
     }
-    listener.inject("KafkaTemplate<String, String>", "kafka");
-    return Wrappers.caught(work, deadLetter(draft.input.id, draft.input.text) + ";")
+    Sink.Kind kind = draft.transactional ? Sink.Kind.TRANSACTIONAL_TOPIC : Sink.Kind.TOPIC;
+    String topic = draft.sink(Event.DEAD_LETTERS, kind, scope.only(Sink.Share.FAILED));
+    scope.owner().inject("KafkaTemplate<String, String>", "kafka");
+    return Wrappers.caught(work, deadLetter(topic, draft.input.id, draft.input.text) + ";")
         .withChecked(false);
   }
 
@@ -77,7 +80,10 @@ final class ErrorHandling {
       case "dead-letter-in-recoverer" ->
           recovering(
               "ConsumerRecordRecoverer recoverer = (record, e) -> "
-                  + deadLetter("String.valueOf(record.key())", "String.valueOf(record.value())")
+                  + deadLetter(
+                      Event.DEAD_LETTERS,
+                      "String.valueOf(record.key())",
+                      "String.valueOf(record.value())")
                   + ";");
       case "retry-topics" -> retries = retryTopics(listener);
       default -> {}
@@ -85,8 +91,8 @@ final class ErrorHandling {
     return retries + "\n@KafkaListener(topics = \"" + Event.TOPIC + "\"" + attribute + ")";
   }
 
-  private String deadLetter(String key, String value) {
-    String send = "kafka.send(\"" + Event.DEAD_LETTERS + "\", " + key + ", " + value + ")";
+  private String deadLetter(String topic, String key, String value) {
+    String send = "kafka.send(\"" + topic + "\", " + key + ", " + value + ")";
     return dice.slips("dead-letter-not-awaited") ? send : send + ".join()";
   }
 

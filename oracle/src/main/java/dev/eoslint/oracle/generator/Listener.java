@@ -58,7 +58,7 @@ final class Listener {
   }
 
   private Code work(Scope scope) {
-    return errors.around(new Work(draft).compose(scope), scope.owner());
+    return errors.around(new Work(draft).compose(scope), scope);
   }
 
   private Code ofBatch(Scope scope, Unit unit, boolean manual) {

@@ -22,10 +22,12 @@ public record Sink(String name, Kind kind, Share share) {
   public enum Share {
     ALL,
     CHARGES,
-    REFUNDS;
+    REFUNDS,
+    /** Any event that has failed, and so none in particular. */
+    FAILED;
 
     public boolean includes(Event event) {
-      return this == ALL || (this == CHARGES) == (event.amount() >= 0);
+      return this == ALL || this == FAILED || (this == CHARGES) == (event.amount() >= 0);
     }
   }
 }

@@ -11,8 +11,8 @@ public record Observation(List<Harm> harms) {
    * A loss or a duplicate.
    *
    * @param evidence the events and the first fault that shows it
-   * @param places the lines of the sink's calls and of the steps whose failure causes it, as {@code
-   *     File.java:12}
+   * @param places the lines of the sink's calls and of the steps at which a fault causes it, as
+   *     {@code File.java:12}
    * @param pastRetries whether it takes a failure that outlasts the retries of a handler that skips
    */
   public record Harm(

@@ -71,7 +71,9 @@ public final class Runner {
         List<String> events = loss ? tally.lost() : tally.doubled();
         Sink sink = tally.sink();
         if (!events.isEmpty()) {
-          Set<String> places = new TreeSet<>(script.struck());
+          // A crash at nearly any step repeats an effect, so it points at none.
+          Set<String> places =
+              new TreeSet<>(loss || !script.crashes() ? script.struck() : Set.of());
           places.addAll(undisturbed.placesOf(Pattern.compile("\\b" + sink.name() + "\\b")));
           harms.merge(
               sink.name() + " " + loss,

@@ -114,12 +114,13 @@ final class Script {
     return failures > 1 && !triedToSetAside;
   }
 
-  /** Returns the lines of the steps that a fault struck. A crash is not the failure of a step. */
+  /** Returns the lines of the steps that a fault struck. */
   Set<String> struck() {
-    return Set.of(Fault.Kind.NONE, Fault.Kind.CRASH_BEFORE, Fault.Kind.CRASH_AFTER)
-            .contains(fault.kind())
-        ? Set.of()
-        : placesOf(Pattern.compile(""));
+    return fault.kind() == Fault.Kind.NONE ? Set.of() : placesOf(Pattern.compile(""));
+  }
+
+  boolean crashes() {
+    return fault.kind() == Fault.Kind.CRASH_BEFORE || fault.kind() == Fault.Kind.CRASH_AFTER;
   }
 
   /** Returns the lines of the matching steps of a run without a fault. */

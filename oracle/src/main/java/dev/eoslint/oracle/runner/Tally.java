@@ -25,7 +25,8 @@ public record Tally(Sink sink, List<String> lost, List<String> doubled) {
         }
       } else if (arrivals > 0) {
         doubled.addAll(Collections.nCopies(arrivals - 1, event.id()));
-      } else if (!deadLetters.contains(String.valueOf(event.amount()))) {
+      } else if (sink.share() != Sink.Share.FAILED
+          && !deadLetters.contains(String.valueOf(event.amount()))) {
         lost.add(event.id());
       }
     }

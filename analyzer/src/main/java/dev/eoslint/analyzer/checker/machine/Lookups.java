@@ -133,7 +133,7 @@ final class Lookups {
 
   /** A key that is only an offset is the same for records of different partitions. */
   Optional<Row> find(String store, Data key, Step step, Durable state) {
-    if (key.is(Data.RANDOM) && key.fields() == 0) {
+    if ((key.is(Data.RANDOM) && key.fields() == 0) || changesOnRetry(key)) {
       return Optional.empty();
     }
     List<Rec> own = machine.scenario.input().among(key.records());
@@ -149,6 +149,12 @@ final class Lookups {
       }
     }
     return Optional.empty();
+  }
+
+  /** The copy of a record on a retry topic has another offset. */
+  private boolean changesOnRetry(Data key) {
+    return (key.fields() & Data.OFFSET) != 0
+        && machine.program.container().filter(it -> it.failure().retriesCopies()).isPresent();
   }
 
   /**

@@ -111,6 +111,7 @@ public record Container(
    * @param classifier the exceptions that are given up without a retry
    * @param dropsFailedResult where a failed future is only logged, past the error handler
    * @param readsIndex whether an exception can name the record of a batch that has failed
+   * @param retriesCopies whether a retry gets a copy of the record, at another offset
    */
   public record Failure(
       Site site,
@@ -119,11 +120,20 @@ public record Container(
       boolean insideTransaction,
       Optional<Classifier> classifier,
       Optional<Site> dropsFailedResult,
-      boolean readsIndex) {
+      boolean readsIndex,
+      boolean retriesCopies) {
 
     /** Creates a handler that treats all failures alike. */
     public Failure(Site site, boolean retries, Outcome outcome, boolean insideTransaction) {
-      this(site, retries, outcome, insideTransaction, Optional.empty(), Optional.empty(), false);
+      this(
+          site,
+          retries,
+          outcome,
+          insideTransaction,
+          Optional.empty(),
+          Optional.empty(),
+          false,
+          false);
     }
   }
 

@@ -109,7 +109,8 @@ final class Containers {
         delivery.transactional() && handler.filter(each -> !each.afterRollback()).isPresent(),
         handling.classifier().map(Containers::classifier),
         handling.failedResult().map(Handling.Drop::site),
-        handling.readsIndex());
+        handling.readsIndex(),
+        handling.retriesCopies());
   }
 
   private static Container.Classifier classifier(Handling.Classifier stated) {

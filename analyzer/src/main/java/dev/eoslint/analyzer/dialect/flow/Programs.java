@@ -245,7 +245,8 @@ final class Programs {
                     code,
                     recoverer.trace(),
                     List.of(recoverer.code()),
-                    Optional.of(repeating(recoverer.handler(), Commit.ON_RETURN)),
+                    Optional.of(
+                        repeating(recoverer.handler(), Commit.ON_RETURN, code.isTransactional())),
                     false,
                     Role.RECOVERER));
   }
@@ -289,10 +290,14 @@ final class Programs {
   }
 
   private static Container repeating(Site site, Commit commit) {
+    return repeating(site, commit, /* transactional= */ false);
+  }
+
+  private static Container repeating(Site site, Commit commit, boolean transactional) {
     return new Container(
         site,
         commit,
-        /* transactional= */ false,
+        transactional,
         /* batch= */ false,
         /* awaitsResult= */ true,
         /* ordersAcknowledgments= */ false,

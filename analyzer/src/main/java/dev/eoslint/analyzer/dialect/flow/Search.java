@@ -215,7 +215,7 @@ final class Search {
                 violationsOf(event)
                     .sorted(Comparator.comparing(Violation::cause))
                     .filter(oncePerCause())
-                    .map(this::grounds))
+                    .map(each -> grounds(each).and(ofInvertedCheck(each))))
             .and(hazards.ofStep(event, code));
     // A dialect vouches for what its framework sends, such as the result of a listener.
     return !event.frame().handlesException()
@@ -362,6 +362,17 @@ final class Search {
                     site,
                     text,
                     violation.counterexample()));
+  }
+
+  private Grounds ofInvertedCheck(Violation violation) {
+    return violation.cause() == Violation.Cause.INVERTED_CHECK
+            && isHarmfulToRepeat(violation.step())
+        ? Grounds.broken(
+            Harm.DUPLICATE,
+            violation.site(),
+            "The duplicate check lets every redelivery run '%s'."
+                .formatted(violation.step().name()))
+        : Grounds.NONE;
   }
 
   private boolean passesGuardOfUndecidedEffect(Violation violation) {
