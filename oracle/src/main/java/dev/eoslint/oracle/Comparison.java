@@ -108,16 +108,22 @@ record Comparison(
             });
   }
 
-  /** An effect's verdict names no table or path, so all effects of the kind are candidates. */
-  private static Stream<Verdict> at(Observation.Harm harm, PipelineVerdict pipeline) {
+  /**
+   * An effect's verdict names no table or path, so all effects of the kind are candidates, but for
+   * one that only writes the inbox.
+   */
+  private Stream<Verdict> at(Observation.Harm harm, PipelineVerdict pipeline) {
     if (harm.kind() == Sink.Kind.TOPIC || harm.kind() == Sink.Kind.TRANSACTIONAL_TOPIC) {
       return pipeline.outputs().stream()
           .filter(output -> output.id().endsWith("->" + harm.sink()))
           .map(output -> output.verdict());
     }
     EffectKind kind = harm.kind() == Sink.Kind.SERVICE ? EffectKind.HTTP : EffectKind.SQL;
+    List<String> marks = program.linesWhere(line -> line.contains("INTO inbox"));
     return pipeline.effects().stream()
         .filter(effect -> effect.kind() == kind)
+        .filter(
+            effect -> !effect.sites().stream().map(Comparison::placeOf).allMatch(marks::contains))
         .map(effect -> effect.verdict());
   }
 
@@ -162,10 +168,11 @@ record Comparison(
   private static Stream<String> placesOf(Finding finding) {
     Stream<Site> others =
         Stream.concat(finding.related().stream(), finding.path().stream()).map(RelatedSite::site);
-    return Stream.concat(Stream.of(finding.site()), others)
-        .map(
-            site ->
-                site.file().substring(site.file().lastIndexOf('/') + 1) + ":" + site.startLine());
+    return Stream.concat(Stream.of(finding.site()), others).map(Comparison::placeOf);
+  }
+
+  private static String placeOf(Site site) {
+    return site.file().substring(site.file().lastIndexOf('/') + 1) + ":" + site.startLine();
   }
 
   /** Moves a place in a chain of calls to the line on which the chain begins. */

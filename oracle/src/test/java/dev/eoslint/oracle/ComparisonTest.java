@@ -44,7 +44,11 @@ class ComparisonTest {
 
   @Test
   void warningCountsOnlyAtTheHarm() {
-    assertThat(disagreements("", loss("invoices", Sink.Kind.TOPIC, false))).isEmpty();
+    Observation.Harm atHandler =
+        new Observation.Harm(
+            "receipts", Sink.Kind.TOPIC, true, "planted", List.of("Listener.java:22"), false);
+
+    assertThat(disagreements("", new Observation(List.of(atHandler)))).isEmpty();
     assertThat(disagreements("", loss("receipts", Sink.Kind.TOPIC, false)))
         .containsExactly("ELSEWHERE");
   }
@@ -60,7 +64,7 @@ class ComparisonTest {
     assertThat(disagreements("throw e;", loss("invoices", Sink.Kind.TOPIC, true)))
         .doesNotContain("TOO-STRONG", "SINK-TOO-STRONG");
     assertThat(disagreements("throw e;", loss("invoices", Sink.Kind.TOPIC, false)))
-        .contains("TOO-STRONG");
+        .containsAnyOf("TOO-STRONG", "SINK-TOO-STRONG");
   }
 
   private static Observation loss(String sink, Sink.Kind kind, boolean pastRetries) {

@@ -54,6 +54,11 @@ final class ContainerModel {
     punctuators.add(punctuator);
   }
 
+  /** Returns whether the current records have failed before in this life. */
+  boolean isRetrying() {
+    return attempts.containsKey(ConsumerModel.setOf(current));
+  }
+
   void noteException(LibraryCall creation) {
     if (creation.type().endsWith(BATCH_FAILURE)) {
       batchFailure = Optional.of(creation);

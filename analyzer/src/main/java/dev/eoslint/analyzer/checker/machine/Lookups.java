@@ -133,7 +133,7 @@ final class Lookups {
 
   /** A key that is only an offset is the same for records of different partitions. */
   Optional<Row> find(String store, Data key, Step step, Durable state) {
-    if ((key.is(Data.RANDOM) && key.fields() == 0) || changesOnRetry(key)) {
+    if ((key.is(Data.RANDOM) && key.fields() == 0) || isOfCopy(key)) {
       return Optional.empty();
     }
     List<Rec> own = machine.scenario.input().among(key.records());
@@ -151,8 +151,13 @@ final class Lookups {
     return Optional.empty();
   }
 
+  /** Returns whether a key stands for the copy on a retry topic, and so not for the original. */
+  boolean isOfCopy(Data key) {
+    return changesOnRetry(key) && machine.container.isRetrying();
+  }
+
   /** The copy of a record on a retry topic has another offset. */
-  private boolean changesOnRetry(Data key) {
+  boolean changesOnRetry(Data key) {
     return (key.fields() & Data.OFFSET) != 0
         && machine.program.container().filter(it -> it.failure().retriesCopies()).isPresent();
   }

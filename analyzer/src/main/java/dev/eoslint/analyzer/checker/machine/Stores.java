@@ -106,7 +106,7 @@ final class Stores {
       machine.lookups.noteInsert(access, step, write);
     }
     for (Rec record : machine.scenario.input().among(operands.records())) {
-      if (write != null) {
+      if (write != null && !machine.lookups.isOfCopy(operands)) {
         changes.add(rowOf(write, step, record, operands, rows, seenBy(transaction)));
       }
     }
@@ -117,12 +117,13 @@ final class Stores {
         changes.add(state -> state.storing(partition.get().number(), offset.get().value()));
       }
     }
-    if (access.repetition() == Step.Repetition.KEYED
-        && isShared(Data.of("", requestKey), operands)) {
+    Data key = Data.of("", requestKey);
+    if ((access.repetition() == Step.Repetition.KEYED || machine.lookups.changesOnRetry(key))
+        && isShared(key, operands)) {
       machine.log(Event.Kind.KEY_SHARED, step, operands.records(), Event.Detail.NONE);
     }
     if (access.repetition() == Step.Repetition.KEYED
-        && Data.of("", requestKey).records() != 0
+        && key.records() != 0
         && Integer.bitCount(operands.records()) > 1) {
       machine.doubt(step.site(), Run.Doubt.KEY_OF_BATCH);
     }

@@ -36,7 +36,15 @@ record Loss(Violation violation, Programs.Role role, String assumption, boolean 
                     "This assumes that the code at %s does not prevent it."
                         .formatted(placeOf(doubt)))
             .orElse(""),
-        suspect.filter(lead -> lead.exemption().isEmpty() && !lead.isRemote()).isPresent());
+        suspect.filter(lead -> lead.exemption().isEmpty() && !lead.isRemote()).isPresent()
+            || isUnconfirmedDeadLetter(violation, part));
+  }
+
+  /** The suspect pass does not walk a recoverer, whose dropped future is as plain to see. */
+  private static boolean isUnconfirmedDeadLetter(Violation violation, Search.Part part) {
+    return part.described().role() == Programs.Role.RECOVERER
+        && violation.cause() == Cause.UNCONFIRMED_SEND
+        && violation.doubt().isEmpty();
   }
 
   /** Returns a loss for each piece of work that an open suspect endangers. */

@@ -245,8 +245,7 @@ final class Programs {
                     code,
                     recoverer.trace(),
                     List.of(recoverer.code()),
-                    Optional.of(
-                        repeating(recoverer.handler(), Commit.ON_RETURN, code.isTransactional())),
+                    Optional.of(ofRecoverer(code, recoverer.handler())),
                     false,
                     Role.RECOVERER));
   }
@@ -289,15 +288,24 @@ final class Programs {
     return code.trace().recording().threadOf(event.site(), event.frame().path());
   }
 
-  private static Container repeating(Site site, Commit commit) {
-    return repeating(site, commit, /* transactional= */ false);
+  /** A recoverer runs in a transaction if its listener does, and its result is dropped. */
+  private static Container ofRecoverer(FlowCode code, Site handler) {
+    return new Container(
+        handler,
+        Commit.ON_RETURN,
+        code.isTransactional(),
+        /* batch= */ false,
+        /* awaitsResult= */ false,
+        /* ordersAcknowledgments= */ false,
+        new Failure(handler, true, Outcome.REDELIVERED, false),
+        Container.Signature.PLAIN);
   }
 
-  private static Container repeating(Site site, Commit commit, boolean transactional) {
+  private static Container repeating(Site site, Commit commit) {
     return new Container(
         site,
         commit,
-        transactional,
+        /* transactional= */ false,
         /* batch= */ false,
         /* awaitsResult= */ true,
         /* ordersAcknowledgments= */ false,

@@ -1,0 +1,1 @@
+CREATE TABLE scans (parcel VARCHAR(100));
