@@ -110,6 +110,10 @@ public final class ClientCallers {
     for (Method method : type.declaration().methods()) {
       Member member = new Member(type, method.name());
       add(member, Mentions.in(new MethodSymbol(type, method)), seeds);
+      if (method.isConstructor()) {
+        Mentions.inAssignedFunctions(new MethodSymbol(type, method))
+            .forEach((field, mentions) -> add(new Member(type, field), mentions, seeds));
+      }
       if (isClient) {
         lead(member);
       }

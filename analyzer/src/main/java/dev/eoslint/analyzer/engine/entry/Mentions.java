@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,45 @@ final class Mentions {
     mentions.type(field.type());
     field.initialiser().ifPresent(mentions.walk::visit);
     return mentions;
+  }
+
+  /** Returns what the functions mention that a constructor assigns to fields, by field. */
+  static Map<String, Mentions> inAssignedFunctions(MethodSymbol constructor) {
+    Map<String, Mentions> byField = new LinkedHashMap<>();
+    TreeWalk assignments =
+        new TreeWalk(
+            expression -> {
+              if (expression instanceof Expression.Assignment assignment) {
+                nameOf(assignment.target())
+                    .filter(name -> constructor.owner().field(name).isPresent())
+                    .ifPresent(
+                        name ->
+                            byField
+                                .computeIfAbsent(name, first -> new Mentions(constructor.owner()))
+                                .functionsIn(assignment.value()));
+              }
+            });
+    constructor.declaration().body().ifPresent(assignments::visit);
+    return byField;
+  }
+
+  private static Optional<String> nameOf(Expression target) {
+    if (target instanceof Expression.Select select && select.scope() instanceof Expression.This) {
+      return Optional.of(select.name());
+    }
+    return target instanceof Expression.Name name
+        ? Optional.of(name.identifier())
+        : Optional.empty();
+  }
+
+  private void functionsIn(Expression value) {
+    new TreeWalk(
+            part -> {
+              if (part instanceof Expression.Lambda || part instanceof Expression.MethodReference) {
+                walk.visit(part);
+              }
+            })
+        .visit(value);
   }
 
   /** Returns what the initialiser blocks of a type mention. */

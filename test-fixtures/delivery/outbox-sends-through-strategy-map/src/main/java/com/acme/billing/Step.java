@@ -1,0 +1,5 @@
+package com.acme.billing;
+
+public interface Step {
+  void apply(Payment item);
+}
