@@ -41,6 +41,12 @@
         <artifactId>jakarta.activation-api</artifactId>
         <version>2.1.4</version>
       </dependency>
+      <!-- The release that Spring Boot gives to Spring Data. -->
+      <dependency>
+        <groupId>jakarta.annotation</groupId>
+        <artifactId>jakarta.annotation-api</artifactId>
+        <version>2.1.1</version>
+      </dependency>
       <!-- Hibernate asks for an older one than AssertJ. -->
       <dependency>
         <groupId>net.bytebuddy</groupId>
