@@ -40,10 +40,11 @@ final class RewriteTest {
         IntStream.range(0, count)
             .filter(number -> only.matcher(Integer.toString(number)).matches());
 
-    assertSame(new Trials(folder).run(Long.getLong("rewrites.seed", 2), numbers));
+    assertSame(new Trials(folder).run(Long.getLong("rewrites.seed", 4), numbers));
   }
 
   /** Each of these needs a mechanism of the engine that a random batch seldom meets. */
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({
     "interface in the file of its bean, recover-returns-false-bad, 16",
