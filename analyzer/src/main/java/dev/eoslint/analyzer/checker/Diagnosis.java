@@ -78,7 +78,7 @@ record Diagnosis(History history, Step step, int record) {
       return Optional.empty();
     }
     int started = history.last(delivered, end, is(Kind.STARTED, record, step));
-    int spawned = history.last(delivered, end, is(Kind.SPAWNED, record));
+    int spawned = history.last(delivered, end, is(Kind.SPAWNED, record).and(with(Detail.NONE)));
     if (started >= 0 && history.at(started).detail() == Detail.IN_DATABASE_TRANSACTION) {
       return Optional.of(
           new Blame(
@@ -90,11 +90,11 @@ record Diagnosis(History history, Step step, int record) {
     }
     spawned =
         spawned < 0
-            ? history.last(delivered, end, is(Kind.SPAWNED).and(event -> event.records() == 0))
+            ? history.last(
+                delivered,
+                end,
+                is(Kind.SPAWNED).and(with(Detail.NONE)).and(event -> event.records() == 0))
             : spawned;
-    if (spawned >= 0 && onlyBuffers(spawned, end)) {
-      return Optional.empty();
-    }
     if (spawned >= 0
         && step.lazy()
         && step.action() instanceof Step.Send
@@ -108,14 +108,6 @@ record Diagnosis(History history, Step step, int record) {
                 history.at(commit).other() == null ? Cause.HAND_OFF : Cause.OUT_OF_ORDER,
                 spawned,
                 commit));
-  }
-
-  /** A task that has put the record into a collection has run, and the collection is the cause. */
-  private boolean onlyBuffers(int spawned, int end) {
-    Site task = history.at(spawned).site();
-    return history.first(
-            spawned, end, is(Kind.HELD, record).and(held -> task.contains(held.site())))
-        >= 0;
   }
 
   private Optional<Blame> afterFailure(int delivered, int end, int commit) {

@@ -67,6 +67,8 @@ public record Event(
     BY_RECOVERER,
     AROUND_LOOP,
     BY_OTHER_RECORD,
+    /** The task has ended normally before any offset was committed, so it leaves no work undone. */
+    IN_TIME,
     /** The outcome of the condition is assumed. */
     GUESSED,
     /** Code outside the program takes the records out of the collection. */

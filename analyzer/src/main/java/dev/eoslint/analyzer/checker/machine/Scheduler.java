@@ -41,7 +41,9 @@ final class Scheduler {
     int records = machine.strand.records;
     int handlers = machine.strand.handlers;
     boolean startsUp = !machine.run.shows(Run.Trait.POLLS);
+    int logged = machine.run.events.size();
     machine.log(Event.Kind.SPAWNED, site, records);
+    promise.whenDone(() -> noteEnd(promise, logged));
     boolean stalls =
         !ordered
             && records == 1
@@ -58,6 +60,18 @@ final class Scheduler {
                     site,
                     () -> complete(promise, site, startsUp, generation, task))));
     return promise;
+  }
+
+  private void noteEnd(Promise task, int spawned) {
+    List<Event> events = machine.run.events;
+    if (task.failure().isEmpty()
+        && events.subList(spawned, events.size()).stream()
+            .noneMatch(event -> event.kind() == Event.Kind.PASSED)) {
+      Event start = events.get(spawned);
+      events.set(
+          spawned,
+          new Event(start.kind(), start.site(), start.records(), null, Event.Detail.IN_TIME, null));
+    }
   }
 
   private void complete(
