@@ -23,6 +23,8 @@ public final class LibraryCalls {
     PARSES_RECORD,
     SETS_KEY,
     COMMAND,
+    /** All its arguments are constants, and it has at least one. */
+    CONSTANT,
     /** Its failure goes to a fallback. */
     FALLS_BACK,
     /** A transaction template that does not join. */

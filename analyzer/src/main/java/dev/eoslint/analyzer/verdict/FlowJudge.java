@@ -172,7 +172,8 @@ final class FlowJudge {
           .and(Grounds.shown(effect.site(), reaches))
           .and(retriedByCaller(effect.site()));
     }
-    return shared.and(redelivery().isPresent() ? own : withoutRepetition(side.grounds()));
+    boolean repeats = redelivery().isPresent() || side.grounds().shows(Harm.REPETITION);
+    return shared.and(repeats ? own : withoutRepetition(side.grounds()));
   }
 
   /**

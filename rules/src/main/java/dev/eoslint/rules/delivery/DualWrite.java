@@ -74,9 +74,9 @@ public final class DualWrite implements Rule {
       case UNREAD_ROWS_SETTLED ->
           new HazardText(
                   Explanation.SEND
-                      + " is followed by the deletion of all rows, also those that were not read.",
-                  "A row that is added while the relay sends is deleted without being sent.",
-                  "Delete only the rows that were sent, by their ids.")
+                      + " is followed by a statement that also settles rows that were not read.",
+                  "A row that is added while the relay sends is deleted or marked without being sent.",
+                  "Delete or mark only the rows that were sent, by their ids.")
               .at(split, split.topic());
       case ROW_SETTLED_FIRST ->
           new HazardText(

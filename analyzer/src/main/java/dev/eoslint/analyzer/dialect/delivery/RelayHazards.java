@@ -1,5 +1,8 @@
 package dev.eoslint.analyzer.dialect.delivery;
 
+import dev.eoslint.analyzer.checker.program.Step.Change;
+import dev.eoslint.analyzer.checker.program.Step.Write;
+import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.LibraryCalls;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.Step;
@@ -37,11 +40,29 @@ record RelayHazards(Trace trace) {
         && isCall(write, call -> RETURNS_ROWS.matcher(call.method()).matches())) {
       return Optional.of(hazard(send, write, SplitWrite.Order.ROW_SETTLED_FIRST));
     }
-    boolean deletesAll =
-        isCall(
-            write, call -> call.method().matches("deleteAll(InBatch)?") && call.arguments() == 0);
     return Optional.of(hazard(send, write, SplitWrite.Order.UNREAD_ROWS_SETTLED))
-        .filter(any -> deletesAll && write.follows(send));
+        .filter(any -> write.follows(send) && settlesAnyRow(write));
+  }
+
+  /** A statement that gets nothing of the rows cannot tell them from those that were not read. */
+  private boolean settlesAnyRow(Step write) {
+    boolean changesRows =
+        trace
+            .meanings()
+            .writeAt(Place.of(write.site(), write.frame()))
+            .map(Write::change)
+            .filter(change -> change == Change.DELETE || change == Change.UPDATE)
+            .isPresent();
+    return isCall(
+            write, call -> call.method().matches("deleteAll(InBatch)?") && call.arguments() == 0)
+        || (changesRows
+            && write.queries().isEmpty()
+            && isCall(
+                write,
+                call ->
+                    call.role() == LibraryCalls.Role.CONSTANT
+                        || (call.arguments() == 0
+                            && !call.method().matches("(execute|update|fetch).{0,6}"))));
   }
 
   private boolean isCall(Step step, Predicate<LibraryCalls.Call> test) {

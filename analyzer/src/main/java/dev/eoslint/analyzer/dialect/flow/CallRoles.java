@@ -61,7 +61,12 @@ final class CallRoles {
     } else if (!separateTemplates.isEmpty()
         && templatesOf(call).anyMatch(separateTemplates::contains)) {
       return Role.NEW_TRANSACTION;
+    } else if (Ports.isCommand(call)) {
+      return Role.COMMAND;
     }
-    return Ports.isCommand(call) ? Role.COMMAND : Role.NONE;
+    return !call.arguments().isEmpty()
+            && call.arguments().stream().allMatch(each -> each.text().isPresent())
+        ? Role.CONSTANT
+        : Role.NONE;
   }
 }

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.Operation;
+import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
@@ -310,7 +311,14 @@ final class Search {
 
   private Grounds grounds(Violation violation) {
     Site site = violation.site();
-    if (passesGuardOfUndecidedEffect(violation)) {
+    if (repeatsAfterEarlyCommit(violation)) {
+      return Grounds.broken(
+          Harm.REPETITION,
+          site,
+          "A retry runs '%s' again, although its offset is committed first."
+              .formatted(violation.step().name()),
+          violation.counterexample());
+    } else if (passesGuardOfUndecidedEffect(violation)) {
       return Grounds.broken(
           Harm.REPETITION,
           site,
@@ -373,6 +381,14 @@ final class Search {
             "The duplicate check lets every redelivery run '%s'."
                 .formatted(violation.step().name()))
         : Grounds.NONE;
+  }
+
+  private boolean repeatsAfterEarlyCommit(Violation violation) {
+    return !violation.cause().loses()
+        && violation.step().action() instanceof Step.Access access
+        && access.repetition() == Step.Repetition.UNDECIDED
+        && code.flow().claims().stream()
+            .anyMatch(claim -> claim.fact() == Claim.Commit.BEFORE_PROCESSING);
   }
 
   private boolean passesGuardOfUndecidedEffect(Violation violation) {

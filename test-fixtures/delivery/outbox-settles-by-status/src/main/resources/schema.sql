@@ -1,0 +1,1 @@
+CREATE TABLE outbox_events (id VARCHAR(100) PRIMARY KEY, amount BIGINT, sent BOOLEAN);
