@@ -110,7 +110,7 @@ record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPathHint h
                   "'%s' is not in the sources and may have an effect.".formatted(call),
                   DECLARE + hint.forCode(unseen.type(), flow.origin().qualifiedName()))
               .and(Grounds.assumed(site, "'%s' has done its work when it returns.".formatted(call)))
-              .and(search.of(event)));
+              .and(search.grounds().of(event)));
     } else if (risk == Risk.COMPUTES || call.contains(".")) {
       flow.noteUnseenWork(
           Grounds.assumed(

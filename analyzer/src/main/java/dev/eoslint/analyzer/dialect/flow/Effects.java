@@ -47,6 +47,7 @@ record Effects(FlowCode code, Search search, FlowFacts flows) {
     Effect guarded = flows.withGuard(effect);
     Grounds found =
         search
+            .grounds()
             .of(event)
             .and(blocksRetry(guarded, event, flow))
             .and(races(guarded, event))

@@ -120,7 +120,7 @@ public final class FlowDialect implements Dialect {
       flow.note(hazards.ofWhole(code));
     }
     BlindSpots.addAttached(code);
-    flow.note(search.ofWhole());
+    flow.note(search.grounds().ofWhole());
     search.pipeline().map(Containers::ofUncommitted).ifPresent(flow::note);
   }
 }

@@ -47,7 +47,7 @@ record Outputs(FlowCode code, Search search) {
 
   private FlowFact.Output output(
       Event send, Value topic, Optional<ClientFact> producer, Outcome outcome) {
-    Grounds grounds = outcome.grounds().and(search.of(send));
+    Grounds grounds = outcome.grounds().and(search.grounds().of(send));
     return new FlowFact.Output(send.site(), topic, producer, outcome.claim(), grounds);
   }
 

@@ -3,29 +3,19 @@ package dev.eoslint.analyzer.dialect.flow;
 import dev.eoslint.analyzer.checker.Checker;
 import dev.eoslint.analyzer.checker.Result;
 import dev.eoslint.analyzer.checker.Violation;
-import dev.eoslint.analyzer.checker.machine.Run;
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.Operation;
-import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Effect;
-import dev.eoslint.analyzer.model.Grounds;
-import dev.eoslint.analyzer.model.Grounds.Doubt;
-import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What the checker has found in the programs of one flow, as grounds for its verdicts. */
+/** What the checker has found in the programs of one flow. */
 final class Search {
   private final FlowCode code;
   private final Hazards hazards;
@@ -209,217 +199,14 @@ final class Search {
     return reachedAt(event.site()).findAny().isPresent();
   }
 
-  /** Returns what bears on one send, effect or unseen call. */
-  Grounds of(Event event) {
-    Grounds found =
-        Grounds.all(
-                violationsOf(event)
-                    .sorted(Comparator.comparing(Violation::cause))
-                    .filter(oncePerCause())
-                    .map(each -> grounds(each).and(ofInvertedCheck(each))))
-            .and(hazards.ofStep(event, code));
-    // A dialect vouches for what its framework sends, such as the result of a listener.
-    return !event.frame().handlesException()
-            && !code.isStated(event.site())
-            && !reaches(event)
-            && pipeline().isPresent()
-        ? found.and(
-            Grounds.open(
-                Doubt.LOSS,
-                event.site(),
-                "No run of the search reaches this call, so its place among the commits is not known.",
-                "Call it directly from the code that gets the record."))
-        : found;
+  /** Returns what the results mean for verdicts. */
+  SearchGrounds grounds() {
+    return new SearchGrounds(code, this, hazards);
   }
 
-  /** Returns what bears on everything that the flow does. */
-  Grounds ofWhole() {
-    Stream<Grounds> ofSteps =
-        parts.stream()
-            .flatMap(
-                part ->
-                    part.violations()
-                        .filter(
-                            each ->
-                                each.cause().loses()
-                                    && (part.described().role() == Programs.Role.RECOVERER
-                                        || code.events(
-                                                event ->
-                                                    isAt(each.step(), event)
-                                                        && (event.isWork()
-                                                            || event.what()
-                                                                instanceof Event.Judged))
-                                            .findAny()
-                                            .isEmpty()))
-                        .filter(oncePerCause())
-                        .map(this::grounds));
-    Stream<Grounds> doubts =
-        parts.stream()
-            .flatMap(part -> part.result().doubts().entrySet().stream())
-            .filter(each -> !code.onlyProduces() || each.getValue() != Run.Doubt.OUT_OF_ORDER)
-            .map(each -> Causes.ofDoubt(each.getKey(), each.getValue()));
-    Stream<Grounds> malformed =
-        parts.stream()
-            .flatMap(part -> part.result().skipsMalformed().stream())
-            .map(
-                handler ->
-                    Grounds.assumed(handler, "A record that cannot be parsed may be skipped."));
-    Stream<Grounds> callbacks =
-        parts.stream()
-            .filter(Part::confirmsInCallback)
-            .map(
-                part ->
-                    Grounds.assumed(
-                        code.flow().entry(),
-                        "A send is made again unless its callback has stored that it succeeded."));
-    Stream<Grounds> checkpoints =
-        parts.stream()
-            .filter(part -> part.described().checkpoints())
-            .flatMap(part -> part.result().violations().stream())
-            .filter(each -> each.cause() == Violation.Cause.BUFFERED)
-            .map(
-                each ->
-                    Grounds.assumed(
-                        each.site(), "Each checkpoint writes this buffer or stores it in state."));
-    Stream<Grounds> bounds =
-        Stream.of(fits && parts.stream().allMatch(part -> part.result().complete()))
-            .filter(complete -> !complete)
-            .map(
-                incomplete ->
-                    Grounds.open(
-                        Doubt.LOSS_AND_DUPLICATE,
-                        code.flow().entry(),
-                        "The search for failures did not get through this pipeline within its bounds.",
-                        "Move the processing of records into smaller methods."));
-    return Grounds.all(
-        Stream.of(ofSteps, doubts, bounds, malformed, callbacks, checkpoints)
-            .flatMap(each -> each));
-  }
-
-  /** One commit or handler can lose a record in several ways, of which the first says enough. */
-  private static Predicate<Violation> oncePerCause() {
-    Set<List<Object>> seen = new HashSet<>();
-    return each ->
-        seen.add(
-            List.of(
-                each.site(),
-                each.cause().loses(),
-                each.doubt().isPresent(),
-                each.cause() == Violation.Cause.RETRIES_EXHAUSTED
-                    || each.cause() == Violation.Cause.DROPPED));
-  }
-
-  private Grounds grounds(Violation violation) {
-    Site site = violation.site();
-    if (repeatsAfterEarlyCommit(violation)) {
-      return Grounds.broken(
-          Harm.REPETITION,
-          site,
-          "A retry runs '%s' again, although its offset is committed first."
-              .formatted(violation.step().name()),
-          violation.counterexample());
-    } else if (passesGuardOfUndecidedEffect(violation)) {
-      return Grounds.broken(
-          Harm.REPETITION,
-          site,
-          "The duplicate check does not keep every retry from running '%s' again."
-              .formatted(violation.step().name()),
-          violation.counterexample());
-    } else if (violation.cause() == Violation.Cause.RETRIES_EXHAUSTED) {
-      return Grounds.assumed(
-          site,
-          "No failure outlasts %s, after which the record is skipped.".formatted(retriesAt(site)));
-    } else if ((violation.cause() == Violation.Cause.DROPPED
-            && code.trace().handling().dropAt(site).isEmpty())
-        || (!violation.cause().loses() && !isHarmfulToRepeat(violation.step()))) {
-      // The dialect's claim on failures already says what its container drops.
-      return Grounds.NONE;
-    }
-    boolean loses = violation.cause().loses();
-    String text =
-        code.events(
-                event ->
-                    violation.cause() == Violation.Cause.REDELIVERED
-                        && isAt(violation.step(), event))
-            .flatMap(event -> Accesses.effectOf(event).stream())
-            .filter(Effect::isUnguarded)
-            .findFirst()
-            .map(
-                effect ->
-                    "'%s' has no idempotency key: %s.".formatted(effect.call(), effect.reason()))
-            .orElseGet(
-                () ->
-                    code.onlyProduces()
-                        ? Causes.describeForSender(violation)
-                        : Causes.describe(violation));
-    return violation
-        .doubt()
-        .map(
-            condition ->
-                Grounds.open(
-                    loses ? Doubt.LOSS : Doubt.DUPLICATE,
-                    condition,
-                    "Depending on what happens here: " + text,
-                    "Make the order of work and commit the same on every path."))
-        .orElseGet(
-            () ->
-                Grounds.broken(
-                    loses && violation.cause() != Violation.Cause.HANDLED_IN_TRANSACTION
-                        ? Harm.LOSS
-                        : Harm.DUPLICATE,
-                    site,
-                    text,
-                    violation.counterexample()));
-  }
-
-  private Grounds ofInvertedCheck(Violation violation) {
-    return violation.cause() == Violation.Cause.INVERTED_CHECK
-            && isHarmfulToRepeat(violation.step())
-        ? Grounds.broken(
-            Harm.DUPLICATE,
-            violation.site(),
-            "The duplicate check lets every redelivery run '%s'."
-                .formatted(violation.step().name()))
-        : Grounds.NONE;
-  }
-
-  private boolean repeatsAfterEarlyCommit(Violation violation) {
-    return !violation.cause().loses()
-        && violation.step().action() instanceof Step.Access access
-        && access.repetition() == Step.Repetition.UNDECIDED
-        && code.flow().claims().stream()
-            .anyMatch(claim -> claim.fact() == Claim.Commit.BEFORE_PROCESSING);
-  }
-
-  private boolean passesGuardOfUndecidedEffect(Violation violation) {
-    return !violation.cause().loses()
-        && violation.step().action() instanceof Step.Access access
-        && access.repetition() == Step.Repetition.UNDECIDED
-        && (violation.cause() == Violation.Cause.MARKED_LATE
-            || code.events(event -> isAt(violation.step(), event))
-                .flatMap(event -> Accesses.effectOf(event).stream())
-                .flatMap(effect -> effect.evidence().stream())
-                .anyMatch(IdempotencyEvidence::accepted));
-  }
-
-  private boolean isHarmfulToRepeat(Step step) {
-    return (step.action() instanceof Step.Send && !code.onlyProduces())
-        || (step.action() instanceof Step.Access access
-            && access.repetition() == Step.Repetition.ADDS);
-  }
-
-  private String retriesAt(Site site) {
-    Result.Retries retries =
-        parts.stream()
-            .map(part -> part.result().retries().get(site))
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElseThrow();
-    return retries.attempts()
-        + " attempts"
-        + (retries.backOffMillis() == 0
-            ? ""
-            : " with " + retries.backOffMillis() + " ms of back-off in all");
+  /** Returns whether every program has been searched to its end. */
+  boolean isComplete() {
+    return fits && parts.stream().allMatch(part -> part.result().complete());
   }
 
   /**
