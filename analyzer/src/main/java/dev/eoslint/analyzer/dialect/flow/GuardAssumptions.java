@@ -28,7 +28,8 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
       return Grounds.NONE;
     }
     return Grounds.all(
-        Stream.of(uniqueKeys(), noRace(), unseenChecks(), oneTransaction()).flatMap(each -> each));
+        Stream.of(uniqueKeys(), noRace(), conditions(), unseenChecks(), oneTransaction())
+            .flatMap(each -> each));
   }
 
   /** An idempotent effect needs none of its guards. */
@@ -104,6 +105,21 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
                 Grounds.assumed(
                     guard.site(),
                     "Two consumers never pass this check for the same event at once."));
+  }
+
+  /**
+   * The search gives each record a row of its own, so it never sees one undo the mark of another.
+   */
+  private Stream<Grounds> conditions() {
+    boolean testsColumn = checks().stream().anyMatch(check -> !check.column().isEmpty());
+    return guards().stream()
+        .filter(guard -> testsColumn || guard.description().startsWith("the condition on"))
+        .limit(1)
+        .map(
+            guard ->
+                Grounds.assumed(
+                    guard.site(),
+                    "No later record lets an earlier one pass this condition again, as it would if the field held only the last id."));
   }
 
   private Stream<Grounds> unseenChecks() {
