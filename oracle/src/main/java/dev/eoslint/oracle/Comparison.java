@@ -118,10 +118,13 @@ record Comparison(
           .filter(output -> output.id().endsWith("->" + harm.sink()))
           .map(output -> output.verdict());
     }
-    EffectKind kind = harm.kind() == Sink.Kind.SERVICE ? EffectKind.HTTP : EffectKind.SQL;
+    Set<EffectKind> kinds =
+        harm.kind() == Sink.Kind.SERVICE
+            ? Set.of(EffectKind.HTTP)
+            : Set.of(EffectKind.SQL, EffectKind.ENTITY);
     List<String> marks = program.linesWhere(line -> line.contains("INTO inbox"));
     return pipeline.effects().stream()
-        .filter(effect -> effect.kind() == kind)
+        .filter(effect -> kinds.contains(effect.kind()))
         .filter(
             effect -> !effect.sites().stream().map(Comparison::placeOf).allMatch(marks::contains))
         .map(effect -> effect.verdict());

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -28,8 +29,9 @@ record Certainty(Lives lives, BooleanSupplier withinBudget) {
   Optional<Site> doubtOf(Harm harm, Scenario scenario, Run run) {
     Optional<Site> unknown =
         Stream.concat(
-                run.doubts().keySet().stream()
-                    .filter(site -> run.doubts().get(site) != Run.Doubt.KEY_OF_BATCH),
+                run.doubts().entrySet().stream()
+                    .filter(doubt -> !doubt.getValue().onlyHidesHarm())
+                    .map(Map.Entry::getKey),
                 harm.history().events().stream()
                     .filter(
                         event ->

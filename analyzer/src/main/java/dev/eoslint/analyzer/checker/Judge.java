@@ -109,6 +109,9 @@ final class Judge {
     reached.addAll(run.reached());
     noteExamined(scenario, run);
     run.doubts().forEach(doubts::putIfAbsent);
+    run.failedRound()
+        .filter(any -> lives.run(scenario.withoutFaults()).shows(Run.Trait.MOVES_POSITION))
+        .ifPresent(handler -> doubts.putIfAbsent(handler, Run.Doubt.ROW_LEFT_BEFORE_POSITION));
     if (scenario.faults().stream().anyMatch(fault -> fault.kind() == Fault.Kind.MALFORMED)) {
       run.events().stream()
           .filter(History.is(Event.Kind.HANDLED).and(History.with(Event.Detail.NONE)))

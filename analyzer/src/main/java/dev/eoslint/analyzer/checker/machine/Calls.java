@@ -37,13 +37,24 @@ final class Calls {
   }
 
   Val call(Op.Call op, Activation at) {
-    Val receiver = op.receiver() == null ? null : machine.evaluator.evaluate(op.receiver(), at);
+    Val receiver =
+        op.receiver() == null ? null : asRecord(machine.evaluator.evaluate(op.receiver(), at), op);
     LibraryCall call =
         new LibraryCall(
             op, receiver, machine.evaluator.evaluateAll(op.arguments(), at), machine.host);
     return !op.advice().isEmpty() && op.advice().get(0) instanceof Advice.Fallback
         ? new Retries(machine).withFallback(call, bare -> call(bare, at))
         : call(call, at);
+  }
+
+  /** A {@code ConsumerRecord} that an outline has returned for one record is that record. */
+  private Val asRecord(Val receiver, Op.Call op) {
+    return receiver instanceof Data data
+            && op.simpleType().equals("ConsumerRecord")
+            && Integer.bitCount(data.records()) == 1
+            && !data.is(Data.ANSWER)
+        ? machine.scenario.input().among(data.records()).get(0)
+        : receiver;
   }
 
   private Val call(LibraryCall call, Activation at) {

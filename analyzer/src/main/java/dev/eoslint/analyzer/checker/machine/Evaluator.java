@@ -339,10 +339,12 @@ final class Evaluator {
     for (Val element : machine.host.elements(evaluate(each.elements(), at))) {
       machine.rounds.noteAssignment(each.variable());
       at.variables.put(each.variable(), element);
+      int before = machine.run.events.size();
       machine.host.forElement(element, () -> evaluate(each.body(), at));
       if (at.exit != null) {
         return;
       }
+      machine.rounds.noteGoesOn(element, before);
     }
     machine.rounds.noteEnd(each, at);
   }

@@ -76,6 +76,9 @@ final class Lookups {
       int stored = state.stored().get(partition.get().number());
       return stored < 0 ? answer.with(Data.NO) : new Val.Offset(stored);
     }
+    if (changesOnRetry(key)) {
+      machine.doubt(step.site(), Run.Doubt.KEY_OF_COPY);
+    }
     Optional<Row> row = find(check.store(), key, step, state);
     machine.loadedRows.load(check.store(), answer, row);
     boolean gone = row.filter(found -> found.change() == Change.DELETE).isPresent();
@@ -89,6 +92,7 @@ final class Lookups {
               ? Data.YES
               : Data.NO);
     } else if (isWorkList(check, key) && hasMoved(step, key)) {
+      machine.run.traits.add(Run.Trait.MOVES_POSITION);
       return answer.with(Data.CHANGED);
     } else if (row.isEmpty()) {
       unanswered.put(check.store(), answer.symbol());

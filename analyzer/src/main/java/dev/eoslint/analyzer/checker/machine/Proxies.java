@@ -30,7 +30,18 @@ record Proxies(Machine machine) {
       return machine.scheduler.spawn(
           outermost.site(), false, () -> Values.await(inner.get(), machine.host));
     }
-    return afterCommit((Advice.AfterCommit) outermost, inner);
+    return outermost instanceof Advice.AfterCommit after
+        ? afterCommit(after, inner)
+        : beforeCommit(inner);
+  }
+
+  private Val beforeCommit(Supplier<Val> code) {
+    Optional<Transaction> open = machine.strand.innermost(Advice.Resource.DATABASE, "");
+    if (open.isEmpty()) {
+      return code.get();
+    }
+    open.get().beforeCommit.add(() -> completed(code));
+    return Val.NULL;
   }
 
   /** An event without a transaction is dropped, while a callback is in that of an unseen caller. */
@@ -85,18 +96,37 @@ record Proxies(Machine machine) {
     try {
       result = completed(code);
     } catch (Thrown thrown) {
-      strand.transactions = outside;
       own.cancelled |= rollsBack(advice, thrown.failure());
-      end(own, advice.site());
+      leave(own, outside, advice.site());
       throw thrown;
     }
-    strand.transactions = outside;
     Failure returned = result instanceof Tried tried ? tried.failure() : null;
     own.cancelled |= returned != null && rollsBack(advice, returned);
-    end(own, advice.site());
+    leave(own, outside, advice.site());
     return result;
   }
 
+  /**
+   * Any failure of a callback before the commit rolls back, and a callback may register another.
+   */
+  private void leave(Transaction own, List<Transaction> outside, Site site) {
+    Strand strand = machine.strand;
+    try {
+      for (int index = 0;
+          index < own.beforeCommit.size() && !own.cancelled && !own.doomed;
+          index++) {
+        own.beforeCommit.get(index).run();
+      }
+    } catch (Thrown thrown) {
+      strand.transactions = outside;
+      own.rollBack(site, machine);
+      throw thrown;
+    }
+    strand.transactions = outside;
+    end(own, site);
+  }
+
+  @CanIgnoreReturnValue
   private Val completed(Supplier<Val> code) {
     Val result = code.get();
     return result instanceof Publisher ? Values.await(result, machine.host) : result;

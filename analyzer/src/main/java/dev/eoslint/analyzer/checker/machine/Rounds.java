@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -61,6 +62,19 @@ final class Rounds {
     } finally {
       strand.takesRecord = outer;
       strand.records = 0;
+    }
+  }
+
+  /** Notes that a loop goes on after the round whose events begin at {@code start}. */
+  void noteGoesOn(Val element, int start) {
+    List<Event> round = machine.run.events.subList(start, machine.run.events.size());
+    if (element instanceof Data row
+        && row.is(Data.ANSWER)
+        && round.stream().anyMatch(event -> event.kind() == Event.Kind.FAILED)
+        && round.stream().noneMatch(event -> event.kind() == Event.Kind.DONE)) {
+      round.stream()
+          .filter(event -> event.kind() == Event.Kind.HANDLED)
+          .forEach(handled -> machine.run.failedRound = handled.site());
     }
   }
 

@@ -35,6 +35,7 @@ public final class Run {
   final Set<Durable.Key> rowsRead = new HashSet<>();
   final Set<Trait> traits = EnumSet.noneOf(Trait.class);
   @Nullable Site keptFailure;
+  @Nullable Site failedRound;
   End end = End.RETURNED;
   int passed;
   long sleptMillis;
@@ -79,10 +80,19 @@ public final class Run {
     INSERTS_WHAT_IT_FOUND,
     /** One idempotency key stands for several records. */
     KEY_OF_BATCH,
+    /** A key is made from an offset, which each copy on a retry topic has anew. */
+    KEY_OF_COPY,
+    /** A relay goes on past a row that has failed, and a later row moves its position. */
+    ROW_LEFT_BEFORE_POSITION,
     /** Of the sends of a loop over rows or the parts of a record, the code takes only the last. */
     LAST_SEND_ONLY,
     /** The producer rejects a call in its current state. */
-    OUT_OF_ORDER
+    OUT_OF_ORDER;
+
+    /** Returns whether the run is right in all that it shows, and only misses a harm. */
+    public boolean onlyHidesHarm() {
+      return this == KEY_OF_BATCH || this == KEY_OF_COPY || this == ROW_LEFT_BEFORE_POSITION;
+    }
   }
 
   /** What a run has shown of the program. */
@@ -92,6 +102,8 @@ public final class Run {
     COMMITS_WITHOUT_BEGIN,
     SEEKS_STORED_OFFSETS,
     ROLLS_BACK,
+    /** The query of a relay starts at a position, which its rows move. */
+    MOVES_POSITION,
     /** A call of the listener has left a flag, a count or data of a record in a field. */
     REMEMBERS,
     LISTENER_THREW
@@ -102,6 +114,11 @@ public final class Run {
    */
   public Optional<Site> keptFailure() {
     return Optional.ofNullable(keptFailure);
+  }
+
+  /** Returns the handler after which a loop over rows has gone on to the next row. */
+  public Optional<Site> failedRound() {
+    return Optional.ofNullable(failedRound);
   }
 
   public List<Event> events() {

@@ -118,6 +118,12 @@ final class Stores {
       }
     }
     Data key = Data.of("", requestKey);
+    if (machine.lookups.changesOnRetry(key)
+        || (write != null
+            && write.change() == Change.INSERT_UNIQUE
+            && machine.lookups.changesOnRetry(operands))) {
+      machine.doubt(step.site(), Run.Doubt.KEY_OF_COPY);
+    }
     if ((access.repetition() == Step.Repetition.KEYED || machine.lookups.changesOnRetry(key))
         && isShared(key, operands)) {
       machine.log(Event.Kind.KEY_SHARED, step, operands.records(), Event.Detail.NONE);

@@ -16,6 +16,7 @@ final class Transaction {
   final Advice.Resource resource;
   final String manager;
   final Site begin;
+  final List<Runnable> beforeCommit = new ArrayList<>();
   final List<Runnable> afterCommit = new ArrayList<>();
 
   /** Whether it can no longer commit. */

@@ -88,4 +88,7 @@ public sealed interface Advice {
    * @param logsFailure whether its failure is only logged, and does not reach the caller
    */
   record AfterCommit(Site site, boolean logsFailure) implements Advice {}
+
+  /** Runs the code as the last part of the open database transaction, if that is to commit. */
+  record BeforeCommit(Site site) implements Advice {}
 }

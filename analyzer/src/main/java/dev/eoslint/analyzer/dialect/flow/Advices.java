@@ -36,6 +36,7 @@ final class Advices {
   /** A retry is outside the transaction, so that each attempt has its own. */
   private static final List<Class<? extends Advice>> ORDER =
       List.of(
+          Advice.BeforeCommit.class,
           Advice.AfterCommit.class,
           Advice.Async.class,
           Advice.Retry.class,

@@ -274,7 +274,8 @@ final class CallActions {
           name, new Step.Send(topic, Binding.NONE, Completion.MANAGED), Optional.of(event));
     }
     boolean bound =
-        transactional || (!plain && !Transactions.around(event.frame()).kafka().isEmpty());
+        (transactional || (!plain && !Transactions.around(event.frame()).kafka().isEmpty()))
+            && !(role == Programs.Role.RECOVERER && code.recoversAfterRollback());
     return new Meaning(
         name,
         new Step.Send(

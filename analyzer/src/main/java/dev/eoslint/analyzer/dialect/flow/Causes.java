@@ -126,6 +126,18 @@ final class Causes {
               site,
               "One key stands for a whole batch, and a redelivered batch can hold other records.",
               "Give each record a key of its own.");
+      case KEY_OF_COPY ->
+          Grounds.open(
+              Doubt.DUPLICATE,
+              site,
+              "The key comes from the offset, and each copy of the record on a retry topic has another.",
+              "Take the key from the content of the record.");
+      case ROW_LEFT_BEFORE_POSITION ->
+          Grounds.open(
+              Doubt.LOSS,
+              site,
+              "The loop goes on after a row has failed, so a later row can move the position past it.",
+              "Stop at the first row that fails.");
       case INSERTS_WHAT_IT_FOUND ->
           Grounds.open(
               Doubt.LOSS,

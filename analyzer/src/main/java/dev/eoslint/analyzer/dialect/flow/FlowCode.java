@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.flow;
 
 import dev.eoslint.analyzer.facts.Adviser;
 import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Operation;
@@ -137,5 +138,17 @@ final class FlowCode {
     return events(event -> event.site().equals(call))
         .flatMap(event -> Accesses.effectOf(event).stream())
         .findFirst();
+  }
+
+  /**
+   * After a rollback, the container seeks past a recovered record before that recovery commits, so
+   * its transaction does not confirm the sends of the recoverer.
+   */
+  boolean recoversAfterRollback() {
+    return trace()
+        .delivery()
+        .flatMap(Delivery::errorHandler)
+        .filter(Delivery.ErrorHandler::afterRollback)
+        .isPresent();
   }
 }

@@ -293,7 +293,7 @@ final class Programs {
     return new Container(
         handler,
         Commit.ON_RETURN,
-        code.isTransactional(),
+        code.isTransactional() && !code.recoversAfterRollback(),
         /* batch= */ false,
         /* awaitsResult= */ false,
         /* ordersAcknowledgments= */ false,

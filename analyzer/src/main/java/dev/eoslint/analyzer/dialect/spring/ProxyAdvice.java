@@ -31,14 +31,14 @@ record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals t
       return found;
     }
     listeners.stream()
-        .filter(
-            listener ->
-                !frame.path().isEmpty()
-                    && !ProxyAnnotations.constant(listener, "phase").equals("BEFORE_COMMIT"))
+        .filter(listener -> !frame.path().isEmpty())
         .findFirst()
         .ifPresent(
             listener ->
-                found.add(new Advice.AfterCommit(listener.site(), /* logsFailure= */ true)));
+                found.add(
+                    ProxyAnnotations.constant(listener, "phase").equals("BEFORE_COMMIT")
+                        ? new Advice.BeforeCommit(listener.site())
+                        : new Advice.AfterCommit(listener.site(), /* logsFailure= */ true)));
     async.ifPresent(annotation -> found.add(new Advice.Async(annotation.site())));
     transactional.ifPresent(
         annotation ->

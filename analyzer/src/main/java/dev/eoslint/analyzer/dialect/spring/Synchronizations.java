@@ -100,10 +100,14 @@ final class Synchronizations implements LibrarySemantics {
    */
   static Optional<Advice> around(MethodSymbol method) {
     String name = method.declaration().name();
-    return name.matches("afterCommit|afterCompletion")
-            && method.owner().superTypeNames().stream().anyMatch(type -> type.startsWith(CALLBACK))
-        ? Optional.of(
-            new Advice.AfterCommit(method.declaration().nameSite(), name.equals("afterCompletion")))
-        : Optional.empty();
+    if (!name.matches("beforeCommit|afterCommit|afterCompletion")
+        || method.owner().superTypeNames().stream().noneMatch(type -> type.startsWith(CALLBACK))) {
+      return Optional.empty();
+    }
+    Site site = method.declaration().nameSite();
+    return Optional.of(
+        name.equals("beforeCommit")
+            ? new Advice.BeforeCommit(site)
+            : new Advice.AfterCommit(site, name.equals("afterCompletion")));
   }
 }

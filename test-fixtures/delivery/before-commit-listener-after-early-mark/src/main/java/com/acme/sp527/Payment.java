@@ -1,3 +1,3 @@
-package com.acme.out70;
+package com.acme.sp527;
 
 public record Payment(String id, long amount) {}

@@ -1,4 +1,4 @@
-package com.acme.out70;
+package com.acme.billing;
 
 import java.util.List;
 import org.springframework.jdbc.core.JdbcTemplate;

@@ -1,0 +1,9 @@
+spring:
+  kafka:
+    bootstrap-servers: kafka:9092
+    consumer:
+      group-id: billing
+      auto-offset-reset: earliest
+      isolation-level: read_committed
+    producer:
+      transaction-id-prefix: billing-${HOSTNAME}-

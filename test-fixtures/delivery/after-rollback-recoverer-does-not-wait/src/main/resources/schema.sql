@@ -1,0 +1,1 @@
+CREATE TABLE orders (id VARCHAR(100) PRIMARY KEY, amount BIGINT);

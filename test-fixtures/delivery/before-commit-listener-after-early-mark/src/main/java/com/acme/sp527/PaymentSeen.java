@@ -1,0 +1,3 @@
+package com.acme.sp527;
+
+public record PaymentSeen(Payment payment) {}

@@ -1,0 +1,7 @@
+spring:
+  kafka:
+    bootstrap-servers: kafka:9092
+    consumer:
+      group-id: billing
+      auto-offset-reset: earliest
+      isolation-level: read_committed
