@@ -7,6 +7,6 @@ spring:
       isolation-level: read_committed
       value-deserializer: org.springframework.kafka.support.serializer.JsonDeserializer
       properties:
-        spring.json.value.default.type: com.acme.sp527.Payment
+        spring.json.value.default.type: com.acme.billing.Payment
     producer:
       value-serializer: org.springframework.kafka.support.serializer.JsonSerializer

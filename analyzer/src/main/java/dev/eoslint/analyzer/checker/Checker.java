@@ -96,6 +96,25 @@ public final class Checker {
         failBeforeSubject(scenario);
       }
     }
+    explored.stream().filter(this::losesUnderLoad).forEach(load -> combine(load.route(), explored));
+  }
+
+  private boolean losesUnderLoad(Scenario scenario) {
+    return scenario.route().dependsOn(Choice.Kind.LOAD)
+        && judge.withinBudget()
+        && lives.harms(scenario).stream().anyMatch(harm -> harm.blame().cause().loses());
+  }
+
+  /** A buffer that loses records under some load loses the work of each of their branches. */
+  private void combine(Route load, List<Scenario> explored) {
+    for (Scenario content : explored) {
+      if (!content.route().dependsOn(Choice.Kind.LOAD)
+          && content.route().dependsOn(Choice.Kind.CONTENT)
+          && judge.withinBudget()) {
+        Scenario both = lives.scenario(content.route().and(load));
+        judge.judge(both, lives.run(both));
+      }
+    }
   }
 
   /** A failure that ends the work on a poll also costs the later records their other branches. */

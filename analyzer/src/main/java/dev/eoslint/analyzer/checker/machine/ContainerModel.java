@@ -46,6 +46,12 @@ final class ContainerModel {
   /** The creation of the exception that names the failed record of the current batch. */
   private Optional<LibraryCall> batchFailure = Optional.empty();
 
+  /**
+   * The transaction in which an error handler retries a batch. Source: {@code
+   * FallbackBatchErrorHandler}.
+   */
+  private Optional<Transaction> retriedIn = Optional.empty();
+
   ContainerModel(Machine machine) {
     this.machine = machine;
   }
@@ -126,7 +132,9 @@ final class ContainerModel {
     machine.consumer.delivers(records, listener.site());
     Strand strand = new Strand(null, container.batch() ? 0 : set);
     machine.strand = strand;
-    Transaction transaction = new Transaction(Advice.Resource.KAFKA, "", container.site());
+    Transaction transaction =
+        retriedIn.orElseGet(() -> new Transaction(Advice.Resource.KAFKA, "", container.site()));
+    retriedIn = Optional.empty();
     if (container.transactional()) {
       strand.transactions.add(transaction);
     }
@@ -308,6 +316,11 @@ final class ContainerModel {
         && !transaction.doomed) {
       machine.log(Event.Kind.CAUGHT, failure.site(), set, Event.Detail.IN_KAFKA_TRANSACTION);
       transaction.commit(failure.site(), machine);
+    } else if (container.transactional()
+        && container.batch()
+        && failure.insideTransaction()
+        && !transaction.doomed) {
+      retriedIn = Optional.of(transaction);
     } else if (container.transactional()) {
       transaction.rollBack(container.site(), machine);
     }

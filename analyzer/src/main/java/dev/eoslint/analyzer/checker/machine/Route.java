@@ -33,4 +33,11 @@ public record Route(Map<Long, Choice> choices, Map<Long, Choice> steady) {
   public Route settlingAs(Route other) {
     return new Route(choices, other.choices);
   }
+
+  /** Returns this route with the choices of {@code other} too. */
+  public Route and(Route other) {
+    Map<Long, Choice> both = new TreeMap<>(choices);
+    both.putAll(other.choices);
+    return new Route(both, steady);
+  }
 }

@@ -1,3 +1,3 @@
-package com.acme.sp527;
+package com.acme.billing;
 
 public record Payment(String id, long amount) {}

@@ -1,4 +1,4 @@
-package com.acme.sp525;
+package com.acme.billing;
 
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.slf4j.Logger;

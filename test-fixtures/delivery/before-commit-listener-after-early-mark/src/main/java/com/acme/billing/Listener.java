@@ -1,4 +1,4 @@
-package com.acme.sp527;
+package com.acme.billing;
 
 import com.acme.model.ProcessedEventRepository;
 import org.slf4j.Logger;

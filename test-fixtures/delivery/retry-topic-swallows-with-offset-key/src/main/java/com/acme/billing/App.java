@@ -1,4 +1,4 @@
-package com.acme.sp527;
+package com.acme.billing;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;

@@ -1,4 +1,4 @@
-package com.acme.sp527;
+package com.acme.billing;
 
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.stereotype.Component;

@@ -1,0 +1,14 @@
+spring:
+  kafka:
+    bootstrap-servers: kafka:9092
+    consumer:
+      group-id: billing
+      auto-offset-reset: earliest
+      isolation-level: read_committed
+      value-deserializer: org.springframework.kafka.support.serializer.JsonDeserializer
+      properties:
+        spring.json.value.default.type: com.acme.billing.Payment
+    listener:
+      type: batch
+    producer:
+      transaction-id-prefix: billing-${HOSTNAME}-

@@ -1,0 +1,3 @@
+package com.acme.billing;
+
+public record Payment(String id, long amount) {}
