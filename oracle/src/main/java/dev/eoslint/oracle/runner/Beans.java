@@ -101,7 +101,7 @@ final class Beans {
         }
       }.onApplicationEvent(new PayloadApplicationEvent<>(this, event));
     } catch (ReflectiveOperationException e) {
-      throw new AssertionError(e);
+      throw new LinkageError("No observer for " + event.getClass(), e);
     }
   }
 }
