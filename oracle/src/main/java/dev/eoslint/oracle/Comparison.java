@@ -122,7 +122,9 @@ record Comparison(
         harm.kind() == Sink.Kind.SERVICE
             ? Set.of(EffectKind.HTTP)
             : Set.of(EffectKind.SQL, EffectKind.ENTITY);
-    List<String> marks = program.linesWhere(line -> line.contains("INTO inbox"));
+    List<String> marks =
+        program.linesWhere(
+            line -> line.contains("INTO inbox") || line.contains("new ProcessedEvent("));
     return pipeline.effects().stream()
         .filter(effect -> kinds.contains(effect.kind()))
         .filter(

@@ -83,7 +83,7 @@ public final class Runner {
                   loss,
                   events + ": " + script,
                   List.copyOf(places),
-                  loss && script.outlastedRetries()),
+                  loss && script.outlastedRetries(events)),
               Observation.Harm::and);
         }
       }

@@ -33,7 +33,7 @@ final class Script {
   private int steps;
   private int failures;
   private boolean outage;
-  private boolean triedToSetAside;
+  private final Set<String> sendsAside = new TreeSet<>();
 
   Script(Fault fault) {
     this(fault, Fault.NONE);
@@ -50,7 +50,9 @@ final class Script {
       throw new AssertionError("The program does not drain after " + fault);
     }
     boolean setsAside = call.contains(" to " + Event.TOPIC + "-");
-    triedToSetAside |= setsAside;
+    if (setsAside) {
+      sendsAside.add(call);
+    }
     if (fault.kind() == Fault.Kind.NONE
         || (outage && setsAside && OUTAGE_EVENTS.matcher(call).find())) {
       kinds.forEach(kind -> possible.add(new Fault(steps, call, kind)));
@@ -109,9 +111,15 @@ final class Script {
         .toList();
   }
 
-  /** Says whether an outage outlasted retries, and nothing tried to keep a record. */
-  boolean outlastedRetries() {
-    return failures > 1 && !triedToSetAside;
+  /**
+   * Says whether an outage outlasted retries, and nothing tried to keep one of the {@code lost}
+   * events.
+   */
+  boolean outlastedRetries(List<String> lost) {
+    return failures > 1
+        && lost.stream()
+            .noneMatch(
+                event -> sendsAside.stream().anyMatch(call -> call.contains(" " + event + " ")));
   }
 
   /** Returns the lines of the steps that a fault struck. */
