@@ -232,13 +232,13 @@ final class Rewrites {
   }
 
   private Code besideUnrelatedCall(Scope scope, Function<Scope, Code> inner) {
-    scope.owner().create("AtomicLong", "seen", "new AtomicLong()");
+    scope.owner().create("AtomicLong", "counted", "new AtomicLong()");
     scope
         .owner()
         .method(
             Code.of(
                 "private void count(String id) {\nlog.info(\"{} is number {}\", id, $);\n}",
-                "seen.incrementAndGet()"));
+                "counted.incrementAndGet()"));
     Code call = Code.of("count($);", input.id);
     return dice.chance(50) ? call.then(inner.apply(scope)) : inner.apply(scope).then(call);
   }
