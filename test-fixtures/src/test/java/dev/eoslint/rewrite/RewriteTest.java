@@ -50,6 +50,7 @@ final class RewriteTest {
     "interface in the file of its bean, recover-returns-false-bad, 16",
     "lambda to method reference, plain-commit-after-enqueue-good, 41",
     "strategy chosen by data, subclass-producer-in-transaction, 13",
+    "loop to forEach, outbox-position-passes-failed-row, 26",
     "sealed switch, db-offset-on-other-connection-good, 43",
     "record patterns, tx-per-record, 41",
     "mapper, swallowed-insert-behind-optional-of-a-mapper, 20",

@@ -79,14 +79,7 @@ final class Narrative {
     Site site = event.site();
     switch (event.kind()) {
       case DELIVERED -> delivery(event);
-      case STARTED ->
-          add(
-              ACTION,
-              site,
-              nameOf(event)
-                  + (event.detail() == Detail.NONE
-                      ? " is started"
-                      : " joins the open transaction"));
+      case STARTED -> started(event);
       case DONE -> done(event);
       case FAILED -> add(FAULT, site, failure(event));
       case CAUGHT -> add(ACTION, site, handling(event));
@@ -119,6 +112,18 @@ final class Narrative {
     }
   }
 
+  private void started(Event event) {
+    if (cause == Cause.SHARED_KEY && !event.concerns(harm.record())) {
+      done(event);
+    } else {
+      add(
+          ACTION,
+          event.site(),
+          nameOf(event)
+              + (event.detail() == Detail.NONE ? " is started" : " joins the open transaction"));
+    }
+  }
+
   private void done(Event event) {
     if (!cause.loses()) {
       add(ACTION, event.site(), nameOf(event) + " takes effect");
@@ -138,7 +143,10 @@ final class Narrative {
 
   private void held(Site site) {
     boolean isMark = cause == Cause.MARKED_EARLY || cause == Cause.SHARED_KEY;
-    add(ACTION, site, isMark ? "a mark is kept in memory" : "the record is kept in memory");
+    add(
+        ACTION,
+        site,
+        isMark ? "the code marks the record as done, in memory" : "the record is kept in memory");
     marked |= isMark;
   }
 

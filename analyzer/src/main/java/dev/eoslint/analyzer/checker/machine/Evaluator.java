@@ -340,7 +340,7 @@ final class Evaluator {
       machine.rounds.noteAssignment(each.variable());
       at.variables.put(each.variable(), element);
       int before = machine.run.events.size();
-      machine.host.forElement(element, () -> evaluate(each.body(), at));
+      machine.rounds.forElement(element, () -> evaluate(each.body(), at));
       if (at.exit != null) {
         return;
       }

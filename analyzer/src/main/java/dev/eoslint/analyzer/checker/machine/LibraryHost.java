@@ -68,7 +68,10 @@ record LibraryHost(Machine machine) implements Host {
 
   @Override
   public Val forElement(Val element, Supplier<Val> code) {
-    return machine.rounds.forElement(element, code);
+    int start = machine.run.events.size();
+    Val result = machine.rounds.forElement(element, code);
+    machine.rounds.noteGoesOn(element, start);
+    return result;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.checker.machine;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Op;
@@ -33,6 +34,7 @@ final class Rounds {
     this.machine = machine;
   }
 
+  @CanIgnoreReturnValue
   Val forElement(Val element, Supplier<Val> code) {
     Strand strand = machine.strand;
     int outer = strand.records;

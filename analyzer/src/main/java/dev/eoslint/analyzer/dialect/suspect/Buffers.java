@@ -103,7 +103,7 @@ final class Buffers {
 
   /**
    * Gives each buffer the work that its content waits for. A collection that nothing empties is a
-   * cache or a view.
+   * cache or a view. So is a queue that the pipeline trims itself, without any work.
    *
    * @param ownWork the work of the pipeline itself
    */
@@ -121,7 +121,7 @@ final class Buffers {
         work.addAll(ownWork);
       }
       lead.endangers(work);
-      if (work.isEmpty() && lead.kind() == Suspect.Kind.BUFFER) {
+      if (work.isEmpty() && (lead.kind() == Suspect.Kind.BUFFER || emptied.contains(field))) {
         lead.exempt(Exemption.NOT_DRAINED);
       }
     }
