@@ -11,9 +11,7 @@ import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,7 +27,7 @@ final class Buffers {
       Pattern.compile(".*(Future|OffsetAndMetadata|TopicPartition|Acknowledgment)");
 
   private final SuspectPass pass;
-  private final Map<Lead, List<FieldSymbol>> filled = new LinkedHashMap<>();
+  private final List<Filling> filled = new ArrayList<>();
 
   /** The fields that the walked code empties. */
   private final Set<FieldSymbol> emptied = new HashSet<>();
@@ -39,6 +37,8 @@ final class Buffers {
    * beans can share one map.
    */
   private final Set<String> pruned = new HashSet<>();
+
+  private record Filling(Lead lead, List<FieldSymbol> holders) {}
 
   Buffers(SuspectPass pass) {
     this.pass = pass;
@@ -70,7 +70,7 @@ final class Buffers {
         Suspect.Kind kind = channel ? Suspect.Kind.QUEUE : Suspect.Kind.BUFFER;
         Lead lead = pass.add(call.lead(kind, field + "." + call.method(), List.of()));
         call.summary().tasks.add(lead);
-        filled.put(lead, target.holders());
+        filled.add(new Filling(lead, target.holders()));
       }
     }
   }
@@ -103,14 +103,15 @@ final class Buffers {
 
   /**
    * Gives each buffer the work that its content waits for. A collection that nothing empties is a
-   * cache or a view. So is a queue that the pipeline trims itself, without any work.
+   * cache or a view.
    *
    * @param ownWork the work of the pipeline itself
    */
   void findDrains(List<Work> ownWork) {
-    for (Map.Entry<Lead, List<FieldSymbol>> buffer : List.copyOf(filled.entrySet())) {
-      Lead lead = buffer.getKey();
-      List<FieldSymbol> holders = buffer.getValue();
+    // A method that empties a buffer can fill one too, so the list grows while it is walked.
+    for (int next = 0; next < filled.size(); next++) {
+      Lead lead = filled.get(next).lead();
+      List<FieldSymbol> holders = filled.get(next).holders();
       FieldSymbol field = holders.get(holders.size() - 1);
       boolean collects = !lead.name().endsWith(".put");
       List<Work> work = new ArrayList<>(drainsOf(field, lead));
@@ -121,7 +122,7 @@ final class Buffers {
         work.addAll(ownWork);
       }
       lead.endangers(work);
-      if (work.isEmpty() && (lead.kind() == Suspect.Kind.BUFFER || emptied.contains(field))) {
+      if (work.isEmpty() && lead.kind() == Suspect.Kind.BUFFER) {
         lead.exempt(Exemption.NOT_DRAINED);
       }
     }
