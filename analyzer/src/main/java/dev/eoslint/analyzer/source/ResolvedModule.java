@@ -19,6 +19,7 @@ import java.util.Map;
  *     order; empty if they are not known
  * @param usedModules the folders of the modules of the same build that its main code depends on
  *     directly, in addition to those that its build file shows
+ * @param classes where its compiled Kotlin code is
  */
 public record ResolvedModule(
     Path folder,
@@ -28,7 +29,8 @@ public record ResolvedModule(
     Map<String, String> dependencies,
     Map<String, String> managedVersions,
     List<Path> classPath,
-    List<Path> usedModules) {
+    List<Path> usedModules,
+    CompiledClasses classes) {
 
   /** Creates an immutable description. */
   public ResolvedModule {
@@ -38,6 +40,30 @@ public record ResolvedModule(
     managedVersions = Map.copyOf(managedVersions);
     classPath = List.copyOf(classPath);
     usedModules = List.copyOf(usedModules);
+  }
+
+  /**
+   * Creates the description of a module whose classes, if it needs any, are in the default folders.
+   */
+  public ResolvedModule(
+      Path folder,
+      List<Path> sourceRoots,
+      List<Path> testRoots,
+      Path output,
+      Map<String, String> dependencies,
+      Map<String, String> managedVersions,
+      List<Path> classPath,
+      List<Path> usedModules) {
+    this(
+        folder,
+        sourceRoots,
+        testRoots,
+        output,
+        dependencies,
+        managedVersions,
+        classPath,
+        usedModules,
+        CompiledClasses.UNKNOWN);
   }
 
   /** Creates the description of a module whose build file shows which modules it depends on. */
