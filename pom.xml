@@ -20,7 +20,6 @@
   </licenses>
 
   <modules>
-    <module>key-table</module>
     <module>analyzer</module>
     <module>rules</module>
     <module>reports</module>
@@ -28,9 +27,10 @@
     <module>cli</module>
     <module>maven-plugin</module>
     <module>test-fixtures</module>
-    <module>benchmarks</module>
-    <module>broker-proofs</module>
-    <module>oracle</module>
+    <module>verification/benchmarks</module>
+    <module>verification/broker-proofs</module>
+    <module>verification/key-table</module>
+    <module>verification/oracle</module>
   </modules>
 
   <properties>
@@ -695,9 +695,9 @@
     <profile>
       <id>framework-proofs</id>
       <modules>
-        <module>effect-tables</module>
-        <module>framework-proofs</module>
-        <module>spring-proofs</module>
+        <module>verification/effect-tables</module>
+        <module>verification/framework-proofs</module>
+        <module>verification/spring-proofs</module>
       </modules>
     </profile>
     <!-- See "Releasing" in docs/integrations.md. -->

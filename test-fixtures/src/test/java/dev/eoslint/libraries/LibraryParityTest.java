@@ -32,11 +32,11 @@ final class LibraryParityTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "delivery/generic-base-listener-has-its-own-bean",
-        "delivery/loop-behind-factory-missing-from-map",
-        "delivery/send-behind-map-of-beans",
-        "delivery/sixth-handler-in-a-list-increments",
-        "delivery/wakeup-caught-outside-transaction",
+        "delivery/overlooked-wiring/generic-base-listener-has-its-own-bean",
+        "delivery/overlooked-wiring/loop-behind-factory-missing-from-map",
+        "delivery/unconfirmed-send/send-behind-map-of-beans",
+        "delivery/repeated-effect/sixth-handler-in-a-list-increments",
+        "delivery/transaction-protocol/wakeup-caught-outside-transaction",
         "rules/pipeline-reads-uncommitted/silent/spring-property-source"
       })
   void theClassesBelowTheEntryPointsAsAJar(String name) throws IOException {

@@ -18,12 +18,8 @@ import java.util.stream.Stream;
  */
 record Fixture(String name, Map<Path, String> texts, List<JavaFile> sources) {
 
-  static Path folder() {
-    return Repository.applications().resolveSibling("delivery");
-  }
-
   static Fixture read(String name) throws IOException {
-    Path root = folder().resolve(name);
+    Path root = Repository.deliveryCase(name);
     Map<Path, String> texts = new TreeMap<>();
     try (Stream<Path> files = Files.walk(root)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {

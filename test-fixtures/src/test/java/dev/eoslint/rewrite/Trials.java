@@ -6,9 +6,9 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.fixtures.Repository;
 import dev.eoslint.rules.BuiltInRules;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,15 +58,7 @@ final class Trials {
    */
   List<Trial> run(long seed, IntStream numbers) throws IOException {
     List<Rewrite> rewrites = Rewrite.all();
-    List<String> names;
-    try (Stream<Path> folders = Files.list(Fixture.folder())) {
-      names =
-          folders
-              .filter(Files::isDirectory)
-              .map(each -> String.valueOf(each.getFileName()))
-              .sorted()
-              .toList();
-    }
+    List<String> names = List.copyOf(Repository.deliveryCases().keySet());
     List<Trial> trials = new ArrayList<>();
     for (int number : numbers.toArray()) {
       long round = mix(seed, number / TRIALS_PER_FIXTURE);
