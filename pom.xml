@@ -46,6 +46,7 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- Test JVMs end before the optimizing compiler pays off. -->
     <tests.jvm-options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.jvm-options>
+    <version.asm>9.11.1</version.asm>
     <version.broker-proofs.kafka>4.4.0</version.broker-proofs.kafka>
     <version.error-prone>2.42.0</version.error-prone>
     <version.guava>33.8.0-jre</version.guava>
@@ -288,7 +289,22 @@
       <dependency>
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm</artifactId>
-        <version>9.11.1</version>
+        <version>${version.asm}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-analysis</artifactId>
+        <version>${version.asm}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-commons</artifactId>
+        <version>${version.asm}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-tree</artifactId>
+        <version>${version.asm}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
