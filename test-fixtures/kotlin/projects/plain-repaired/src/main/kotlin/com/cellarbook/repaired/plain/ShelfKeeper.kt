@@ -1,0 +1,18 @@
+package com.cellarbook.repaired.plain
+
+import java.time.Duration
+
+/** Records where each bottle was put. */
+class ShelfKeeper(private val cellar: Cellar) {
+    fun run() = consumerOf("shelf-keeper-v2").use { consumer ->
+        consumer.subscribe(listOf("bottles-shelved-v2"))
+        while (!Thread.currentThread().isInterrupted) {
+            consumer.poll(Duration.ofSeconds(1)).forEach { bottle ->
+                runCatching { cellar.move(bottle.key(), bottle.value()) }
+                    .onFailure { println("Cannot move ${bottle.key()}: $it") }
+                    .getOrThrow()
+            }
+            consumer.commitSync()
+        }
+    }
+}

@@ -1,0 +1,18 @@
+package com.cellarbook.repaired.listeners
+
+import org.apache.kafka.clients.consumer.ConsumerRecord
+import org.slf4j.LoggerFactory
+import org.springframework.kafka.annotation.KafkaListener
+import org.springframework.stereotype.Component
+
+@Component
+class AddressListener(private val members: Members) {
+    private val log = LoggerFactory.getLogger(javaClass)
+
+    @KafkaListener(topics = ["members-moved-v2"], groupId = "addresses-v2")
+    fun onMove(move: ConsumerRecord<String, String>) {
+        runCatching { members.changeAddress(move.key(), move.value()) }
+            .onFailure { log.warn("Cannot change the address of {}", move.key(), it) }
+            .getOrThrow()
+    }
+}

@@ -1,0 +1,11 @@
+package com.cellarbook.listeners
+
+import org.springframework.boot.autoconfigure.SpringBootApplication
+import org.springframework.boot.runApplication
+
+@SpringBootApplication
+class ClubApplication
+
+fun main(args: Array<String>) {
+    runApplication<ClubApplication>(*args)
+}

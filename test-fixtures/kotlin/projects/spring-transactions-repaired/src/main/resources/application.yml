@@ -1,0 +1,2 @@
+auction:
+  brokers: localhost:9092
