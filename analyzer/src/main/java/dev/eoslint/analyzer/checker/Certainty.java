@@ -2,8 +2,8 @@ package dev.eoslint.analyzer.checker;
 
 import dev.eoslint.analyzer.checker.Violation.Cause;
 import dev.eoslint.analyzer.checker.machine.Choice;
-import dev.eoslint.analyzer.checker.machine.Event;
 import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
 import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
@@ -37,9 +37,9 @@ record Certainty(Lives lives, BooleanSupplier withinBudget) {
                         event ->
                             harm.blame().cause().loses()
                                 && !isRelayed(harm, scenario)
-                                && event.detail() == Event.Detail.GUESSED
+                                && event.detail() == RunEvent.Detail.GUESSED
                                 && event.concerns(harm.record()))
-                    .map(Event::site))
+                    .map(RunEvent::site))
             .findFirst();
 
     if (harm.blame().cause() == Cause.REDELIVERED && harm.step().action() instanceof Step.Send) {
@@ -67,18 +67,18 @@ record Certainty(Lives lives, BooleanSupplier withinBudget) {
   private static boolean mayBeInBatch(Harm harm) {
     History history = harm.history();
     int commit =
-        history.first(0, history.events().size(), History.is(Event.Kind.PASSED, harm.record()));
+        history.first(0, history.events().size(), History.is(RunEvent.Kind.PASSED, harm.record()));
     int taken =
         history.last(
             0,
             commit,
-            History.is(Event.Kind.DELIVERED, harm.record())
-                .or(History.is(Event.Kind.HELD, harm.record())));
+            History.is(RunEvent.Kind.DELIVERED, harm.record())
+                .or(History.is(RunEvent.Kind.HELD, harm.record())));
     return (harm.blame().cause() == Cause.UNPROCESSED || harm.blame().cause() == Cause.BUFFERED)
         && history.first(
                 taken,
                 commit,
-                History.is(Event.Kind.DONE).and(event -> harm.step().equals(event.step())))
+                History.is(RunEvent.Kind.DONE).and(event -> harm.step().equals(event.step())))
             >= 0;
   }
 
@@ -116,8 +116,8 @@ record Certainty(Lives lives, BooleanSupplier withinBudget) {
       return false;
     }
     return lives.run(lives.alone(scenario.route())).events().stream()
-        .filter(History.is(Event.Kind.DONE))
-        .map(Event::step)
+        .filter(History.is(RunEvent.Kind.DONE))
+        .map(RunEvent::step)
         .filter(
             step ->
                 step != null
@@ -139,9 +139,11 @@ record Certainty(Lives lives, BooleanSupplier withinBudget) {
             && !lives.run(lives.scenario(scenario.route())).asks(choice.symbol()));
   }
 
-  private static long aborts(List<Event> events) {
+  private static long aborts(List<RunEvent> events) {
     return events.stream()
-        .filter(History.is(Event.Kind.ABORTED).and(History.with(Event.Detail.IN_KAFKA_TRANSACTION)))
+        .filter(
+            History.is(RunEvent.Kind.ABORTED)
+                .and(History.with(RunEvent.Detail.IN_KAFKA_TRANSACTION)))
         .count();
   }
 

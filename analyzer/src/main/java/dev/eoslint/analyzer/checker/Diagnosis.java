@@ -4,9 +4,9 @@ import static dev.eoslint.analyzer.checker.History.is;
 import static dev.eoslint.analyzer.checker.History.with;
 
 import dev.eoslint.analyzer.checker.Violation.Cause;
-import dev.eoslint.analyzer.checker.machine.Event;
-import dev.eoslint.analyzer.checker.machine.Event.Detail;
-import dev.eoslint.analyzer.checker.machine.Event.Kind;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Detail;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Kind;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Objects;
@@ -22,7 +22,7 @@ record Diagnosis(History history, Step step, int record) {
         cause, history.at(event).site(), other < 0 ? step.site() : history.at(other).site());
   }
 
-  private Blame blameWithItsOther(Cause cause, Event event) {
+  private Blame blameWithItsOther(Cause cause, RunEvent event) {
     return new Blame(cause, event.site(), Objects.requireNonNullElse(event.other(), step.site()));
   }
 
@@ -154,7 +154,7 @@ record Diagnosis(History history, Step step, int record) {
               task,
               commit));
     }
-    Event failure = history.at(failed);
+    RunEvent failure = history.at(failed);
     if (failure.detail() == Detail.QUIETLY && failure.step() != null) {
       return Optional.of(
           blame(

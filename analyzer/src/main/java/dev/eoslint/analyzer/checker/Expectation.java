@@ -1,9 +1,9 @@
 package dev.eoslint.analyzer.checker;
 
+import dev.eoslint.analyzer.checker.machine.BranchChoices;
 import dev.eoslint.analyzer.checker.machine.Choice;
-import dev.eoslint.analyzer.checker.machine.Event;
-import dev.eoslint.analyzer.checker.machine.Route;
 import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
 import dev.eoslint.analyzer.checker.program.Step;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,15 +26,15 @@ record Expectation(
     Map<Step, Integer> counts,
     Set<Step> required,
     Set<Step> possible,
-    Route steady,
+    BranchChoices steady,
     boolean rejects) {
   private static final int MOST_LOADS = 8;
 
-  static Expectation of(Route route, Function<Route, Run> runner) {
-    List<Route> routes = new ArrayList<>(List.of(route));
+  static Expectation of(BranchChoices route, Function<BranchChoices, Run> runner) {
+    List<BranchChoices> routes = new ArrayList<>(List.of(route));
     List<Run> runs = new ArrayList<>();
     for (int index = 0; index < routes.size() && index < MOST_LOADS; index++) {
-      Route load = routes.get(index);
+      BranchChoices load = routes.get(index);
       Run run = runner.apply(load.settlingAs(load));
       runs.add(run);
       run.choices().stream()
@@ -49,7 +49,7 @@ record Expectation(
         runs.stream().reduce((one, other) -> merit(other) > merit(one) ? other : one).orElseThrow();
     Map<Step, Integer> counts = History.counts(best.events(), 1);
     Set<Step> required = new LinkedHashSet<>(counts.keySet());
-    if (best.events().stream().noneMatch(event -> event.kind() == Event.Kind.HELD)) {
+    if (best.events().stream().noneMatch(event -> event.kind() == RunEvent.Kind.HELD)) {
       runs.stream()
           .map(run -> History.counts(run.events(), 1).keySet())
           .filter(done -> !done.isEmpty())
@@ -57,13 +57,13 @@ record Expectation(
     }
     if (route.choices().isEmpty()
         && !best.shows(Run.Trait.ROLLS_BACK)
-        && best.events().stream().noneMatch(History.is(Event.Kind.CAUGHT))) {
+        && best.events().stream().noneMatch(History.is(RunEvent.Kind.CAUGHT))) {
       // A write is meant to last even if the code forgets to commit its transaction.
       best.events().stream()
           .filter(
-              History.is(Event.Kind.STARTED, 1)
-                  .and(History.with(Event.Detail.IN_DATABASE_TRANSACTION)))
-          .map(Event::step)
+              History.is(RunEvent.Kind.STARTED, 1)
+                  .and(History.with(RunEvent.Detail.IN_DATABASE_TRANSACTION)))
+          .map(RunEvent::step)
           .filter(step -> step != null && !counts.containsKey(step))
           .forEach(required::add);
     }

@@ -1,9 +1,9 @@
 package dev.eoslint.analyzer.checker;
 
+import dev.eoslint.analyzer.checker.machine.BranchChoices;
 import dev.eoslint.analyzer.checker.machine.Durable;
-import dev.eoslint.analyzer.checker.machine.Event;
-import dev.eoslint.analyzer.checker.machine.Route;
 import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
 import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
@@ -16,7 +16,7 @@ import java.util.Set;
 /** Finds what stops a step when a finished record is delivered again. */
 final class Guards {
   private final Lives lives;
-  private final Map<Route, Map<Step, Guard>> byRoute = new HashMap<>();
+  private final Map<BranchChoices, Map<Step, Guard>> byRoute = new HashMap<>();
 
   /**
    * A lookup or seek.
@@ -30,22 +30,22 @@ final class Guards {
   }
 
   /** Returns the lookup or seek that keeps a finished record from repeating {@code step}. */
-  Optional<Guard> of(Step step, Route route) {
+  Optional<Guard> of(Step step, BranchChoices route) {
     return Optional.ofNullable(byRoute.computeIfAbsent(route, this::guardsOn).get(step));
   }
 
-  private Map<Step, Guard> guardsOn(Route route) {
+  private Map<Step, Guard> guardsOn(BranchChoices route) {
     Scenario alone = lives.alone(route);
     Run first = lives.run(alone);
     Durable end = first.snapshots().get(first.snapshots().size() - 1).state();
-    List<Event> again =
+    List<RunEvent> again =
         lives
             .run(alone.after(new Durable(Durable.EMPTY.committed(), end.stored(), end.rows())))
             .events();
     Set<Step> repeated = History.counts(again, 1).keySet();
     Map<Step, Guard> found = new HashMap<>();
     again.stream()
-        .filter(History.is(Event.Kind.FOUND).or(History.is(Event.Kind.SOUGHT)))
+        .filter(History.is(RunEvent.Kind.FOUND).or(History.is(RunEvent.Kind.SOUGHT)))
         .findFirst()
         .ifPresent(
             check ->
@@ -56,7 +56,7 @@ final class Guards {
     return found;
   }
 
-  private static Optional<Step> markOf(Event check, Run first) {
+  private static Optional<Step> markOf(RunEvent check, Run first) {
     return History.counts(first.events(), 1).keySet().stream()
         .filter(step -> step.site().equals(check.other()))
         .findFirst();

@@ -2,9 +2,9 @@ package dev.eoslint.analyzer.checker;
 
 import dev.eoslint.analyzer.checker.Diagnosis.Blame;
 import dev.eoslint.analyzer.checker.Violation.Cause;
-import dev.eoslint.analyzer.checker.machine.Event;
-import dev.eoslint.analyzer.checker.machine.Event.Detail;
-import dev.eoslint.analyzer.checker.machine.Event.Kind;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Detail;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Kind;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
@@ -118,7 +118,7 @@ final class HarmPatterns {
   /** A service drops a request that has the idempotency key of an earlier, different one. */
   static List<Harm> sharedKeys(int record, History history) {
     List<Harm> harms = new ArrayList<>();
-    for (Event event : history.events()) {
+    for (RunEvent event : history.events()) {
       if (event.step() != null && event.kind() == Kind.KEY_SHARED && event.concerns(record)) {
         harms.add(
             new Harm(

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.checker;
 
-import dev.eoslint.analyzer.checker.machine.Event;
-import dev.eoslint.analyzer.checker.machine.Event.Detail;
-import dev.eoslint.analyzer.checker.machine.Event.Kind;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Detail;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Kind;
 import dev.eoslint.analyzer.checker.program.Step;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /** The events of a life and of the restart after it. */
-record History(List<Event> events) {
-  static Map<Step, Integer> counts(List<Event> events, int record) {
+record History(List<RunEvent> events) {
+  static Map<Step, Integer> counts(List<RunEvent> events, int record) {
     Map<Step, Integer> counts = new LinkedHashMap<>();
-    for (Event event : events) {
+    for (RunEvent event : events) {
       if (event.kind() == Kind.DONE && event.concerns(record) && event.step() != null) {
         counts.merge(event.step(), 1, Integer::sum);
       }
@@ -21,12 +21,12 @@ record History(List<Event> events) {
     return counts;
   }
 
-  Event at(int index) {
+  RunEvent at(int index) {
     return events.get(index);
   }
 
   /** Returns the index of the first match from {@code from} and before {@code to}, or -1. */
-  int first(int from, int to, Predicate<Event> test) {
+  int first(int from, int to, Predicate<RunEvent> test) {
     for (int index = Math.max(0, from); index < to; index++) {
       if (test.test(at(index))) {
         return index;
@@ -36,12 +36,12 @@ record History(List<Event> events) {
   }
 
   /** Returns the first such event after {@code from}, or the end. */
-  int next(int from, Predicate<Event> test) {
+  int next(int from, Predicate<RunEvent> test) {
     int found = first(from + 1, events.size(), test);
     return found < 0 ? events.size() : found;
   }
 
-  int last(int from, int to, Predicate<Event> test) {
+  int last(int from, int to, Predicate<RunEvent> test) {
     for (int index = to - 1; index >= Math.max(0, from); index--) {
       if (test.test(at(index))) {
         return index;
@@ -50,19 +50,19 @@ record History(List<Event> events) {
     return -1;
   }
 
-  static Predicate<Event> is(Kind kind) {
+  static Predicate<RunEvent> is(Kind kind) {
     return event -> event.kind() == kind;
   }
 
-  static Predicate<Event> is(Kind kind, int record) {
+  static Predicate<RunEvent> is(Kind kind, int record) {
     return event -> event.kind() == kind && event.concerns(record);
   }
 
-  static Predicate<Event> is(Kind kind, int record, Step step) {
+  static Predicate<RunEvent> is(Kind kind, int record, Step step) {
     return is(kind, record).and(event -> step.equals(event.step()));
   }
 
-  static Predicate<Event> with(Detail detail) {
+  static Predicate<RunEvent> with(Detail detail) {
     return event -> event.detail() == detail;
   }
 }

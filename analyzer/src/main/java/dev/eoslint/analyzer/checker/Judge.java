@@ -2,10 +2,10 @@ package dev.eoslint.analyzer.checker;
 
 import dev.eoslint.analyzer.checker.Diagnosis.Blame;
 import dev.eoslint.analyzer.checker.Violation.Cause;
-import dev.eoslint.analyzer.checker.machine.Event;
+import dev.eoslint.analyzer.checker.machine.BranchChoices;
 import dev.eoslint.analyzer.checker.machine.Fault;
-import dev.eoslint.analyzer.checker.machine.Route;
 import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
 import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Counterexample;
@@ -87,13 +87,13 @@ final class Judge {
         lives.consumes() || run.end() != Run.End.STUCK || run.shows(Run.Trait.LISTENER_THREW);
     commits |= run.passed() != 0;
     run.events().stream()
-        .filter(History.is(Event.Kind.HELD))
-        .map(Event::site)
+        .filter(History.is(RunEvent.Kind.HELD))
+        .map(RunEvent::site)
         .forEach(holding::add);
     run.inserts().forEach((store, insert) -> inserts.merge(store, insert, Run.Insert::or));
-    for (Event event : run.events()) {
+    for (RunEvent event : run.events()) {
       Step step = event.step();
-      if (event.kind() == Event.Kind.DONE
+      if (event.kind() == RunEvent.Kind.DONE
           && event.records() != 0
           && step != null
           && step.action() instanceof Step.Access
@@ -114,8 +114,8 @@ final class Judge {
         .ifPresent(handler -> doubts.putIfAbsent(handler, Run.Doubt.ROW_LEFT_BEFORE_POSITION));
     if (scenario.faults().stream().anyMatch(fault -> fault.kind() == Fault.Kind.MALFORMED)) {
       run.events().stream()
-          .filter(History.is(Event.Kind.HANDLED).and(History.with(Event.Detail.NONE)))
-          .map(Event::site)
+          .filter(History.is(RunEvent.Kind.HANDLED).and(History.with(RunEvent.Detail.NONE)))
+          .map(RunEvent::site)
           .forEach(skipsMalformed::add);
     }
     complete &= run.end() != Run.End.OUT_OF_BUDGET;
@@ -147,7 +147,7 @@ final class Judge {
     if (blame.cause().loses()) {
       return narrative.tell(Plot.ofLoss(harm, new History(run.events())), Optional.empty());
     }
-    Route route = scenario.routeOf(harm.record());
+    BranchChoices route = scenario.routeOf(harm.record());
     return narrative.tell(
         Plot.ofRepetition(harm, lives.expect(route).counts().getOrDefault(harm.step(), 1)),
         blame.cause() == Cause.MARKED_LATE
@@ -204,13 +204,14 @@ final class Judge {
   /** Returns how often the first call that fails is tried before the next delivery. */
   private static int attemptsIn(Run run) {
     History history = new History(run.events());
-    int failed = Math.max(0, history.first(0, run.events().size(), History.is(Event.Kind.FAILED)));
+    int failed =
+        Math.max(0, history.first(0, run.events().size(), History.is(RunEvent.Kind.FAILED)));
     return (int)
         run
             .events()
-            .subList(failed, history.next(failed, History.is(Event.Kind.DELIVERED)))
+            .subList(failed, history.next(failed, History.is(RunEvent.Kind.DELIVERED)))
             .stream()
-            .filter(History.is(Event.Kind.FAILED))
+            .filter(History.is(RunEvent.Kind.FAILED))
             .count();
   }
 

@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.checker;
 
+import dev.eoslint.analyzer.checker.machine.BranchChoices;
 import dev.eoslint.analyzer.checker.machine.Choice;
 import dev.eoslint.analyzer.checker.machine.Durable;
-import dev.eoslint.analyzer.checker.machine.Event;
 import dev.eoslint.analyzer.checker.machine.Input;
 import dev.eoslint.analyzer.checker.machine.Machine;
-import dev.eoslint.analyzer.checker.machine.Route;
 import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
 import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Program;
@@ -28,7 +28,7 @@ final class Lives {
   private final Program program;
   private final Map<Scenario, Run> runs = new HashMap<>();
   private final Map<Scenario, List<Harm>> harms = new HashMap<>();
-  private final Map<Route, Expectation> expectations = new HashMap<>();
+  private final Map<BranchChoices, Expectation> expectations = new HashMap<>();
   private final Map<Scenario, List<Scenario>> restarts = new HashMap<>();
   private final boolean manualCommit;
   private final Input input;
@@ -47,7 +47,8 @@ final class Lives {
     Input first = program.container().isEmpty() ? Input.FULL : Input.SINGLE;
     Run trial =
         Machine.run(
-            program, new Scenario(first, Route.USUAL, List.of(), Durable.EMPTY, false, false));
+            program,
+            new Scenario(first, BranchChoices.USUAL, List.of(), Durable.EMPTY, false, false));
     this.manualCommit = trial.shows(Run.Trait.COMMITS_WITHOUT_BEGIN);
     this.input = inputFor(trial);
   }
@@ -86,7 +87,7 @@ final class Lives {
     return program.container().flatMap(Container::task).isPresent();
   }
 
-  Scenario scenario(Route route) {
+  Scenario scenario(BranchChoices route) {
     return new Scenario(
         input,
         route.settlingAs(expect(route).steady()),
@@ -106,7 +107,7 @@ final class Lives {
           remembers |=
               run.shows(Run.Trait.REMEMBERS)
                   || (isBatchListener()
-                      && run.events().stream().anyMatch(History.is(Event.Kind.FOUND))
+                      && run.events().stream().anyMatch(History.is(RunEvent.Kind.FOUND))
                       && !run.rowsRead().isEmpty());
           return run;
         });
@@ -146,11 +147,11 @@ final class Lives {
   }
 
   /** Returns the scenario of one record without faults. */
-  Scenario alone(Route route) {
+  Scenario alone(BranchChoices route) {
     return new Scenario(Input.SINGLE, route, List.of(), Durable.EMPTY, false, manualCommit);
   }
 
-  Expectation expect(Route route) {
+  Expectation expect(BranchChoices route) {
     return expectations.computeIfAbsent(
         route.without(Choice.Kind.LOAD),
         content -> Expectation.of(content, load -> run(alone(load))));

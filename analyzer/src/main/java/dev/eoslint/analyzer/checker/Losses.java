@@ -2,10 +2,10 @@ package dev.eoslint.analyzer.checker;
 
 import dev.eoslint.analyzer.checker.Diagnosis.Blame;
 import dev.eoslint.analyzer.checker.Violation.Cause;
-import dev.eoslint.analyzer.checker.machine.Event;
-import dev.eoslint.analyzer.checker.machine.Event.Detail;
-import dev.eoslint.analyzer.checker.machine.Event.Kind;
 import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Detail;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Kind;
 import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
@@ -30,7 +30,7 @@ final class Losses {
     this.failed =
         run.events().stream()
             .filter(History.is(Kind.FAILED))
-            .map(Event::step)
+            .map(RunEvent::step)
             .collect(Collectors.toSet());
   }
 
@@ -52,7 +52,7 @@ final class Losses {
     if (!lives.isTask()) {
       return false;
     }
-    List<Event> faultless = lives.run(scenario.withoutFaults()).events();
+    List<RunEvent> faultless = lives.run(scenario.withoutFaults()).events();
     Set<Step> done = History.counts(faultless, record).keySet();
     boolean waits =
         faultless.stream()
@@ -102,7 +102,7 @@ final class Losses {
    * the same kind.
    */
   private boolean isKept(Step missing, int record, Expectation expected, History history) {
-    for (Event event : history.events()) {
+    for (RunEvent event : history.events()) {
       Step other = event.step();
       if (event.concerns(record)
           && (event.kind() == Kind.SET_ASIDE
@@ -118,10 +118,10 @@ final class Losses {
 
   /** Returns where the task starts that does {@code step}, of all that a record may start. */
   private Optional<Site> taskOf(Step step) {
-    List<Event> events = lives.run(lives.scenario(scenario.route())).events();
+    List<RunEvent> events = lives.run(lives.scenario(scenario.route())).events();
     return events.stream()
         .filter(event -> event.kind() == Kind.DONE && step.equals(event.step()))
-        .map(Event::other)
+        .map(RunEvent::other)
         .filter(Objects::nonNull)
         .filter(
             start ->
@@ -168,7 +168,7 @@ final class Losses {
         && access.write().change() == Step.Change.DELETE;
   }
 
-  private boolean replaces(Step other, Step missing, Event done) {
+  private boolean replaces(Step other, Step missing, RunEvent done) {
     return !releases(other)
         && lives.keepsRecord(other)
         && (done.detail() == Detail.IN_HANDLER

@@ -6,9 +6,9 @@ import static dev.eoslint.analyzer.model.Counterexample.Kind.HARM;
 import static dev.eoslint.analyzer.model.Counterexample.Kind.RECOVERY;
 
 import dev.eoslint.analyzer.checker.Violation.Cause;
-import dev.eoslint.analyzer.checker.machine.Event;
-import dev.eoslint.analyzer.checker.machine.Event.Detail;
-import dev.eoslint.analyzer.checker.machine.Event.Kind;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Detail;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Kind;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
@@ -47,7 +47,7 @@ final class Narrative {
    *
    * @param lateMark the write that would have stopped a repetition, had it happened in time
    */
-  Counterexample tell(List<Event> plot, Optional<Step> lateMark) {
+  Counterexample tell(List<RunEvent> plot, Optional<Step> lateMark) {
     plot.forEach(this::describe);
     lateMark
         .filter(any -> plot.get(plot.size() - 1).kind() == Kind.DELIVERED)
@@ -75,7 +75,7 @@ final class Narrative {
     steps.add(new Counterexample.Step(kind, site, text));
   }
 
-  private void describe(Event event) {
+  private void describe(RunEvent event) {
     Site site = event.site();
     switch (event.kind()) {
       case DELIVERED -> delivery(event);
@@ -100,7 +100,7 @@ final class Narrative {
     }
   }
 
-  private void delivery(Event event) {
+  private void delivery(RunEvent event) {
     String arrives = consumes ? "the record arrives" : "the method is called";
     if (!event.concerns(harm.record())) {
       add(ACTION, event.site(), "the next poll does not return the record again");
@@ -112,7 +112,7 @@ final class Narrative {
     }
   }
 
-  private void started(Event event) {
+  private void started(RunEvent event) {
     if (cause == Cause.SHARED_KEY && !event.concerns(harm.record())) {
       done(event);
     } else {
@@ -124,7 +124,7 @@ final class Narrative {
     }
   }
 
-  private void done(Event event) {
+  private void done(RunEvent event) {
     if (!cause.loses()) {
       add(ACTION, event.site(), nameOf(event) + " takes effect");
       if (cause == Cause.OFFSET_LEFT_OUT) {
@@ -150,7 +150,7 @@ final class Narrative {
     marked |= isMark;
   }
 
-  private String failure(Event event) {
+  private String failure(RunEvent event) {
     boolean own = event.records() == 0 || event.concerns(harm.record());
     String call = nameOf(event);
     String whose = own ? "" : " for another record";
@@ -173,7 +173,7 @@ final class Narrative {
         + (second && own ? " too" : "");
   }
 
-  private static String handling(Event event) {
+  private static String handling(RunEvent event) {
     return switch (event.detail()) {
       case BY_CONTAINER -> "the error handler skips the record";
       case BY_RECOVERER -> "the recovery code does not keep the record";
@@ -182,7 +182,7 @@ final class Narrative {
     };
   }
 
-  private String commit(Event event) {
+  private String commit(RunEvent event) {
     return switch (event.detail()) {
       case AUTOMATICALLY -> "auto-commit moves the committed offset past the record";
       case ON_CLOSE -> "closing the consumer commits an offset past the record";
@@ -208,7 +208,7 @@ final class Narrative {
         + (cause.loses() ? " resumes past the record" : " goes back to the record");
   }
 
-  private String finding(Event event) {
+  private String finding(RunEvent event) {
     String check = event.step() == null ? "the check" : nameOf(event);
     if (event.detail() == Detail.BY_OTHER_RECORD) {
       return check + " sees that record's mark under the same key";
@@ -221,7 +221,7 @@ final class Narrative {
         + ", so the work is skipped";
   }
 
-  private String nameOf(Event event) {
+  private String nameOf(RunEvent event) {
     return event.step() == null ? "the database commit" : names.of(event.step());
   }
 

@@ -2,11 +2,11 @@ package dev.eoslint.analyzer.checker;
 
 import dev.eoslint.analyzer.checker.Violation.Cause;
 import dev.eoslint.analyzer.checker.machine.Durable;
-import dev.eoslint.analyzer.checker.machine.Event;
-import dev.eoslint.analyzer.checker.machine.Event.Detail;
-import dev.eoslint.analyzer.checker.machine.Event.Kind;
 import dev.eoslint.analyzer.checker.machine.Fault;
 import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Detail;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Kind;
 import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Step;
 import java.util.ArrayList;
@@ -83,12 +83,12 @@ final class Outcomes {
 
   private void afterCrash(Run.Snapshot state, List<Expectation> expectations) {
     Run restart = lives.restart(scenario, state.state());
-    List<Event> before = run.events().subList(0, state.events());
-    List<Event> events = new ArrayList<>(before.size() + 1 + restart.events().size());
+    List<RunEvent> before = run.events().subList(0, state.events());
+    List<RunEvent> events = new ArrayList<>(before.size() + 1 + restart.events().size());
     events.addAll(before);
     if (!before.isEmpty()) {
       events.add(
-          new Event(
+          new RunEvent(
               Kind.CRASHED, before.get(before.size() - 1).site(), 0, null, Detail.NONE, null));
     }
     events.addAll(restart.events());

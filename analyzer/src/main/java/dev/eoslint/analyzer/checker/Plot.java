@@ -4,9 +4,9 @@ import static dev.eoslint.analyzer.checker.History.is;
 import static dev.eoslint.analyzer.checker.History.with;
 
 import dev.eoslint.analyzer.checker.Violation.Cause;
-import dev.eoslint.analyzer.checker.machine.Event;
-import dev.eoslint.analyzer.checker.machine.Event.Detail;
-import dev.eoslint.analyzer.checker.machine.Event.Kind;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Detail;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Kind;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashSet;
@@ -47,7 +47,7 @@ final class Plot {
    *
    * @param life the whole run, as it goes on if the process does not stop
    */
-  static List<Event> ofLoss(Harm harm, History life) {
+  static List<RunEvent> ofLoss(Harm harm, History life) {
     Plot plot = new Plot(harm);
     plot.loss(life);
     return plot.events();
@@ -58,13 +58,13 @@ final class Plot {
    *
    * @param due how often the step happens without faults
    */
-  static List<Event> ofRepetition(Harm harm, int due) {
+  static List<RunEvent> ofRepetition(Harm harm, int due) {
     Plot plot = new Plot(harm);
     plot.repetition(due);
     return plot.events();
   }
 
-  private List<Event> events() {
+  private List<RunEvent> events() {
     return picked.stream().map(history::at).toList();
   }
 
@@ -180,7 +180,7 @@ final class Plot {
 
   /** Picks where the work is begun, put off or skipped, if that is what the commit overtakes. */
   private void unfinishedWork(int delivered, int end) {
-    Predicate<Event> blamed = at(harm.blame().site());
+    Predicate<RunEvent> blamed = at(harm.blame().site());
     switch (harm.blame().cause()) {
       case BUFFERED -> pick(history.last(delivered, end, is(Kind.HELD, record).and(blamed)));
       case HAND_OFF, OUT_OF_ORDER -> {
@@ -200,9 +200,9 @@ final class Plot {
 
   /** Picks each call that fails, once. One for another record counts if none fails for this one. */
   private void faults(int from, int to) {
-    Predicate<Event> own =
+    Predicate<RunEvent> own =
         is(Kind.FAILED).and(event -> event.records() == 0 || event.concerns(record));
-    Predicate<Event> fails = history.first(from, to, own) >= 0 ? own : is(Kind.FAILED);
+    Predicate<RunEvent> fails = history.first(from, to, own) >= 0 ? own : is(Kind.FAILED);
     Set<Site> failed = new HashSet<>();
     for (int index = Math.max(0, from); index < to; index++) {
       if (fails.test(history.at(index)) && failed.add(history.at(index).site())) {
@@ -257,7 +257,7 @@ final class Plot {
 
   /** A crash is to blame only if the work would have been done, or the record kept, without it. */
   private boolean needsCrash(int crash, History life) {
-    Predicate<Event> saves =
+    Predicate<RunEvent> saves =
         is(Kind.DONE, record)
             .and(
                 done ->
@@ -268,13 +268,13 @@ final class Plot {
   }
 
   private void repetition(int due) {
-    Predicate<Event> done = is(Kind.DONE, record, harm.step());
+    Predicate<RunEvent> done = is(Kind.DONE, record, harm.step());
     int first = history.first(0, size, done);
     int repeated = first;
     for (int count = 0; count < due; count++) {
       repeated = history.next(repeated, done);
     }
-    Predicate<Event> started = is(Kind.STARTED, record, harm.step());
+    Predicate<RunEvent> started = is(Kind.STARTED, record, harm.step());
     if (history.first(first, repeated, started) < 0 && history.last(0, first, started) >= 0) {
       // Both executions have begun before either takes effect, as in one transaction.
       repeated = history.last(0, first, started);
@@ -326,15 +326,15 @@ final class Plot {
     pick(crash > 0 && history.at(crash - 1).kind() == Kind.ENDED ? crash - 1 : crash);
   }
 
-  private int firstPicked(Predicate<Event> test) {
+  private int firstPicked(Predicate<RunEvent> test) {
     return picked.stream().filter(index -> test.test(history.at(index))).findFirst().orElse(-1);
   }
 
-  private boolean has(Predicate<Event> test) {
+  private boolean has(Predicate<RunEvent> test) {
     return firstPicked(test) >= 0;
   }
 
-  private static Predicate<Event> at(@Nullable Site site) {
+  private static Predicate<RunEvent> at(@Nullable Site site) {
     return event -> event.site().equals(site);
   }
 }

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.facts;
 
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -15,5 +15,6 @@ public interface Adviser {
    * @param frame the one that it ran in
    * @param lower lowers a method that the proxy calls instead
    */
-  List<Advice> around(MethodSymbol method, Frame frame, Function<MethodSymbol, Routine> lower);
+  List<AroundAdvice> around(
+      MethodSymbol method, Frame frame, Function<MethodSymbol, Routine> lower);
 }

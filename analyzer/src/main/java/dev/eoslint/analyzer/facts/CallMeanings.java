@@ -147,7 +147,7 @@ public final class CallMeanings {
     returnedSources.addAll(sources);
   }
 
-  public boolean isHandedOut(Step send) {
+  public boolean isHandedOut(TracedStep send) {
     return returnedSends.contains(send.site()) || returnedSources.contains(send.id());
   }
 }

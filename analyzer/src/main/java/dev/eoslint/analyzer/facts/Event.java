@@ -23,7 +23,7 @@ public record Event(int order, What what, Site site, Frame frame, List<Frame> st
   public sealed interface What {}
 
   /** A step of the trace: a send, write, wait or acknowledgment. */
-  public record Traced(Step step) implements What {}
+  public record Traced(TracedStep step) implements What {}
 
   /** An effect or a guarded send, which is judged once all code has run. */
   public record Judged(Supplier<Optional<? extends Action>> action) implements What {}
@@ -129,7 +129,7 @@ public record Event(int order, What what, Site site, Frame frame, List<Frame> st
     return form.isInstance(what) ? Optional.of(form.cast(what)) : Optional.empty();
   }
 
-  public Optional<Step> step() {
+  public Optional<TracedStep> step() {
     return as(Traced.class).map(Traced::step);
   }
 
@@ -138,12 +138,12 @@ public record Event(int order, What what, Site site, Frame frame, List<Frame> st
   }
 
   public boolean isSend() {
-    return step().filter(Step::isSend).isPresent();
+    return step().filter(TracedStep::isSend).isPresent();
   }
 
   /** Returns whether it sends or changes something outside the process. */
   public boolean isWork() {
-    return step().filter(Step::isWork).isPresent();
+    return step().filter(TracedStep::isWork).isPresent();
   }
 
   /** Returns whether it calls one of these methods of a client. */

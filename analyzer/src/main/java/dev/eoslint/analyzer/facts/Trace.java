@@ -33,7 +33,7 @@ public final class Trace {
   private static final LibraryObject MARKER =
       new LibraryObject(JavaType.library("step of a trace"), Optional.empty(), Map.of());
 
-  private final Map<Place, Step> steps = new LinkedHashMap<>();
+  private final Map<Place, TracedStep> steps = new LinkedHashMap<>();
   private final Map<Integer, Fork> forks = new HashMap<>();
   private final Map<MethodSymbol, Site> kafkaByDefault = new HashMap<>();
   private Optional<Delivery> delivery = Optional.empty();
@@ -58,7 +58,7 @@ public final class Trace {
 
   /** Records that {@code call} performs {@code operation} on its receiver and arguments. */
   @CanIgnoreReturnValue
-  public Step add(Operation operation, Invocation call) {
+  public TracedStep add(Operation operation, Invocation call) {
     List<AbstractValue> operands = new ArrayList<>(call.arguments());
     call.receiver().ifPresent(operands::add);
     return add(operation, call.site(), operands, call.state(), call.frame());
@@ -74,15 +74,15 @@ public final class Trace {
    * would seem to follow all the others.
    */
   @CanIgnoreReturnValue
-  public Step add(
+  public TracedStep add(
       Operation operation, Site site, List<AbstractValue> operands, State state, Frame frame) {
     Place place = new Place(site, frame.path(), operation != Operation.Basic.WAIT);
-    Step step = steps.get(place);
+    TracedStep step = steps.get(place);
     if (step == null) {
       Set<Integer> sources = Sources.ofAll(operands, state);
       Set<Integer> queries = Decisions.questions(AbstractValue.derivedFrom(sources), state);
       step =
-          new Step(
+          new TracedStep(
               state.allocate(MARKER),
               operation,
               site,
@@ -161,7 +161,7 @@ public final class Trace {
 
   private Set<Integer> passed(State state) {
     return steps.values().stream()
-        .map(Step::id)
+        .map(TracedStep::id)
         .filter(id -> state.object(id).isPresent())
         .collect(Collectors.toSet());
   }
@@ -193,7 +193,7 @@ public final class Trace {
   }
 
   /** Returns the outermost such annotation around {@code step}. */
-  public Optional<Site> kafkaByDefault(Step step) {
+  public Optional<Site> kafkaByDefault(TracedStep step) {
     return step.frame().entered().stream()
         .filter(kafkaByDefault::containsKey)
         .findFirst()
@@ -201,18 +201,18 @@ public final class Trace {
   }
 
   /** Returns the matching steps, without the start-up work of beans, which is no listener's. */
-  public Stream<Step> steps(Predicate<Step> filter) {
+  public Stream<TracedStep> steps(Predicate<TracedStep> filter) {
     return steps.values().stream()
         .filter(step -> !step.frame().isStartup())
         .filter(step -> delivery.isEmpty() || !step.frame().isIn(Frame.Background.class))
         .filter(filter);
   }
 
-  public Stream<Step> steps(Operation.Basic kind) {
+  public Stream<TracedStep> steps(Operation.Basic kind) {
     return steps(step -> step.is(kind));
   }
 
-  public boolean has(Predicate<Step> filter) {
+  public boolean has(Predicate<TracedStep> filter) {
     return steps(filter).findAny().isPresent();
   }
 

@@ -100,7 +100,7 @@ final class JudgeTest {
             /* ordersAcknowledgments= */ false,
             new Container.Failure(site, true, Container.Outcome.REDELIVERED, false),
             Container.Signature.PLAIN);
-    return Checker.check(
+    return ModelChecker.check(
         new Program(
             new Code(List.of(listener), Map.of(), false),
             Optional.of(container),

@@ -3,9 +3,9 @@ package dev.eoslint.analyzer.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.checker.Violation.Cause;
-import dev.eoslint.analyzer.checker.machine.Event;
-import dev.eoslint.analyzer.checker.machine.Event.Detail;
-import dev.eoslint.analyzer.checker.machine.Event.Kind;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Detail;
+import dev.eoslint.analyzer.checker.machine.RunEvent.Kind;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 final class PlotTest {
   private static final Step WORK = step(5);
   private static final Step MARK = step(4);
-  private static final Event ARRIVES = event(Kind.DELIVERED, 1, null);
-  private static final Event FAILS = event(Kind.FAILED, 5, WORK);
-  private static final Event DONE = event(Kind.DONE, 5, WORK);
-  private static final Event CAUGHT = event(Kind.CAUGHT, 7, null);
-  private static final Event COMMIT = event(Kind.PASSED, 9, null);
-  private static final Event CRASH = event(Kind.CRASHED, 9, null);
+  private static final RunEvent ARRIVES = event(Kind.DELIVERED, 1, null);
+  private static final RunEvent FAILS = event(Kind.FAILED, 5, WORK);
+  private static final RunEvent DONE = event(Kind.DONE, 5, WORK);
+  private static final RunEvent CAUGHT = event(Kind.CAUGHT, 7, null);
+  private static final RunEvent COMMIT = event(Kind.PASSED, 9, null);
+  private static final RunEvent CRASH = event(Kind.CRASHED, 9, null);
 
   private static Site line(int line) {
     return new Site("Listener.java", line, 1, line, 2);
@@ -31,11 +31,11 @@ final class PlotTest {
         line(line), List.of(), "Dao.save", false, new Step.Unseen(true, List.of(), List.of()));
   }
 
-  private static Event event(Kind kind, int line, @Nullable Step step) {
-    return new Event(kind, line(line), 1, step, Detail.NONE, null);
+  private static RunEvent event(Kind kind, int line, @Nullable Step step) {
+    return new RunEvent(kind, line(line), 1, step, Detail.NONE, null);
   }
 
-  private static Harm harm(Cause cause, Event blamed, Event... events) {
+  private static Harm harm(Cause cause, RunEvent blamed, RunEvent... events) {
     return new Harm(
         new Diagnosis.Blame(cause, blamed.site(), WORK.site()),
         WORK,
@@ -45,7 +45,7 @@ final class PlotTest {
 
   @Test
   void keepsOneAttemptAndTheHandlerThatEndsTheFailure() {
-    Event rethrows = event(Kind.CAUGHT, 6, null);
+    RunEvent rethrows = event(Kind.CAUGHT, 6, null);
     Harm harm =
         harm(
             Cause.SWALLOWED,
@@ -73,8 +73,8 @@ final class PlotTest {
 
   @Test
   void keepsTheMarkThatTheCheckFindsAndNoCrashAfterAFailure() {
-    Event marks = event(Kind.DONE, 4, MARK);
-    Event finds = new Event(Kind.FOUND, line(3), 1, null, Detail.NONE, MARK.site());
+    RunEvent marks = event(Kind.DONE, 4, MARK);
+    RunEvent finds = new RunEvent(Kind.FOUND, line(3), 1, null, Detail.NONE, MARK.site());
     Harm harm =
         harm(
             Cause.MARKED_EARLY, finds, ARRIVES, marks, FAILS, ARRIVES, finds, marks, COMMIT, CRASH);
@@ -85,7 +85,7 @@ final class PlotTest {
 
   @Test
   void endsARepetitionAtTheFirstExecutionThatIsNotDue() {
-    Event commitFails = event(Kind.FAILED, 9, null);
+    RunEvent commitFails = event(Kind.FAILED, 9, null);
     Harm harm =
         harm(
             Cause.REDELIVERED,

@@ -2,7 +2,7 @@ package dev.eoslint.effecttables;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.CallRule;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
-import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
+import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.catalogue.TypeRules;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -85,8 +85,8 @@ final class Blocks {
   }
 
   private Optional<Block> yieldedBy(CallRule row, Block block) {
-    Optional<Step> creation =
-        row.steps().stream().filter(step -> step.kind() == Step.Kind.NEW).findFirst();
+    Optional<RowStep> creation =
+        row.steps().stream().filter(step -> step.kind() == RowStep.Kind.NEW).findFirst();
     return creation.isPresent()
         ? catalogue.rulesOf(creation.get().text()).map(blocks::get)
         : Optional.of(block).filter(same -> !row.acts() && !row.isInert());

@@ -1,13 +1,13 @@
 package dev.eoslint.analyzer.checker.library;
 
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Val;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What Vert.x gives the handler of an operation, which does not throw when it fails. */
-public record AsyncResult(Promise outcome) implements Model {
+public record AsyncResult(PendingResult outcome) implements Model {
 
   /** Returns whether the call is a request on the event bus whose reply goes to a handler. */
   public static boolean isAwaitedBy(LibraryCall call) {
@@ -18,7 +18,7 @@ public record AsyncResult(Promise outcome) implements Model {
 
   /** Starts {@code operation}, and calls the handler of {@code call} when it has ended. */
   public static Val start(LibraryCall call, Supplier<Val> operation) {
-    Promise outcome = call.host().spawn(call.op(), false, operation);
+    PendingResult outcome = call.host().spawn(call.op(), false, operation);
     outcome.whenDone(
         () -> {
           if (outcome.failure().isPresent()) {

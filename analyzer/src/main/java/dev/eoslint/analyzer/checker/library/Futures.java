@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.checker.value.Failure;
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Literal;
@@ -22,11 +22,11 @@ final class Futures {
 
   static @Nullable Val create(LibraryCall call) {
     return switch (call.method()) {
-      case "<init>", "create" -> new Promise();
+      case "<init>", "create" -> new PendingResult();
       case "completedFuture", "completedStage", "immediateFuture", "immediateVoidFuture" ->
           completed(call.argument(0));
       case "failedFuture", "failedStage", "immediateFailedFuture" -> {
-        Promise failed = new Promise();
+        PendingResult failed = new PendingResult();
         failed.fail(Operands.failure(call.argument(0)));
         yield failed;
       }
@@ -39,7 +39,7 @@ final class Futures {
     };
   }
 
-  static @Nullable Val call(Promise self, LibraryCall call) {
+  static @Nullable Val call(PendingResult self, LibraryCall call) {
     boolean pending = !self.isDone();
     switch (call.method()) {
       // The other names are those of the sinks and emitters of reactive libraries.
@@ -53,7 +53,7 @@ final class Futures {
     return Val.of(pending);
   }
 
-  private static @Nullable Val query(Promise self, LibraryCall call) {
+  private static @Nullable Val query(PendingResult self, LibraryCall call) {
     return switch (call.method()) {
       case "get" -> {
         if (!self.isDone() && Operands.timesOut(call)) {
@@ -80,7 +80,7 @@ final class Futures {
     };
   }
 
-  private static @Nullable Val stage(Promise self, LibraryCall call) {
+  private static @Nullable Val stage(PendingResult self, LibraryCall call) {
     String method = call.method();
     String name =
         method.endsWith("Async") ? method.substring(0, method.length() - "Async".length()) : method;
@@ -96,8 +96,8 @@ final class Futures {
                 return Operands.apply(call, 0);
               });
       case "thenCombine", "thenAcceptBoth", "runAfterBoth" -> {
-        Promise other = promiseOf(call.argument(0));
-        Promise both = all(List.of(self, other));
+        PendingResult other = promiseOf(call.argument(0));
+        PendingResult both = all(List.of(self, other));
         yield after(both, call, () -> Operands.apply(call, 1, outcome(self), outcome(other)));
       }
       case "whenComplete" ->
@@ -115,26 +115,26 @@ final class Futures {
   }
 
   @CanIgnoreReturnValue
-  private static Val observe(Promise done, LibraryCall call) {
+  private static Val observe(PendingResult done, LibraryCall call) {
     return Operands.apply(call, 0, done.result(), failureOf(done));
   }
 
-  private static Val tell(Promise done, LibraryCall call) {
+  private static Val tell(PendingResult done, LibraryCall call) {
     return done.failure().isPresent()
         ? Operands.apply(call, 1, failureOf(done))
         : Operands.apply(call, 0, done.result());
   }
 
-  private static Val fallback(Promise done, LibraryCall call) {
+  private static Val fallback(PendingResult done, LibraryCall call) {
     return done.failure().isEmpty()
         ? done.result()
         : recovered(done, Operands.apply(call, 0, failureOf(done)), call);
   }
 
   /** A handler that answers with a future has ended the failure only once that succeeds. */
-  private static Val recovered(Promise source, Val result, LibraryCall call) {
+  private static Val recovered(PendingResult source, Val result, LibraryCall call) {
     if (source.failure().isPresent()) {
-      Promise fallback = promiseOf(result);
+      PendingResult fallback = promiseOf(result);
       fallback.whenDone(
           () -> {
             if (fallback.failure().isEmpty()) {
@@ -146,26 +146,28 @@ final class Futures {
   }
 
   /** Returns the promise of code that runs once {@code source} is done, however it ends. */
-  private static Promise after(Promise source, LibraryCall call, Supplier<Val> code) {
+  private static PendingResult after(PendingResult source, LibraryCall call, Supplier<Val> code) {
     boolean composes = call.method().contains("Compose");
-    Promise next = new Promise();
+    PendingResult next = new PendingResult();
     next.dependsOn(List.of(source));
     source.whenDone(
         () -> {
-          Promise ran =
+          PendingResult ran =
               call.method().endsWith("Async")
                   ? call.host()
                       .spawn(call.op(), Threads.isOrdered(Operands.last(call.arguments())), code)
                   : attempt(code);
           next.dependsOn(List.of(ran));
           ran.whenDone(
-              () -> follow(next, composes && ran.result() instanceof Promise inner ? inner : ran));
+              () ->
+                  follow(
+                      next, composes && ran.result() instanceof PendingResult inner ? inner : ran));
         });
     return next;
   }
 
-  static Promise attempt(Supplier<Val> code) {
-    Promise promise = new Promise();
+  static PendingResult attempt(Supplier<Val> code) {
+    PendingResult promise = new PendingResult();
     try {
       promise.complete(code.get());
     } catch (Thrown thrown) {
@@ -174,7 +176,7 @@ final class Futures {
     return promise;
   }
 
-  private static void follow(Promise follower, Promise leader) {
+  private static void follow(PendingResult follower, PendingResult leader) {
     follower.dependsOn(follower.equals(leader) ? List.of() : List.of(leader));
     leader.whenDone(
         () ->
@@ -183,14 +185,14 @@ final class Futures {
                 .ifPresentOrElse(follower::fail, () -> follower.complete(leader.result())));
   }
 
-  private static Promise all(List<Promise> parts) {
-    Promise all = new Promise();
+  private static PendingResult all(List<PendingResult> parts) {
+    PendingResult all = new PendingResult();
     all.dependsOn(parts);
     Runnable check =
         () -> {
-          if (parts.stream().allMatch(Promise::isDone)) {
+          if (parts.stream().allMatch(PendingResult::isDone)) {
             parts.forEach(part -> part.failure().ifPresent(all::fail));
-            all.complete(Sequence.list(parts.stream().map(Promise::result).toList()));
+            all.complete(Sequence.list(parts.stream().map(PendingResult::result).toList()));
           }
         };
     parts.forEach(part -> part.whenDone(check));
@@ -199,13 +201,13 @@ final class Futures {
   }
 
   /** A wait runs only the last part, which leaves the most work unfinished. */
-  private static Promise any(List<Promise> parts) {
-    Promise any = new Promise();
+  private static PendingResult any(List<PendingResult> parts) {
+    PendingResult any = new PendingResult();
     parts.forEach(part -> follow(any, part));
     return any;
   }
 
-  private static Val listen(Promise source, Val callback, LibraryCall call) {
+  private static Val listen(PendingResult source, Val callback, LibraryCall call) {
     return after(
         source,
         call,
@@ -218,7 +220,7 @@ final class Futures {
         });
   }
 
-  private static Val join(Promise promise, String wrapper, LibraryCall call) {
+  private static Val join(PendingResult promise, String wrapper, LibraryCall call) {
     try {
       return Values.await(promise, call.host());
     } catch (Thrown thrown) {
@@ -228,13 +230,13 @@ final class Futures {
   }
 
   /** Says no once, as a check that does not wait must see, and then lets a loop that polls end. */
-  private static boolean isDone(Promise promise, LibraryCall call) {
+  private static boolean isDone(PendingResult promise, LibraryCall call) {
     if (promise.isDone()) {
       return true;
     } else if (promise.needs().stream().anyMatch(need -> need.result().equals(ASKED))) {
       call.host().await(promise);
     } else {
-      List<Promise> needs = new ArrayList<>(promise.needs());
+      List<PendingResult> needs = new ArrayList<>(promise.needs());
       needs.add(completed(ASKED));
       promise.dependsOn(needs);
     }
@@ -242,26 +244,26 @@ final class Futures {
   }
 
   @CanIgnoreReturnValue
-  static Val outcome(Promise done) {
+  static Val outcome(PendingResult done) {
     if (done.failure().isPresent()) {
       throw new Thrown(done.failure().get());
     }
     return done.result();
   }
 
-  static Val failureOf(Promise promise) {
+  static Val failureOf(PendingResult promise) {
     return promise.failure().isPresent() ? promise.failure().get() : Val.NULL;
   }
 
-  private static Promise completed(Val value) {
+  private static PendingResult completed(Val value) {
     return attempt(() -> value);
   }
 
-  private static Promise promiseOf(Val value) {
-    return value instanceof Promise promise ? promise : completed(value);
+  private static PendingResult promiseOf(Val value) {
+    return value instanceof PendingResult promise ? promise : completed(value);
   }
 
-  private static List<Promise> promises(List<Val> values) {
+  private static List<PendingResult> promises(List<Val> values) {
     return values.stream().map(Futures::promiseOf).toList();
   }
 }

@@ -3,7 +3,7 @@ package dev.eoslint.analyzer.checker.library;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.value.Aggregate;
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
@@ -59,10 +59,10 @@ public interface Host {
    * @param task fails the promise by throwing {@link Thrown}
    */
   @CanIgnoreReturnValue
-  Promise spawn(Op.Call call, boolean ordered, Supplier<Val> task);
+  PendingResult spawn(Op.Call call, boolean ordered, Supplier<Val> task);
 
   /** Runs what {@code promise} depends on, and other pending work only if that is not enough. */
-  void await(Promise promise);
+  void await(PendingResult promise);
 
   /** Runs pending tasks and sends, one by one, until {@code done} holds or none is left. */
   void awaitUntil(BooleanSupplier done);

@@ -6,7 +6,7 @@ import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.checker.program.ReactiveOperator.Trait;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
@@ -69,7 +69,7 @@ final class Recoveries {
                   : call.argument(0));
       case FINALLY, AFTER_TERMINATE ->
           out -> {
-            Promise ran =
+            PendingResult ran =
                 Futures.attempt(
                     () -> {
                       source.subscribe(out);
@@ -140,7 +140,7 @@ final class Recoveries {
   static Publisher onItemOrFailure(Publisher source, LibraryCall call) {
     boolean peeks = call.method().equals("invoke") || call.method().equals("call");
     return out -> {
-      Promise ran = Futures.attempt(() -> Values.await(source, call.host()));
+      PendingResult ran = Futures.attempt(() -> Values.await(source, call.host()));
       Val result =
           Values.await(Operands.apply(call, 0, ran.result(), Futures.failureOf(ran)), call.host());
       if (ran.failure().isPresent() && !peeks) {

@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.checker.library;
 
 import dev.eoslint.analyzer.checker.program.ReactiveFactory;
 import dev.eoslint.analyzer.checker.value.Aggregate;
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
@@ -76,7 +76,7 @@ final class Sources {
           call.type().equals("Flux")
               ? null
               : out -> {
-                Promise sink = new Promise();
+                PendingResult sink = new PendingResult();
                 Operands.apply(call, 0, sink);
                 out.accept(Values.await(sink, host));
               };

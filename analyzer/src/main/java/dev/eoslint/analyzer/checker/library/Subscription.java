@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.checker.library;
 
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Subscription implements Model {
   private final List<Val> items = new ArrayList<>();
-  private final Promise promise;
+  private final PendingResult promise;
   private LibraryCall consumers;
 
   Subscription(Publisher source, LibraryCall call) {
@@ -22,7 +22,7 @@ final class Subscription implements Model {
     promise = call.host().spawn(call.op(), false, () -> run(source));
   }
 
-  Promise promise() {
+  PendingResult promise() {
     return promise;
   }
 

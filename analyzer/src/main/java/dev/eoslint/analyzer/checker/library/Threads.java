@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.value.Data;
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Literal;
 import java.util.List;
@@ -55,9 +55,9 @@ final class Threads {
     }
     return switch (method) {
       case "invokeAll" -> {
-        List<Promise> tasks =
+        List<PendingResult> tasks =
             Operands.elements(call, 0).stream().map(task -> submit(receiver, task, call)).toList();
-        call.host().awaitUntil(() -> tasks.stream().allMatch(Promise::isDone));
+        call.host().awaitUntil(() -> tasks.stream().allMatch(PendingResult::isDone));
         yield Sequence.list(tasks);
       }
       case "awaitTermination", "awaitQuiescence" ->
@@ -82,7 +82,7 @@ final class Threads {
     return executor.equals(ORDERED);
   }
 
-  static Promise submit(Val executor, Val task, LibraryCall call) {
+  static PendingResult submit(Val executor, Val task, LibraryCall call) {
     Supplier<Val> code = () -> call.host().apply(task, List.of(), call.op());
     return executor.equals(DIRECT) || call.type().equals("SyncTaskExecutor")
         ? Futures.attempt(code)
@@ -145,7 +145,7 @@ final class Threads {
   /** A {@code Thread}. */
   private static final class Worker implements Model {
     private final LibraryCall creation;
-    private @Nullable Promise running;
+    private @Nullable PendingResult running;
 
     Worker(LibraryCall creation) {
       this.creation = creation;
@@ -172,7 +172,7 @@ final class Threads {
       return switch (call.method()) {
         case "start" -> start(call);
         case "join", "isAlive" -> {
-          Promise task = running;
+          PendingResult task = running;
           // Not Host.await, since the failure of a thread does not reach the one that joins it.
           call.host().awaitUntil(() -> task == null || task.isDone());
           yield FALSE;
@@ -196,7 +196,7 @@ final class Threads {
       if (!call.method().equals("submit")) {
         return done.answer(call);
       }
-      Promise task = submit(executor, call.argument(0), call);
+      PendingResult task = submit(executor, call.argument(0), call);
       task.whenDone(() -> done.add(task));
       return task;
     }

@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.checker.library;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.checker.value.Aggregate;
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
@@ -53,7 +53,7 @@ public final class Values {
    */
   @CanIgnoreReturnValue
   public static Val await(Val value, Host host) {
-    if (value instanceof Promise promise) {
+    if (value instanceof PendingResult promise) {
       host.await(promise);
       if (promise.failure().isPresent()) {
         throw new Thrown(promise.failure().get());

@@ -20,7 +20,7 @@ final class Buffers {
   void add(Step step, int records) {
     pending.add(new Pending(step, records, machine.strand.handlers > 0));
     if (step.action() == Step.Marker.BUFFERED_WRITE) {
-      machine.log(Event.Kind.HELD, step.site(), records);
+      machine.log(RunEvent.Kind.HELD, step.site(), records);
     }
   }
 

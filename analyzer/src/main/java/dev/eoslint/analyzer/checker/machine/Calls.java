@@ -1,17 +1,17 @@
 package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.library.AsyncResult;
-import dev.eoslint.analyzer.checker.library.Library;
 import dev.eoslint.analyzer.checker.library.LibraryCall;
+import dev.eoslint.analyzer.checker.library.LibraryModels;
 import dev.eoslint.analyzer.checker.library.Values;
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Site;
@@ -42,7 +42,7 @@ final class Calls {
     LibraryCall call =
         new LibraryCall(
             op, receiver, machine.evaluator.evaluateAll(op.arguments(), at), machine.host);
-    return !op.advice().isEmpty() && op.advice().get(0) instanceof Advice.Fallback
+    return !op.advice().isEmpty() && op.advice().get(0) instanceof AroundAdvice.Fallback
         ? new Retries(machine).withFallback(call, bare -> call(bare, at))
         : call(call, at);
   }
@@ -71,7 +71,7 @@ final class Calls {
       Publisher request =
           onNext ->
               onNext.accept(perform(step, new LibraryCall(op, receiver, List.of(), machine.host)));
-      return Library.call(new LibraryCall(op, request, call.arguments(), machine.host))
+      return LibraryModels.call(new LibraryCall(op, request, call.arguments(), machine.host))
           .orElse(Val.NULL);
     } else if (step != null && step.action() instanceof Step.Parse parse) {
       machine.run.reached.add(step);
@@ -87,7 +87,7 @@ final class Calls {
             .or(() -> builtIn(call))
             .or(() -> Exchange.of(call))
             .or(() -> machine.jdbc.call(call))
-            .or(() -> Library.call(call))
+            .or(() -> LibraryModels.call(call))
             .orElseGet(() -> unknown(call));
     machine.rounds.noteResult(call, result);
     if (result instanceof Data data
@@ -312,7 +312,7 @@ final class Calls {
             machine.host.apply(
                 functions.isEmpty() ? call.argument(0) : functions.get(0), context, call.op());
     Proxies proxies = machine.routines.proxies();
-    if (functions.size() > 1 && call.op().advice().get(0) instanceof Advice.Retry retry) {
+    if (functions.size() > 1 && call.op().advice().get(0) instanceof AroundAdvice.Retry retry) {
       Site site =
           functions.get(1) instanceof Closure closure ? closure.routine().site() : call.op().site();
       Retries retries = new Retries(machine);
@@ -368,7 +368,7 @@ final class Calls {
                 op,
                 () -> machine.routines.call(closure, List.of(call.derived(), call.derived())));
         if (made instanceof Publisher
-            || made instanceof Promise
+            || made instanceof PendingResult
             || (made instanceof Data answer && answer.is(Data.ANSWER))) {
           // As with a reactive session or transaction, the call stands for what its function
           // starts.
@@ -418,7 +418,7 @@ final class Calls {
     if (op.detaches()
         && machine.run.events.stream()
             .skip(before)
-            .anyMatch(event -> isWork(event.step()) || event.kind() == Event.Kind.PASSED)) {
+            .anyMatch(event -> isWork(event.step()) || event.kind() == RunEvent.Kind.PASSED)) {
       machine.doubt(op.site(), Run.Doubt.UNKNOWN_TIMING);
     }
     return result;

@@ -138,7 +138,7 @@ final class ConsumerModel {
         }
       }
       case UNSUBSCRIBE -> release();
-      case CLOSE -> revoke(step.site(), Event.Detail.ON_CLOSE);
+      case CLOSE -> revoke(step.site(), RunEvent.Detail.ON_CLOSE);
       case COMMIT, COMMIT_ASYNC -> commit(client, step, call);
       case SEEK -> seek(first, call.argument(1), step);
       case SEEK_TO_BEGINNING ->
@@ -207,10 +207,10 @@ final class ConsumerModel {
       reset();
     }
     if (polls > 0 && machine.program.autoCommit()) {
-      commitPositions(step.site(), Event.Detail.AUTOMATICALLY);
+      commitPositions(step.site(), RunEvent.Detail.AUTOMATICALLY);
     }
     if (polls == 1 && machine.strikes(new Fault(Fault.Kind.WAKEUP, step, 0, ""))) {
-      machine.log(Event.Kind.STOPPED, step.site(), 0);
+      machine.log(RunEvent.Kind.STOPPED, step.site(), 0);
       wokenUp = true;
     }
     if (wokenUp) {
@@ -219,8 +219,8 @@ final class ConsumerModel {
     } else if (polls == 1
         && inGroup
         && machine.strikes(new Fault(Fault.Kind.REBALANCE, step, 0, ""))) {
-      machine.log(Event.Kind.REBALANCED, step.site(), 0);
-      revoke(step.site(), Event.Detail.AUTOMATICALLY);
+      machine.log(RunEvent.Kind.REBALANCED, step.site(), 0);
+      revoke(step.site(), RunEvent.Detail.AUTOMATICALLY);
     }
     join();
     List<Rec> records = fetch(step.site());
@@ -284,7 +284,7 @@ final class ConsumerModel {
   void delivers(List<Rec> records, Site site) {
     deliveries++;
     if (!records.isEmpty()) {
-      machine.log(Event.Kind.DELIVERED, site, setOf(records));
+      machine.log(RunEvent.Kind.DELIVERED, site, setOf(records));
     }
   }
 
@@ -292,7 +292,7 @@ final class ConsumerModel {
     return records.stream().mapToInt(each -> 1 << each.index()).sum();
   }
 
-  private void revoke(Site site, Event.Detail why) {
+  private void revoke(Site site, RunEvent.Detail why) {
     if (machine.program.autoCommit()) {
       commitPositions(site, why);
     }
@@ -345,10 +345,10 @@ final class ConsumerModel {
       offsetsIn(first, step.site())
           .forEach(
               (partition, offset) ->
-                  moveCommitted(partition, offset, step.site(), Event.Detail.NONE));
+                  moveCommitted(partition, offset, step.site(), RunEvent.Detail.NONE));
       machine.snapshot();
     } else {
-      commitPositions(step.site(), Event.Detail.NONE);
+      commitPositions(step.site(), RunEvent.Detail.NONE);
     }
   }
 
@@ -378,20 +378,21 @@ final class ConsumerModel {
     return found;
   }
 
-  private void commitPositions(Site site, Event.Detail how) {
+  private void commitPositions(Site site, RunEvent.Detail how) {
     for (int partition = 0; partition < Input.PARTITIONS; partition++) {
       moveCommitted(partition, position[partition], site, how);
     }
     machine.snapshot();
   }
 
-  void moveCommitted(int partition, int offset, Site site, Event.Detail how) {
+  void moveCommitted(int partition, int offset, Site site, RunEvent.Detail how) {
     int passed =
         input.before(partition, offset)
             & ~input.before(partition, machine.durable.committed().get(partition));
     machine.durable = machine.durable.committing(partition, offset);
     if (passed != 0) {
-      machine.log(new Event(Event.Kind.PASSED, site, passed, null, how, machine.strand.start));
+      machine.log(
+          new RunEvent(RunEvent.Kind.PASSED, site, passed, null, how, machine.strand.start));
     }
   }
 
@@ -413,11 +414,11 @@ final class ConsumerModel {
     }
     long limit = target instanceof Offset ? Integer.MAX_VALUE : input.end(known.number());
     int offset = (int) Math.min(Operands.number(target, 0), limit);
-    seek(known.number(), offset, step.site(), Event.Detail.NONE);
+    seek(known.number(), offset, step.site(), RunEvent.Detail.NONE);
   }
 
-  void seek(int partition, int offset, Site site, Event.Detail how) {
+  void seek(int partition, int offset, Site site, RunEvent.Detail how) {
     position[partition] = Math.max(0, offset);
-    machine.log(Event.Kind.SOUGHT, site, input.before(partition, Integer.MAX_VALUE), how);
+    machine.log(RunEvent.Kind.SOUGHT, site, input.before(partition, Integer.MAX_VALUE), how);
   }
 }

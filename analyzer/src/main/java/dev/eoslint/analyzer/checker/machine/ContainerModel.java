@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.library.Values;
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Container.Commit;
 import dev.eoslint.analyzer.checker.program.Exceptions;
@@ -107,7 +107,7 @@ final class ContainerModel {
     Val result = punctuator.get();
     machine.run.events.stream()
         .skip(before)
-        .filter(event -> event.kind() == Event.Kind.HANDLED && event.records() == 0)
+        .filter(event -> event.kind() == RunEvent.Kind.HANDLED && event.records() == 0)
         .findFirst()
         .ifPresent(handled -> machine.doubt(handled.site(), Run.Doubt.STORED_WORK_FAILS));
     return result;
@@ -123,7 +123,7 @@ final class ContainerModel {
                     record.partition(),
                     record.offset(),
                     container.site(),
-                    Event.Detail.BY_CONTAINER));
+                    RunEvent.Detail.BY_CONTAINER));
   }
 
   /** Returns whether the container moves on to the next record. */
@@ -133,7 +133,8 @@ final class ContainerModel {
     Strand strand = new Strand(null, container.batch() ? 0 : set);
     machine.strand = strand;
     Transaction transaction =
-        retriedIn.orElseGet(() -> new Transaction(Advice.Resource.KAFKA, "", container.site()));
+        retriedIn.orElseGet(
+            () -> new Transaction(AroundAdvice.Resource.KAFKA, "", container.site()));
     retriedIn = Optional.empty();
     if (container.transactional()) {
       strand.transactions.add(transaction);
@@ -142,7 +143,7 @@ final class ContainerModel {
         || (container.commit() == Commit.AT_ANY_TIME
             && machine.decisions.decide(
                 Data.at(container.site()).with(Data.LOAD), container.site(), false))) {
-      commit(set, container.site(), Event.Detail.BY_CONTAINER);
+      commit(set, container.site(), RunEvent.Detail.BY_CONTAINER);
     }
     rejected = false;
     current = records;
@@ -218,7 +219,7 @@ final class ContainerModel {
     if (container.commit() == Commit.ON_RETURN
         || container.commit() == Commit.AT_ANY_TIME
         || container.commit() == Commit.CALLER) {
-      commit(set, container.site(), Event.Detail.BY_CONTAINER);
+      commit(set, container.site(), RunEvent.Detail.BY_CONTAINER);
     } else if (container.commit() == Commit.SCHEDULE
         && attempts.merge(-set, 1, Integer::sum) == 1) {
       // The next run of a job repeats whatever it still finds, so nothing is given up before it.
@@ -226,7 +227,7 @@ final class ContainerModel {
       rewind(machine.scenario.input().among(set), container);
     } else if (container.commit() == Commit.SCHEDULE) {
       machine.scheduler.runUntil(() -> false);
-      commit(set, container.site(), Event.Detail.BY_CONTAINER);
+      commit(set, container.site(), RunEvent.Detail.BY_CONTAINER);
     }
     if (container.transactional()) {
       machine.routines.proxies().end(transaction, container.site());
@@ -262,7 +263,7 @@ final class ContainerModel {
     int before = firstOfBatch(index.get());
     settled |= before;
     acknowledged |= before;
-    commit(before, site, Event.Detail.NONE);
+    commit(before, site, RunEvent.Detail.NONE);
     return Optional.of(firstOfBatch(index.get() + 1) & ~before);
   }
 
@@ -314,7 +315,7 @@ final class ContainerModel {
         && givesUp
         && failure.insideTransaction()
         && !transaction.doomed) {
-      machine.log(Event.Kind.CAUGHT, failure.site(), set, Event.Detail.IN_KAFKA_TRANSACTION);
+      machine.log(RunEvent.Kind.CAUGHT, failure.site(), set, RunEvent.Detail.IN_KAFKA_TRANSACTION);
       transaction.commit(failure.site(), machine);
     } else if (container.transactional()
         && container.batch()
@@ -339,14 +340,14 @@ final class ContainerModel {
 
   private void giveUp(int set, Site site, Container.Outcome outcome) {
     machine.strand = new Strand(null, 0);
-    machine.log(Event.Kind.CAUGHT, site, set, Event.Detail.BY_CONTAINER);
+    machine.log(RunEvent.Kind.CAUGHT, site, set, RunEvent.Detail.BY_CONTAINER);
     machine.log(
-        outcome == Container.Outcome.SET_ASIDE ? Event.Kind.SET_ASIDE : Event.Kind.HANDLED,
+        outcome == Container.Outcome.SET_ASIDE ? RunEvent.Kind.SET_ASIDE : RunEvent.Kind.HANDLED,
         site,
         set,
-        Event.Detail.BY_CONTAINER);
+        RunEvent.Detail.BY_CONTAINER);
     acknowledged |= set;
-    commit(set, site, Event.Detail.BY_CONTAINER);
+    commit(set, site, RunEvent.Detail.BY_CONTAINER);
   }
 
   void answer(Step.Client answer, Step step, LibraryCall call) {
@@ -390,7 +391,8 @@ final class ContainerModel {
   private void commitQueued(Container container) {
     queued.forEach(
         (site, set) ->
-            commit(container.ordersAcknowledgments() ? gapless() : set, site, Event.Detail.NONE));
+            commit(
+                container.ordersAcknowledgments() ? gapless() : set, site, RunEvent.Detail.NONE));
     queued.clear();
   }
 
@@ -404,10 +406,10 @@ final class ContainerModel {
             .toList());
   }
 
-  private void commit(int set, Site site, Event.Detail how) {
+  private void commit(int set, Site site, RunEvent.Detail how) {
     Optional<Transaction> open =
         machine.strand.transactions.stream()
-            .filter(each -> each.resource == Advice.Resource.KAFKA)
+            .filter(each -> each.resource == AroundAdvice.Resource.KAFKA)
             .findFirst()
             .filter(any -> machine.program.container().orElseThrow().transactional());
     for (Rec record : machine.scenario.input().among(set)) {

@@ -44,7 +44,7 @@ final class Decisions {
       taken = chosen(data, site, taken);
     }
     if (data.is(Data.CHANGED)) {
-      machine.log(Event.Kind.FOUND, site, machine.recordsOf(data), Event.Detail.GUESSED);
+      machine.log(RunEvent.Kind.FOUND, site, machine.recordsOf(data), RunEvent.Detail.GUESSED);
       taken = !taken;
     }
     latest.put(data.symbol(), taken);

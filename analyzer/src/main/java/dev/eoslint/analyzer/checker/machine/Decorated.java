@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.library.LibraryCall;
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.LibraryNames;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.value.Data;
@@ -48,7 +48,7 @@ record Decorated(BiFunction<List<Val>, Op.Call, Val> code) implements Val {
         (given, op) ->
             new Retries(machine)
                 .retrying(
-                    Advice.Attempts.USUAL,
+                    AroundAdvice.Attempts.USUAL,
                     () -> code.apply(given, op),
                     failure -> {
                       throw new Thrown(failure);
@@ -61,7 +61,7 @@ record Decorated(BiFunction<List<Val>, Op.Call, Val> code) implements Val {
     return new Decorated(
         (given, op) ->
             retries.retrying(
-                Advice.Attempts.ONE,
+                AroundAdvice.Attempts.ONE,
                 () -> code.apply(given, op),
                 failure -> {
                   if (call.arguments().size() > 1 && !takes(call, failure)) {

@@ -8,7 +8,7 @@ import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class Evaluator {
     machine.spend();
     if (op instanceof Op.Local local) {
       Val value = at.variables.get(local.name());
-      if (value instanceof Promise promise) {
+      if (value instanceof PendingResult promise) {
         machine.rounds.noteRead(local.name(), promise, at);
       }
       return value == null ? Data.named(local.name()) : value;
@@ -102,7 +102,7 @@ final class Evaluator {
       at.exitValue = evaluate(exit.value(), at);
       at.exit = exit.label();
       if (at.searched && perhaps == null && exit.value().equals(Op.NOTHING)) {
-        machine.log(Event.Kind.LEFT, exit.site(), machine.strand.records);
+        machine.log(RunEvent.Kind.LEFT, exit.site(), machine.strand.records);
       }
     } else if (op instanceof Op.Throw thrown) {
       Val exception = evaluate(thrown.exception(), at);
@@ -375,14 +375,14 @@ final class Evaluator {
     } else if (loop.branch().polls()) {
       return true;
     }
-    List<Event> events = machine.run.events;
+    List<RunEvent> events = machine.run.events;
     if (round > 0
         && at.searched
         && !loop.branch().quiet()
         && data.records() == 0
         && !data.is(Data.LOAD)
         && !events.isEmpty()
-        && events.get(events.size() - 1).kind() == Event.Kind.HANDLED) {
+        && events.get(events.size() - 1).kind() == RunEvent.Kind.HANDLED) {
       // The unknown condition may well ask for another attempt.
       machine.doubt(loop.branch().site(), Run.Doubt.UNKNOWN_CALL);
     }

@@ -38,11 +38,12 @@ record Handlers(Machine machine, Activation at) {
   }
 
   private void handle(Op.Catch handler, Failure failure) {
-    Event.Detail detail = handler.aroundLoop() ? Event.Detail.AROUND_LOOP : Event.Detail.NONE;
-    machine.log(Event.Kind.CAUGHT, handler.site(), machine.strand.records, detail);
+    RunEvent.Detail detail =
+        handler.aroundLoop() ? RunEvent.Detail.AROUND_LOOP : RunEvent.Detail.NONE;
+    machine.log(RunEvent.Kind.CAUGHT, handler.site(), machine.strand.records, detail);
     at.variables.put(handler.variable(), failure);
     inHandler(() -> machine.evaluator.evaluate(handler.body(), at));
-    machine.log(Event.Kind.HANDLED, handler.site(), machine.strand.records, detail);
+    machine.log(RunEvent.Kind.HANDLED, handler.site(), machine.strand.records, detail);
   }
 
   /** Returns whether the block ends normally; otherwise its jump replaces what was under way. */

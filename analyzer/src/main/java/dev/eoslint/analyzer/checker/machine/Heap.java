@@ -158,7 +158,7 @@ final class Heap {
         machine.program.container().isEmpty()
             && machine.strikes(new Fault(Fault.Kind.SHUTDOWN, null, records, signal.name()));
     if (stops) {
-      machine.log(Event.Kind.STOPPED, machine.consumer.lastPoll(), 0);
+      machine.log(RunEvent.Kind.STOPPED, machine.consumer.lastPoll(), 0);
     }
     return stops;
   }

@@ -7,7 +7,7 @@ import java.util.List;
  * The records in the input topic.
  *
  * @param firstPoll how many of them the first poll returns
- * @param subject the one whose content a {@link Route} describes
+ * @param subject the one whose content a {@link BranchChoices} describes
  * @param alike whether the others have such content too; otherwise they take the usual route
  */
 public record Input(List<Rec> records, int firstPoll, Rec subject, boolean alike) {

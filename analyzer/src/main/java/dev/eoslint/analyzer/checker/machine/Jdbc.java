@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.library.LibraryCall;
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Val;
@@ -85,14 +85,14 @@ final class Jdbc {
   private Session openSession(LibraryCall call) {
     Session session = new Session();
     if (!call.arguments().contains(Val.TRUE)
-        && machine.strand.innermost(Advice.Resource.DATABASE, "").isEmpty()) {
+        && machine.strand.innermost(AroundAdvice.Resource.DATABASE, "").isEmpty()) {
       beginIn(session, call);
     }
     return session;
   }
 
   private void beginIn(Session session, LibraryCall call) {
-    Transaction transaction = new Transaction(Advice.Resource.DATABASE, "", call.op().site());
+    Transaction transaction = new Transaction(AroundAdvice.Resource.DATABASE, "", call.op().site());
     transaction.commitFailure = "PersistenceException";
     session.transaction = transaction;
     machine.strand.transactions.add(transaction);
@@ -131,7 +131,7 @@ final class Jdbc {
   }
 
   private static Transaction begin(LibraryCall call) {
-    Transaction transaction = new Transaction(Advice.Resource.DATABASE, "", call.op().site());
+    Transaction transaction = new Transaction(AroundAdvice.Resource.DATABASE, "", call.op().site());
     transaction.commitFailure = "SQLException";
     return transaction;
   }
@@ -190,10 +190,10 @@ final class Jdbc {
       row.addAll(call.arguments());
       statement.batch.add(row);
       machine.log(
-          Event.Kind.HELD,
+          RunEvent.Kind.HELD,
           call.op().site(),
           machine.recordsOf(Data.of("", row)),
-          Event.Detail.IN_BATCH);
+          RunEvent.Detail.IN_BATCH);
     } else if (call.method().equals("clearBatch")) {
       statement.batch.clear();
     }
@@ -206,11 +206,11 @@ final class Jdbc {
     if (method.equals("begin")
         || method.equals("beginTransaction")
         || (method.equals("getTransaction") && call.arguments().size() == 1)) {
-      open.add(new Transaction(Advice.Resource.DATABASE, "", call.op().site()));
+      open.add(new Transaction(AroundAdvice.Resource.DATABASE, "", call.op().site()));
     } else if (method.equals("commit") || method.equals("rollback")) {
       machine
           .strand
-          .innermost(Advice.Resource.DATABASE, "")
+          .innermost(AroundAdvice.Resource.DATABASE, "")
           .ifPresent(
               transaction -> {
                 open.remove(transaction);

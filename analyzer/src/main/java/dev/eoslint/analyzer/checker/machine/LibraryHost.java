@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.Data;
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
@@ -101,10 +101,10 @@ record LibraryHost(Machine machine) implements Host {
     if (records != 0) {
       machine.heap.noteStored(element, call.site());
       machine.log(
-          Event.Kind.HELD,
+          RunEvent.Kind.HELD,
           call.site(),
           records,
-          machine.heap.isDrained(collection) ? Event.Detail.DRAINED : Event.Detail.NONE);
+          machine.heap.isDrained(collection) ? RunEvent.Detail.DRAINED : RunEvent.Detail.NONE);
     }
   }
 
@@ -113,22 +113,22 @@ record LibraryHost(Machine machine) implements Host {
     Site site = call.site();
     int records = Data.of("", key).records();
     Site mark = machine.heap.storedAt(key).orElse(site);
-    machine.log(new Event(Event.Kind.FOUND, site, records, null, Event.Detail.NONE, mark));
+    machine.log(new RunEvent(RunEvent.Kind.FOUND, site, records, null, RunEvent.Detail.NONE, mark));
   }
 
   @Override
   public void handled(Op.Call call) {
-    machine.log(Event.Kind.CAUGHT, call.site(), machine.strand.records);
-    machine.log(Event.Kind.HANDLED, call.site(), machine.strand.records);
+    machine.log(RunEvent.Kind.CAUGHT, call.site(), machine.strand.records);
+    machine.log(RunEvent.Kind.HANDLED, call.site(), machine.strand.records);
   }
 
   @Override
-  public Promise spawn(Op.Call call, boolean ordered, Supplier<Val> task) {
+  public PendingResult spawn(Op.Call call, boolean ordered, Supplier<Val> task) {
     return machine.scheduler.spawn(call.site(), ordered, task);
   }
 
   @Override
-  public void await(Promise promise) {
+  public void await(PendingResult promise) {
     machine.scheduler.await(promise);
   }
 
@@ -145,7 +145,7 @@ record LibraryHost(Machine machine) implements Host {
             && machine.strikes(
                 new Fault(Fault.Kind.TIMES_OUT, null, records, call.site().toString()));
     if (strikes) {
-      machine.log(Event.Kind.TIMED_OUT, call.site(), records);
+      machine.log(RunEvent.Kind.TIMED_OUT, call.site(), records);
     }
     return strikes;
   }

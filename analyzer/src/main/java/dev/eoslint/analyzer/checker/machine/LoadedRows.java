@@ -43,7 +43,7 @@ final class LoadedRows {
     return rows.stream()
         .findFirst()
         .flatMap(row -> row.stream().findFirst())
-        .flatMap(first -> Operands.among(List.of(first), Data.class))
+        .flatMap(first -> RowOperands.among(List.of(first), Data.class))
         .filter(entity -> entity.is(Data.ANSWER))
         .map(entity -> loaded.get(entity.symbol()))
         .map(store -> new Step.Write(store, Change.UPDATE))

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.checker.machine;
 
-import dev.eoslint.analyzer.checker.library.Library;
 import dev.eoslint.analyzer.checker.library.LibraryCall;
+import dev.eoslint.analyzer.checker.library.LibraryModels;
 import dev.eoslint.analyzer.checker.machine.Durable.Row;
 import dev.eoslint.analyzer.checker.program.Container.Commit;
 import dev.eoslint.analyzer.checker.program.Step;
@@ -55,7 +55,7 @@ final class Lookups {
       return Optional.empty();
     }
     return Optional.of(
-        Library.listOf(
+        LibraryModels.listOf(
             ids.elements().stream()
                 .map(id -> check(check, step, Data.of("", id), List.of(), state))
                 .filter(row -> row instanceof Data found && found.is(Data.YES))
@@ -70,7 +70,7 @@ final class Lookups {
             Data.ANSWER | (check.scalar() || check.claims() ? Data.SCALAR : 0),
             step.site().hashCode());
     Optional<Val.Partition> partition =
-        rows.stream().findFirst().flatMap(row -> Operands.among(row, Val.Partition.class));
+        rows.stream().findFirst().flatMap(row -> RowOperands.among(row, Val.Partition.class));
     if (key.records() == 0 && partition.isPresent()) {
       readOffsets = true;
       int stored = state.stored().get(partition.get().number());
@@ -147,8 +147,9 @@ final class Lookups {
           key.fields() == Data.OFFSET && own.size() == 1 && own.get(0).offset() == other.offset();
       Row row = same || sharesKey ? read(new Durable.Key(store, other.index()), state) : null;
       if (row != null && matches(key, row)) {
-        Event.Detail by = same ? Event.Detail.NONE : Event.Detail.BY_OTHER_RECORD;
-        machine.log(new Event(Event.Kind.FOUND, step.site(), key.records(), step, by, row.write()));
+        RunEvent.Detail by = same ? RunEvent.Detail.NONE : RunEvent.Detail.BY_OTHER_RECORD;
+        machine.log(
+            new RunEvent(RunEvent.Kind.FOUND, step.site(), key.records(), step, by, row.write()));
         return Optional.of(row);
       }
     }

@@ -72,7 +72,7 @@ public final class Machine {
         run.end = Run.End.THREW;
       }
       scheduler.runUntil(() -> false);
-      log(Event.Kind.ENDED, root, 0);
+      log(RunEvent.Kind.ENDED, root, 0);
     } catch (Halt halt) {
       run.end = halt.end;
     }
@@ -87,26 +87,26 @@ public final class Machine {
     }
   }
 
-  void log(Event event) {
+  void log(RunEvent event) {
     run.events.add(event);
   }
 
-  void log(Event.Kind kind, Site site, int records) {
-    log(kind, site, records, Event.Detail.NONE);
+  void log(RunEvent.Kind kind, Site site, int records) {
+    log(kind, site, records, RunEvent.Detail.NONE);
   }
 
-  void log(Event.Kind kind, Site site, int records, Event.Detail detail) {
-    log(new Event(kind, site, records, null, detail, null));
+  void log(RunEvent.Kind kind, Site site, int records, RunEvent.Detail detail) {
+    log(new RunEvent(kind, site, records, null, detail, null));
   }
 
-  void log(Event.Kind kind, Step step, int records, Event.Detail detail) {
-    log(new Event(kind, step.site(), records, step, detail, null));
+  void log(RunEvent.Kind kind, Step step, int records, RunEvent.Detail detail) {
+    log(new RunEvent(kind, step.site(), records, step, detail, null));
   }
 
   /** Says that {@code step} is durable on its own. */
   void done(Step step, int records, boolean inHandler) {
-    Event.Detail detail = inHandler ? Event.Detail.IN_HANDLER : Event.Detail.NONE;
-    log(new Event(Event.Kind.DONE, step.site(), records, step, detail, strand.start));
+    RunEvent.Detail detail = inHandler ? RunEvent.Detail.IN_HANDLER : RunEvent.Detail.NONE;
+    log(new RunEvent(RunEvent.Kind.DONE, step.site(), records, step, detail, strand.start));
     snapshot();
   }
 
@@ -158,9 +158,11 @@ public final class Machine {
   void mayThrow(Fault.Kind kind, Step step, int records, List<String> exceptions) {
     for (String exception : exceptions) {
       if (strikes(new Fault(kind, step, records, exception))) {
-        Event.Detail detail =
-            kind == Fault.Kind.THROWS_AFTER_EFFECT ? Event.Detail.AFTER_EFFECT : Event.Detail.NONE;
-        log(Event.Kind.FAILED, step, records, detail);
+        RunEvent.Detail detail =
+            kind == Fault.Kind.THROWS_AFTER_EFFECT
+                ? RunEvent.Detail.AFTER_EFFECT
+                : RunEvent.Detail.NONE;
+        log(RunEvent.Kind.FAILED, step, records, detail);
         throw new Thrown(Failure.of(exception));
       }
     }

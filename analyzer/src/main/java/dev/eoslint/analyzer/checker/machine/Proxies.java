@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.checker.machine;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.checker.library.Values;
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Publisher;
@@ -16,27 +16,27 @@ import java.util.function.Supplier;
 
 /** Transactions, retries and threads that a framework puts around code. */
 record Proxies(Machine machine) {
-  Val around(List<Advice> advice, Val self, List<Val> arguments, Supplier<Val> code) {
+  Val around(List<AroundAdvice> advice, Val self, List<Val> arguments, Supplier<Val> code) {
     if (advice.isEmpty()) {
       return code.get();
     }
     Supplier<Val> inner = () -> around(advice.subList(1, advice.size()), self, arguments, code);
-    Advice outermost = advice.get(0);
-    if (outermost instanceof Advice.Transaction transaction) {
+    AroundAdvice outermost = advice.get(0);
+    if (outermost instanceof AroundAdvice.Transaction transaction) {
       return inTransaction(transaction, inner);
-    } else if (outermost instanceof Advice.Retry retry) {
+    } else if (outermost instanceof AroundAdvice.Retry retry) {
       return new Retries(machine).around(retry, self, arguments, inner);
-    } else if (outermost instanceof Advice.Async) {
+    } else if (outermost instanceof AroundAdvice.Async) {
       return machine.scheduler.spawn(
           outermost.site(), false, () -> Values.await(inner.get(), machine.host));
     }
-    return outermost instanceof Advice.AfterCommit after
+    return outermost instanceof AroundAdvice.AfterCommit after
         ? afterCommit(after, inner)
         : beforeCommit(inner);
   }
 
   private Val beforeCommit(Supplier<Val> code) {
-    Optional<Transaction> open = machine.strand.innermost(Advice.Resource.DATABASE, "");
+    Optional<Transaction> open = machine.strand.innermost(AroundAdvice.Resource.DATABASE, "");
     if (open.isEmpty()) {
       return code.get();
     }
@@ -45,8 +45,8 @@ record Proxies(Machine machine) {
   }
 
   /** An event without a transaction is dropped, while a callback is in that of an unseen caller. */
-  private Val afterCommit(Advice.AfterCommit advice, Supplier<Val> code) {
-    Optional<Transaction> open = machine.strand.innermost(Advice.Resource.DATABASE, "");
+  private Val afterCommit(AroundAdvice.AfterCommit advice, Supplier<Val> code) {
+    Optional<Transaction> open = machine.strand.innermost(AroundAdvice.Resource.DATABASE, "");
     if (open.isEmpty()) {
       return advice.logsFailure() ? Val.NULL : code.get();
     }
@@ -55,7 +55,7 @@ record Proxies(Machine machine) {
   }
 
   @CanIgnoreReturnValue
-  private Val runAfterCommit(Advice.AfterCommit advice, Supplier<Val> code) {
+  private Val runAfterCommit(AroundAdvice.AfterCommit advice, Supplier<Val> code) {
     return advice.logsFailure() ? logging(advice.site(), code) : code.get();
   }
 
@@ -64,32 +64,32 @@ record Proxies(Machine machine) {
     try {
       return code.get();
     } catch (Thrown thrown) {
-      machine.log(Event.Kind.CAUGHT, site, machine.strand.records);
-      machine.log(Event.Kind.HANDLED, site, machine.strand.records);
+      machine.log(RunEvent.Kind.CAUGHT, site, machine.strand.records);
+      machine.log(RunEvent.Kind.HANDLED, site, machine.strand.records);
       return Val.NULL;
     }
   }
 
   /** Source: {@code TransactionAspectSupport} and {@code AbstractPlatformTransactionManager}. */
-  private Val inTransaction(Advice.Transaction advice, Supplier<Val> code) {
+  private Val inTransaction(AroundAdvice.Transaction advice, Supplier<Val> code) {
     Strand strand = machine.strand;
     List<Transaction> outside = strand.transactions;
     Optional<Transaction> open = strand.innermost(advice.resource(), advice.manager());
-    Advice.Propagation propagation = advice.propagation();
-    if (open.isPresent() && propagation == Advice.Propagation.NESTED) {
+    AroundAdvice.Propagation propagation = advice.propagation();
+    if (open.isPresent() && propagation == AroundAdvice.Propagation.NESTED) {
       return nested(advice, open.get(), code);
     } else if (open.isPresent()
-        && (propagation == Advice.Propagation.JOIN
-            || propagation == Advice.Propagation.JOIN_IF_OPEN)) {
+        && (propagation == AroundAdvice.Propagation.JOIN
+            || propagation == AroundAdvice.Propagation.JOIN_IF_OPEN)) {
       return joined(advice, open.get(), code);
-    } else if (propagation == Advice.Propagation.JOIN_IF_OPEN) {
+    } else if (propagation == AroundAdvice.Propagation.JOIN_IF_OPEN) {
       return code.get();
     }
     Transaction own = new Transaction(advice.resource(), advice.manager(), advice.site());
     strand.transactions = new ArrayList<>(outside);
     strand.transactions.removeIf(
         other -> other.resource == own.resource && other.manager.equals(own.manager));
-    if (advice.propagation() != Advice.Propagation.SUSPEND) {
+    if (advice.propagation() != AroundAdvice.Propagation.SUSPEND) {
       strand.transactions.add(own);
     }
     Val result;
@@ -132,7 +132,7 @@ record Proxies(Machine machine) {
     return result instanceof Publisher ? Values.await(result, machine.host) : result;
   }
 
-  private Val joined(Advice.Transaction advice, Transaction open, Supplier<Val> code) {
+  private Val joined(AroundAdvice.Transaction advice, Transaction open, Supplier<Val> code) {
     open.participants++;
     try {
       return completed(code);
@@ -144,7 +144,7 @@ record Proxies(Machine machine) {
     }
   }
 
-  private Val nested(Advice.Transaction advice, Transaction open, Supplier<Val> code) {
+  private Val nested(AroundAdvice.Transaction advice, Transaction open, Supplier<Val> code) {
     Transaction.Savepoint savepoint = open.setSavepoint();
     Val result;
     try {
@@ -164,7 +164,7 @@ record Proxies(Machine machine) {
 
   /** Commits {@code transaction}, unless it is marked for rollback. */
   void end(Transaction transaction, Site site) {
-    if (transaction.resource == Advice.Resource.KAFKA && !transaction.cancelled) {
+    if (transaction.resource == AroundAdvice.Resource.KAFKA && !transaction.cancelled) {
       machine.scheduler.completeSends();
     }
     if (!transaction.doomed && !transaction.cancelled) {
@@ -173,17 +173,17 @@ record Proxies(Machine machine) {
     }
     transaction.rollBack(site, machine);
     if (!transaction.cancelled) {
-      machine.log(Event.Kind.NOTICED, site, machine.strand.records);
+      machine.log(RunEvent.Kind.NOTICED, site, machine.strand.records);
       throw new Thrown(
           Failure.of(
-              transaction.resource == Advice.Resource.KAFKA
+              transaction.resource == AroundAdvice.Resource.KAFKA
                   ? Exceptions.KAFKA
                   : "UnexpectedRollbackException"));
     }
   }
 
   /** The rule for the closest type wins. */
-  private static boolean rollsBack(Advice.Transaction advice, Failure failure) {
+  private static boolean rollsBack(AroundAdvice.Transaction advice, Failure failure) {
     for (String type : failure.types()) {
       if (advice.rollbackFor().contains(type) || advice.noRollbackFor().contains(type)) {
         return !advice.noRollbackFor().contains(type);

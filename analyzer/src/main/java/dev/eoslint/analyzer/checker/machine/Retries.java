@@ -2,13 +2,13 @@ package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.library.Values;
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 
 /** Runs code again when it fails, and other code in its place when no attempt is left. */
 record Retries(Machine machine) {
-  Val around(Advice.Retry retry, Val self, List<Val> arguments, Supplier<Val> code) {
+  Val around(AroundAdvice.Retry retry, Val self, List<Val> arguments, Supplier<Val> code) {
     Function<Failure, Val> recovery = failure -> recover(retry, failure, self, arguments);
     Val result = retrying(retry.attempts(), code, recovery);
     if (retry.attempts().reactive() && result instanceof Publisher chain) {
@@ -40,7 +40,7 @@ record Retries(Machine machine) {
             }
           };
     } else if (retry.attempts().reactive()
-        && result instanceof Promise
+        && result instanceof PendingResult
         && !retry.recoveries().isEmpty()) {
       // The fallback would also take the failure of the future.
       machine.doubt(retry.site(), Run.Doubt.UNKNOWN_CALL);
@@ -48,7 +48,8 @@ record Retries(Machine machine) {
     return result;
   }
 
-  Val retrying(Advice.Attempts attempts, Supplier<Val> code, Function<Failure, Val> recovery) {
+  Val retrying(
+      AroundAdvice.Attempts attempts, Supplier<Val> code, Function<Failure, Val> recovery) {
     for (int attempt = 1; ; attempt++) {
       try {
         return code.get();
@@ -64,7 +65,7 @@ record Retries(Machine machine) {
     }
   }
 
-  /** Makes a call without its {@link Advice.Fallback}, whose code is among its callbacks. */
+  /** Makes a call without its {@link AroundAdvice.Fallback}, whose code is among its callbacks. */
   Val withFallback(LibraryCall call, Function<LibraryCall, Val> perform) {
     Op.Call op = call.op();
     Op.Call bare =
@@ -87,7 +88,7 @@ record Retries(Machine machine) {
             .toList();
     Val result =
         retrying(
-            Advice.Attempts.ONE,
+            AroundAdvice.Attempts.ONE,
             () ->
                 perform.apply(
                     new LibraryCall(bare, call.receiver(), call.arguments(), call.host())),
@@ -95,7 +96,7 @@ record Retries(Machine machine) {
                 recovering(
                     code.isEmpty() ? op.site() : code.get(code.size() - 1).site(),
                     () -> fallBack(code, call, failure)));
-    if (result instanceof Publisher || result instanceof Promise) {
+    if (result instanceof Publisher || result instanceof PendingResult) {
       // The fallback would also take a failure that comes later.
       machine.host.doubts(op);
     }
@@ -129,8 +130,8 @@ record Retries(Machine machine) {
         || (failure.cause() instanceof Failure cause && holds(cause, types));
   }
 
-  private Val recover(Advice.Retry retry, Failure failure, Val self, List<Val> arguments) {
-    Advice.Recovery recovery = closest(retry, failure).orElseThrow(() -> new Thrown(failure));
+  private Val recover(AroundAdvice.Retry retry, Failure failure, Val self, List<Val> arguments) {
+    AroundAdvice.Recovery recovery = closest(retry, failure).orElseThrow(() -> new Thrown(failure));
     Routine routine = recovery.routine();
     List<Val> given = new ArrayList<>(arguments);
     if (recovery.position() >= 0) {
@@ -147,17 +148,17 @@ record Retries(Machine machine) {
    * Returns the method for the closest type. The search throws only a few of the exceptions of an
    * outage, so it also tries each method for another one before those for all exceptions.
    */
-  private Optional<Advice.Recovery> closest(Advice.Retry retry, Failure failure) {
+  private Optional<AroundAdvice.Recovery> closest(AroundAdvice.Retry retry, Failure failure) {
     if (failure.isAnyOf(retry.notRecoverable())) {
       return Optional.empty();
     }
-    Optional<Advice.Recovery> known =
+    Optional<AroundAdvice.Recovery> known =
         failure.types().stream()
             .flatMap(
                 type -> retry.recoveries().stream().filter(each -> each.exception().equals(type)))
             .findFirst();
     List<String> general = Exceptions.lineage(Exceptions.UNCHECKED);
-    for (Advice.Recovery other : retry.recoveries()) {
+    for (AroundAdvice.Recovery other : retry.recoveries()) {
       if (other.ofOutage()
           && !failure.is(other.exception())
           && known
@@ -180,17 +181,17 @@ record Retries(Machine machine) {
 
   /** Runs the code that takes a failure when no attempt is left. */
   Val recovering(Site site, Supplier<Val> code) {
-    return handling(site, Event.Detail.BY_RECOVERER, code);
+    return handling(site, RunEvent.Detail.BY_RECOVERER, code);
   }
 
   /** Runs code as the handler of a failure. */
-  Val handling(Site site, Event.Detail detail, Supplier<Val> code) {
+  Val handling(Site site, RunEvent.Detail detail, Supplier<Val> code) {
     Strand strand = machine.strand;
-    machine.log(Event.Kind.CAUGHT, site, strand.records, detail);
+    machine.log(RunEvent.Kind.CAUGHT, site, strand.records, detail);
     strand.handlers++;
     try {
       Val result = code.get();
-      machine.log(Event.Kind.HANDLED, site, strand.records, detail);
+      machine.log(RunEvent.Kind.HANDLED, site, strand.records, detail);
       return result;
     } finally {
       strand.handlers--;

@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.value.Data;
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ final class Rounds {
   private final Machine machine;
 
   /** The sends of rounds that stand for many. */
-  private final Set<Promise> sends = new HashSet<>();
+  private final Set<PendingResult> sends = new HashSet<>();
 
   /** The variables in which a finished loop has left such a send. */
   private final Map<String, LeftOver> leftOver = new HashMap<>();
@@ -69,18 +69,18 @@ final class Rounds {
 
   /** Notes that a loop goes on after the round whose events begin at {@code start}. */
   void noteGoesOn(Val element, int start) {
-    List<Event> round = machine.run.events.subList(start, machine.run.events.size());
+    List<RunEvent> round = machine.run.events.subList(start, machine.run.events.size());
     if (element instanceof Data row
         && row.is(Data.ANSWER)
-        && round.stream().anyMatch(event -> event.kind() == Event.Kind.FAILED)
-        && round.stream().noneMatch(event -> event.kind() == Event.Kind.DONE)) {
+        && round.stream().anyMatch(event -> event.kind() == RunEvent.Kind.FAILED)
+        && round.stream().noneMatch(event -> event.kind() == RunEvent.Kind.DONE)) {
       round.stream()
-          .filter(event -> event.kind() == Event.Kind.HANDLED)
+          .filter(event -> event.kind() == RunEvent.Kind.HANDLED)
           .forEach(handled -> machine.run.failedRound = handled.site());
     }
   }
 
-  void noteSend(Promise send) {
+  void noteSend(PendingResult send) {
     if (machine.strand.standsForMany) {
       sends.add(send);
     }
@@ -93,7 +93,7 @@ final class Rounds {
         && machine.strand.records == 0
         && takesNext(call.op())) {
       machine.strand.records = 1 << record.index();
-    } else if (result instanceof Promise send && sends.contains(send) && takesLast(call)) {
+    } else if (result instanceof PendingResult send && sends.contains(send) && takesLast(call)) {
       lastOnly(send, call.op().site());
     }
   }
@@ -115,7 +115,7 @@ final class Rounds {
     if (!sends.isEmpty()) {
       at.variables.forEach(
           (name, value) -> {
-            if (value instanceof Promise send && sends.contains(send)) {
+            if (value instanceof PendingResult send && sends.contains(send)) {
               leftOver.put(name, new LeftOver(at, loop.site()));
             }
           });
@@ -126,14 +126,14 @@ final class Rounds {
     leftOver.remove(variable);
   }
 
-  void noteRead(String variable, Promise value, Activation at) {
+  void noteRead(String variable, PendingResult value, Activation at) {
     LeftOver left = leftOver.get(variable);
     if (left != null && left.owner().equals(at)) {
       lastOnly(value, left.loop());
     }
   }
 
-  private void lastOnly(Promise send, Site site) {
+  private void lastOnly(PendingResult send, Site site) {
     if (!send.isDone() && !machine.strand.standsForMany) {
       machine.doubt(site, Run.Doubt.LAST_SEND_ONLY);
     }

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.checker.machine;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Outline;
@@ -48,7 +48,11 @@ final class Routines {
     return enter(
         target,
         target.advice().stream()
-            .map(each -> each instanceof Advice.Async ? new Advice.Async(invoke.site()) : each)
+            .map(
+                each ->
+                    each instanceof AroundAdvice.Async
+                        ? new AroundAdvice.Async(invoke.site())
+                        : each)
             .toList(),
         receiver,
         arguments);
@@ -110,7 +114,7 @@ final class Routines {
     return enter(routine, routine.advice(), self, arguments);
   }
 
-  private Val enter(Routine routine, List<Advice> advice, Val self, List<Val> arguments) {
+  private Val enter(Routine routine, List<AroundAdvice> advice, Val self, List<Val> arguments) {
     Map<String, Val> captured = self instanceof Instance object ? object.captured : Map.of();
     return proxies.around(advice, self, arguments, () -> run(routine, self, captured, arguments));
   }

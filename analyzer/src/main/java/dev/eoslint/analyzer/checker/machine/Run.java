@@ -23,7 +23,7 @@ public final class Run {
   final Map<List<Object>, Long> operands = new HashMap<>();
   final Map<Integer, Data> results = new HashMap<>();
 
-  final List<Event> events = new ArrayList<>();
+  final List<RunEvent> events = new ArrayList<>();
   final List<Snapshot> snapshots = new ArrayList<>();
   final Map<Long, Choice> choices = new LinkedHashMap<>();
   final Set<Long> askedInHandlers = new HashSet<>();
@@ -121,7 +121,7 @@ public final class Run {
     return Optional.ofNullable(failedRound);
   }
 
-  public List<Event> events() {
+  public List<RunEvent> events() {
     return events;
   }
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  */
 public record Scenario(
     Input input,
-    Route route,
+    BranchChoices route,
     List<Fault> faults,
     Durable start,
     boolean restart,
@@ -27,7 +27,7 @@ public record Scenario(
   }
 
   /** Returns the route that a set of records takes. */
-  public Route routeOf(int records) {
+  public BranchChoices routeOf(int records) {
     return input.routes(records) || !route.dependsOn(Choice.Kind.CONTENT)
         ? route
         : route.without(Choice.Kind.CONTENT);
@@ -45,7 +45,7 @@ public record Scenario(
     return new Scenario(input, route, List.of(fault), start, restart, manualCommit);
   }
 
-  public Scenario with(Route other) {
+  public Scenario with(BranchChoices other) {
     return new Scenario(input, other, faults, start, restart, manualCommit);
   }
 

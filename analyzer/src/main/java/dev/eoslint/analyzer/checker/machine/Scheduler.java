@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.checker.machine;
 
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Site;
@@ -18,7 +18,7 @@ final class Scheduler {
   private final Machine machine;
   private final List<Pending> pending = new ArrayList<>();
 
-  private record Pending(Promise promise, Kind kind, Runnable completion) {}
+  private record Pending(PendingResult promise, Kind kind, Runnable completion) {}
 
   private enum Kind {
     SEND,
@@ -31,18 +31,18 @@ final class Scheduler {
     this.machine = machine;
   }
 
-  Promise spawn(Site site, boolean ordered, Supplier<Val> task) {
+  PendingResult spawn(Site site, boolean ordered, Supplier<Val> task) {
     int generation = machine.strand.generation + 1;
     if (generation > Evaluator.MOST_ROUNDS) {
       // A task that schedules itself again would only end with the budget.
       throw new Halt(Run.End.OUT_OF_BUDGET);
     }
-    Promise promise = new Promise();
+    PendingResult promise = new PendingResult();
     int records = machine.strand.records;
     int handlers = machine.strand.handlers;
     boolean startsUp = !machine.run.shows(Run.Trait.POLLS);
     int logged = machine.run.events.size();
-    machine.log(Event.Kind.SPAWNED, site, records);
+    machine.log(RunEvent.Kind.SPAWNED, site, records);
     promise.whenDone(() -> noteEnd(promise, logged));
     boolean stalls =
         !ordered
@@ -62,27 +62,28 @@ final class Scheduler {
     return promise;
   }
 
-  private void noteEnd(Promise task, int spawned) {
-    List<Event> events = machine.run.events;
+  private void noteEnd(PendingResult task, int spawned) {
+    List<RunEvent> events = machine.run.events;
     if (task.failure().isEmpty()
         && events.subList(spawned, events.size()).stream()
-            .noneMatch(event -> event.kind() == Event.Kind.PASSED)) {
-      Event start = events.get(spawned);
+            .noneMatch(event -> event.kind() == RunEvent.Kind.PASSED)) {
+      RunEvent start = events.get(spawned);
       events.set(
           spawned,
-          new Event(start.kind(), start.site(), start.records(), null, Event.Detail.IN_TIME, null));
+          new RunEvent(
+              start.kind(), start.site(), start.records(), null, RunEvent.Detail.IN_TIME, null));
     }
   }
 
   private void complete(
-      Promise promise, Site site, boolean startsUp, int generation, Supplier<Val> task) {
+      PendingResult promise, Site site, boolean startsUp, int generation, Supplier<Val> task) {
     machine.strand.generation = generation;
     machine.strand.startsUp = startsUp;
     Val result;
     try {
       result = task.get();
     } catch (Thrown thrown) {
-      machine.log(Event.Kind.TASK_FAILED, site, machine.strand.records);
+      machine.log(RunEvent.Kind.TASK_FAILED, site, machine.strand.records);
       machine.strand.handlers++;
       promise.fail(thrown.failure());
       return;
@@ -90,7 +91,7 @@ final class Scheduler {
     promise.complete(result);
   }
 
-  void addSend(Promise promise, Site site, int records, Runnable completion) {
+  void addSend(PendingResult promise, Site site, int records, Runnable completion) {
     pending.add(new Pending(promise, Kind.SEND, () -> onOtherThread(records, 0, site, completion)));
   }
 
@@ -105,7 +106,7 @@ final class Scheduler {
     }
   }
 
-  void await(Promise promise) {
+  void await(PendingResult promise) {
     for (int attempt = 0; attempt < Evaluator.MOST_ROUNDS && !promise.isDone(); attempt++) {
       int before = pending.size();
       runFor(promise);
@@ -115,11 +116,11 @@ final class Scheduler {
     }
     runUntil(promise::isDone);
     if (promise.failure().isPresent()) {
-      machine.log(Event.Kind.NOTICED, machine.consumer.lastPoll(), machine.strand.records);
+      machine.log(RunEvent.Kind.NOTICED, machine.consumer.lastPoll(), machine.strand.records);
     }
   }
 
-  private void runFor(Promise promise) {
+  private void runFor(PendingResult promise) {
     promise.needs().stream().filter(need -> !need.isDone()).toList().forEach(this::runFor);
     for (Pending each : List.copyOf(pending)) {
       if (each.promise().equals(promise)) {

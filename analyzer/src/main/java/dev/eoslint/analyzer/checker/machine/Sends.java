@@ -2,12 +2,12 @@ package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.library.Values;
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
 import java.util.List;
@@ -60,11 +60,11 @@ final class Sends {
             && machine.strikes(
                 new Fault(Fault.Kind.THROWS_AFTER_EFFECT, step, records, ConsumerModel.TIMEOUT));
     if (transaction == null) {
-      machine.log(Event.Kind.STARTED, step, records, Event.Detail.NONE);
+      machine.log(RunEvent.Kind.STARTED, step, records, RunEvent.Detail.NONE);
     } else if (!fails) {
       transaction.add(step, records, machine);
     }
-    Promise promise = new Promise();
+    PendingResult promise = new PendingResult();
     if (transaction == null) {
       machine.rounds.noteSend(promise);
     }
@@ -78,10 +78,10 @@ final class Sends {
           }
           if (fails || written) {
             machine.log(
-                Event.Kind.FAILED,
+                RunEvent.Kind.FAILED,
                 step,
                 records,
-                fails ? Event.Detail.QUIETLY : Event.Detail.AFTER_EFFECT);
+                fails ? RunEvent.Detail.QUIETLY : RunEvent.Detail.AFTER_EFFECT);
             machine.strand.handlers++;
             if (transaction != null) {
               transaction.doomed = true;
@@ -97,7 +97,7 @@ final class Sends {
   }
 
   /** The producer runs the callback first, and only logs what that throws. */
-  private void complete(Promise promise, Val outcome, LibraryCall call) {
+  private void complete(PendingResult promise, Val outcome, LibraryCall call) {
     Val result = Data.named("metadata");
     Val callback = call.argument(1);
     if (call.arguments().size() == 2
@@ -129,8 +129,12 @@ final class Sends {
     Strand strand = machine.strand;
     Optional<Transaction> joined =
         strand
-            .innermost(Advice.Resource.KAFKA, "")
-            .or(() -> strand.innermost(Advice.Resource.DATABASE, "").map(this::synchronizedWith));
+            .innermost(AroundAdvice.Resource.KAFKA, "")
+            .or(
+                () ->
+                    strand
+                        .innermost(AroundAdvice.Resource.DATABASE, "")
+                        .map(this::synchronizedWith));
     if (joined.isEmpty()) {
       machine.doubt(step.site(), Run.Doubt.OUT_OF_ORDER);
     }
@@ -139,7 +143,7 @@ final class Sends {
 
   /** A template's own transaction commits after that of the database. */
   private Transaction synchronizedWith(Transaction database) {
-    Transaction own = new Transaction(Advice.Resource.KAFKA, "", database.begin);
+    Transaction own = new Transaction(AroundAdvice.Resource.KAFKA, "", database.begin);
     database.afterCommit.add(() -> machine.routines.proxies().end(own, database.begin));
     machine.strand.transactions.add(own);
     return own;
@@ -151,7 +155,7 @@ final class Sends {
     } else if (open == null || committing) {
       throw outOfOrder(step);
     } else if (open.doomed && step.action() != Step.Client.ABORT) {
-      machine.log(Event.Kind.NOTICED, step.site(), machine.strand.records);
+      machine.log(RunEvent.Kind.NOTICED, step.site(), machine.strand.records);
       throw new Thrown(Failure.of(Exceptions.KAFKA));
     }
     return open;
@@ -178,7 +182,7 @@ final class Sends {
         if (fenced || committing || open != null) {
           throw fenced ? new Thrown(Failure.of(FENCED)) : outOfOrder(step);
         }
-        open = new Transaction(Advice.Resource.KAFKA, "", step.site());
+        open = new Transaction(AroundAdvice.Resource.KAFKA, "", step.site());
       }
       case COMMIT_TRANSACTION -> commit(step);
       case ABORT -> {
@@ -199,7 +203,10 @@ final class Sends {
   /** Returns the transaction that takes the offsets of {@code step}. */
   Transaction forOffsets(Step step) {
     Transaction transaction =
-        machine.strand.innermost(Advice.Resource.KAFKA, "").orElseGet(() -> requireOpen(step));
+        machine
+            .strand
+            .innermost(AroundAdvice.Resource.KAFKA, "")
+            .orElseGet(() -> requireOpen(step));
     machine.mayThrow(
         Fault.Kind.THROWS, step, machine.strand.records, List.of(ConsumerModel.MEMBERSHIP_LOST));
     return transaction;

@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.machine.Durable.Row;
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.Step.Change;
@@ -51,9 +51,10 @@ final class Stores {
             .or(
                 () ->
                     access.relational()
-                        ? machine.strand.innermost(Advice.Resource.DATABASE, access.database())
+                        ? machine.strand.innermost(
+                            AroundAdvice.Resource.DATABASE, access.database())
                         : Optional.empty());
-    List<List<Val>> rows = Operands.of(statement, call);
+    List<List<Val>> rows = RowOperands.of(statement, call);
     Data all = Data.at(step.site());
     for (List<Val> row : rows) {
       for (Val operand : row) {
@@ -67,7 +68,7 @@ final class Stores {
     machine.mayThrow(Fault.Kind.THROWS, step, records, access.failures());
     if (access.returnsStatus()
         && machine.strikes(new Fault(Fault.Kind.ERROR_STATUS, step, records, ""))) {
-      machine.log(Event.Kind.FAILED, step, records, Event.Detail.QUIETLY);
+      machine.log(RunEvent.Kind.FAILED, step, records, RunEvent.Detail.QUIETLY);
       return new Response(false, all);
     }
     Data operands = all.withRecords(records);
@@ -111,8 +112,8 @@ final class Stores {
       }
     }
     for (List<Val> row : rows) {
-      Optional<Val.Partition> partition = Operands.among(row, Val.Partition.class);
-      Optional<Val.Offset> offset = Operands.among(row, Val.Offset.class);
+      Optional<Val.Partition> partition = RowOperands.among(row, Val.Partition.class);
+      Optional<Val.Offset> offset = RowOperands.among(row, Val.Offset.class);
       if (partition.isPresent() && offset.isPresent()) {
         changes.add(state -> state.storing(partition.get().number(), offset.get().value()));
       }
@@ -126,7 +127,7 @@ final class Stores {
     }
     if ((access.repetition() == Step.Repetition.KEYED || machine.lookups.changesOnRetry(key))
         && isShared(key, operands)) {
-      machine.log(Event.Kind.KEY_SHARED, step, operands.records(), Event.Detail.NONE);
+      machine.log(RunEvent.Kind.KEY_SHARED, step, operands.records(), RunEvent.Detail.NONE);
     }
     if (access.repetition() == Step.Repetition.KEYED
         && key.records() != 0
@@ -136,11 +137,11 @@ final class Stores {
     requestKey = Val.NULL;
     if (transaction.isPresent()) {
       changes.forEach(transaction.get()::add);
-      Operands.rounds(operands, rows)
+      RowOperands.rounds(operands, rows)
           .forEach(records -> transaction.get().add(step, records, machine));
     } else {
       changes.forEach(change -> machine.durable = change.apply(machine.durable));
-      Operands.rounds(operands, rows)
+      RowOperands.rounds(operands, rows)
           .forEach(records -> machine.done(step, records, machine.strand.handlers > 0));
     }
   }
@@ -170,7 +171,7 @@ final class Stores {
     Map<String, Val> columns = new HashMap<>(machine.loadedRows.columnsAt(key));
     rows.stream()
         .findFirst()
-        .flatMap(row -> Operands.among(row, Instance.class))
+        .flatMap(row -> RowOperands.among(row, Instance.class))
         .ifPresent(
             entity -> entity.fields.forEach((slot, value) -> columns.put(slot.name(), value)));
     columns

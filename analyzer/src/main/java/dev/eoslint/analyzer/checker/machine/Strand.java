@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.checker.machine;
 
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ final class Strand {
     this.records = records;
   }
 
-  Optional<Transaction> innermost(Advice.Resource resource, String manager) {
+  Optional<Transaction> innermost(AroundAdvice.Resource resource, String manager) {
     for (int index = transactions.size() - 1; index >= 0; index--) {
       Transaction open = transactions.get(index);
       if (open.resource == resource

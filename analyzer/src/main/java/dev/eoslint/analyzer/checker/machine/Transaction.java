@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.checker.machine;
 
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Thrown;
@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 
 /** The changes that become durable together, or not at all. */
 final class Transaction {
-  final Advice.Resource resource;
+  final AroundAdvice.Resource resource;
   final String manager;
   final Site begin;
   final List<Runnable> beforeCommit = new ArrayList<>();
@@ -31,7 +31,7 @@ final class Transaction {
   /** What a failed commit throws. */
   String commitFailure = "TransactionSystemException";
 
-  private final List<Event> work = new ArrayList<>();
+  private final List<RunEvent> work = new ArrayList<>();
   private final List<UnaryOperator<Durable>> changes = new ArrayList<>();
   private final Map<Integer, Integer> offsets = new TreeMap<>();
   private Site offsetsSent;
@@ -42,7 +42,7 @@ final class Transaction {
   private Durable seen = base;
   private int applied;
 
-  Transaction(Advice.Resource resource, String manager, Site begin) {
+  Transaction(AroundAdvice.Resource resource, String manager, Site begin) {
     this.resource = resource;
     this.manager = manager;
     this.begin = begin;
@@ -50,13 +50,13 @@ final class Transaction {
   }
 
   void add(Step step, int records, Machine machine) {
-    Event.Detail where =
-        resource == Advice.Resource.KAFKA
-            ? Event.Detail.IN_KAFKA_TRANSACTION
-            : Event.Detail.IN_DATABASE_TRANSACTION;
-    machine.log(new Event(Event.Kind.STARTED, step.site(), records, step, where, begin));
-    Event.Detail detail = machine.strand.handlers > 0 ? Event.Detail.IN_HANDLER : where;
-    work.add(new Event(Event.Kind.DONE, step.site(), records, step, detail, null));
+    RunEvent.Detail where =
+        resource == AroundAdvice.Resource.KAFKA
+            ? RunEvent.Detail.IN_KAFKA_TRANSACTION
+            : RunEvent.Detail.IN_DATABASE_TRANSACTION;
+    machine.log(new RunEvent(RunEvent.Kind.STARTED, step.site(), records, step, where, begin));
+    RunEvent.Detail detail = machine.strand.handlers > 0 ? RunEvent.Detail.IN_HANDLER : where;
+    work.add(new RunEvent(RunEvent.Kind.DONE, step.site(), records, step, detail, null));
   }
 
   void add(UnaryOperator<Durable> change) {
@@ -119,38 +119,38 @@ final class Transaction {
 
   void commit(Site site, Machine machine) {
     int records = records();
-    if (resource == Advice.Resource.DATABASE
+    if (resource == AroundAdvice.Resource.DATABASE
         && records != 0
         && machine.strikes(new Fault(Fault.Kind.THROWS, null, records, begin.toString()))) {
-      machine.log(Event.Kind.FAILED, site, records);
+      machine.log(RunEvent.Kind.FAILED, site, records);
       rollBack(site, machine);
       throw new Thrown(Failure.of(commitFailure));
     }
     work.forEach(
         done ->
             machine.log(
-                new Event(
+                new RunEvent(
                     done.kind(), done.site(), done.records(), done.step(), done.detail(), site)));
     machine.durable = over(machine.durable);
     offsets.forEach(
         (partition, offset) ->
             machine.consumer.moveCommitted(
-                partition, offset, offsetsSent, Event.Detail.IN_KAFKA_TRANSACTION));
+                partition, offset, offsetsSent, RunEvent.Detail.IN_KAFKA_TRANSACTION));
     machine.snapshot();
     List.copyOf(afterCommit).forEach(Runnable::run);
   }
 
   void rollBack(Site site, Machine machine) {
-    Event.Detail where =
-        resource == Advice.Resource.KAFKA
-            ? Event.Detail.IN_KAFKA_TRANSACTION
-            : Event.Detail.IN_DATABASE_TRANSACTION;
-    machine.log(new Event(Event.Kind.ABORTED, site, records(), null, where, begin));
+    RunEvent.Detail where =
+        resource == AroundAdvice.Resource.KAFKA
+            ? RunEvent.Detail.IN_KAFKA_TRANSACTION
+            : RunEvent.Detail.IN_DATABASE_TRANSACTION;
+    machine.log(new RunEvent(RunEvent.Kind.ABORTED, site, records(), null, where, begin));
   }
 
   private int records() {
     int records = 0;
-    for (Event each : work) {
+    for (RunEvent each : work) {
       records |= each.records();
     }
     return records;

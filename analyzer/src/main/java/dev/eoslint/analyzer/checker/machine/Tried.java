@@ -70,7 +70,7 @@ record Tried(Val result, @Nullable Failure failure) implements Val.Composite {
             new Retries(machine)
                 .handling(
                     call.op().site(),
-                    Event.Detail.NONE,
+                    RunEvent.Detail.NONE,
                     () -> call.host().apply(handler, List.of(thrown), call.op()));
     return switch (method) {
       case "onFailure" -> {

@@ -94,7 +94,7 @@ final class WorkerModel {
         (partition, offset) -> {
           // The worker ignores an offset that lies past what it has delivered.
           if (offset <= accepted.getOrDefault(partition, -1)) {
-            machine.consumer.moveCommitted(partition, offset, place, Event.Detail.BY_CONTAINER);
+            machine.consumer.moveCommitted(partition, offset, place, RunEvent.Detail.BY_CONTAINER);
           }
         });
     machine.snapshot();
@@ -115,7 +115,7 @@ final class WorkerModel {
     }
     for (int partition : accepted.keySet()) {
       int committed = machine.durable.committed().get(partition);
-      machine.consumer.seek(partition, committed, place, Event.Detail.BY_CONTAINER);
+      machine.consumer.seek(partition, committed, place, RunEvent.Detail.BY_CONTAINER);
     }
     accepted.clear();
   }
@@ -125,15 +125,17 @@ final class WorkerModel {
    * that names no record, such as the flush of a library, that may have held any.
    */
   private void doubt(int before, Site place) {
-    List<Event> events = machine.run.events;
+    List<RunEvent> events = machine.run.events;
     boolean queued =
         events.stream()
             .anyMatch(
-                event -> event.kind() == Event.Kind.HELD && event.detail() == Event.Detail.DRAINED);
+                event ->
+                    event.kind() == RunEvent.Kind.HELD
+                        && event.detail() == RunEvent.Detail.DRAINED);
     boolean failed =
         events.stream()
             .skip(before)
-            .anyMatch(event -> event.kind() == Event.Kind.FAILED && event.records() == 0);
+            .anyMatch(event -> event.kind() == RunEvent.Kind.FAILED && event.records() == 0);
     if ((queued && task.mayDrain()) || failed) {
       machine.doubt(place, Run.Doubt.UNKNOWN_CALL);
     }

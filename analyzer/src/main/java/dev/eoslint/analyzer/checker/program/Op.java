@@ -127,7 +127,7 @@ public sealed interface Op {
       @Nullable Step step,
       List<Routine> callbacks,
       boolean detaches,
-      List<Advice> advice,
+      List<AroundAdvice> advice,
       String simpleType)
       implements Op {
     public Call(
@@ -139,7 +139,7 @@ public sealed interface Op {
         @Nullable Step step,
         List<Routine> callbacks,
         boolean detaches,
-        List<Advice> advice) {
+        List<AroundAdvice> advice) {
       this(
           site,
           type,

@@ -12,7 +12,7 @@ public final class Routine {
   private final List<String> parameters;
   private final boolean spreads;
   private Op body = Op.NOTHING;
-  private List<Advice> advice = List.of();
+  private List<AroundAdvice> advice = List.of();
   private boolean active = true;
   private boolean polls;
   private @Nullable Outline outline;
@@ -41,7 +41,7 @@ public final class Routine {
    * @param isActive see {@link #isActive}
    * @param leadsToPoll whether it, or what it calls, holds the poll of the pipeline
    */
-  public void define(Op code, List<Advice> around, boolean isActive, boolean leadsToPoll) {
+  public void define(Op code, List<AroundAdvice> around, boolean isActive, boolean leadsToPoll) {
     body = code;
     advice = List.copyOf(around);
     active = isActive;
@@ -85,7 +85,7 @@ public final class Routine {
     return polls;
   }
 
-  public List<Advice> advice() {
+  public List<AroundAdvice> advice() {
     return advice;
   }
 

@@ -11,8 +11,8 @@ import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Operation;
-import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.DeliveryHazard;
@@ -77,7 +77,7 @@ record InputJudgement(
 
   private Optional<Site> placeOfMismatch(AckMode known) {
     if (!known.isManual()) {
-      return trace.steps(Operation.Basic.ACKNOWLEDGE).map(Step::site).findFirst();
+      return trace.steps(Operation.Basic.ACKNOWLEDGE).map(TracedStep::site).findFirst();
     }
     boolean seesHeaders =
         listener.method().declaration().parameters().size() > 1
@@ -89,7 +89,7 @@ record InputJudgement(
     boolean neverCommits =
         !transactional
             && !mayAcknowledge
-            && trace.has(Step::isWork)
+            && trace.has(TracedStep::isWork)
             && !trace.has(Operation.Basic.ACKNOWLEDGE);
     return Optional.of(listener.entry()).filter(entry -> neverCommits);
   }
@@ -124,7 +124,7 @@ record InputJudgement(
         CalledNames.in(listener.method().owner().declaration()).contains("onErrorResume");
     return trace
         .steps(step -> step.isWork() && !resumes)
-        .map(Step::site)
+        .map(TracedStep::site)
         .findFirst()
         .or(() -> Optional.of(listener.entry()).filter(entry -> transactional))
         .map(
@@ -239,7 +239,7 @@ record InputJudgement(
   }
 
   private boolean acknowledgesLast() {
-    List<Step> acknowledgments = trace.steps(Operation.Basic.ACKNOWLEDGE).toList();
+    List<TracedStep> acknowledgments = trace.steps(Operation.Basic.ACKNOWLEDGE).toList();
     return !acknowledgments.isEmpty()
         && acknowledgments.stream()
             .allMatch(

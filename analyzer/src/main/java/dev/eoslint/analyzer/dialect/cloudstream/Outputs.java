@@ -14,7 +14,7 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Claim;
@@ -117,7 +117,7 @@ final class Outputs {
     Operation.Template rules =
         new Operation.Template(
             output.mode() == Output.Mode.BUFFERED, false, CloudStreamWording.ofSends(output));
-    Step step =
+    TracedStep step =
         facts.trace().add(new Operation.Send(topic, output.producer(), Optional.of(rules)), call);
     AbstractValue result = call.derivedResult().withSources(Set.of(step.id()));
     if (output.mode() == Output.Mode.BUFFERED) {

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.dialect.delivery;
 
 import dev.eoslint.analyzer.facts.Operation;
-import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.DeliveryHazard;
@@ -20,7 +20,7 @@ record DatabaseHazards(Trace trace, Producers producers) {
   Stream<DeliveryHazard> find() {
     Stream<DeliveryHazard> ofSends =
         trace
-            .steps(Step::isSend)
+            .steps(TracedStep::isSend)
             .filter(send -> !send.frame().handlesException())
             .filter(send -> send.transactions().inside(TransactionBoundary.Kind.UNKNOWN).isEmpty())
             .filter(
@@ -33,12 +33,12 @@ record DatabaseHazards(Trace trace, Producers producers) {
         .flatMap(Function.identity());
   }
 
-  private Stream<Step> writes() {
+  private Stream<TracedStep> writes() {
     return trace.steps(Operation.Basic.DATABASE_WRITE);
   }
 
   /** A relay for a single row, whoever triggers it: load, send, wait, and only then write. */
-  private boolean marksAfterConfirmation(Step send) {
+  private boolean marksAfterConfirmation(TracedStep send) {
     return trace.delivery().isEmpty()
         && writes()
             .allMatch(
@@ -48,14 +48,14 @@ record DatabaseHazards(Trace trace, Producers producers) {
   }
 
   /** Without a framework, a connection may be committed by hand at any later time. */
-  private static boolean commitsBefore(Step write, Step send) {
+  private static boolean commitsBefore(TracedStep write, TracedStep send) {
     return Producers.isManaged(send)
         && write.transactions().kafka().isEmpty()
         && sharedTransaction(write, send).isEmpty();
   }
 
-  private Optional<DeliveryHazard> ofOperation(Step send) {
-    Optional<Step> shared =
+  private Optional<DeliveryHazard> ofOperation(TracedStep send) {
+    Optional<TracedStep> shared =
         writes()
             .filter(write -> write.follows(send) || send.follows(write))
             .filter(write -> sharedTransaction(write, send).isPresent())
@@ -84,12 +84,12 @@ record DatabaseHazards(Trace trace, Producers producers) {
         .map(write -> split(send, write, SplitWrite.Order.DATABASE_FIRST));
   }
 
-  private boolean mayRecordOutcome(Step send) {
+  private boolean mayRecordOutcome(TracedStep send) {
     return !isIgnored(send) && writes().anyMatch(write -> write.follows(send));
   }
 
   /** Returns the calls that may wait for {@code send}: all later ones but those for other sends. */
-  private Stream<Step> waitsFor(Step send) {
+  private Stream<TracedStep> waitsFor(TracedStep send) {
     return trace
         .steps(Operation.Basic.WAIT)
         .filter(wait -> wait.follows(send))
@@ -100,13 +100,14 @@ record DatabaseHazards(Trace trace, Producers producers) {
   }
 
   /** Returns whether nothing waits for {@code send} and no callback does more than log. */
-  private boolean isIgnored(Step send) {
+  private boolean isIgnored(TracedStep send) {
     return waitsFor(send).findAny().isEmpty()
         && !trace.has(
             step -> step.fork().filter(fork -> fork.sources().contains(send.id())).isPresent());
   }
 
-  private static Optional<TransactionBoundary> sharedTransaction(Step write, Step send) {
+  private static Optional<TransactionBoundary> sharedTransaction(
+      TracedStep write, TracedStep send) {
     return write
         .transactions()
         .database()
@@ -117,7 +118,7 @@ record DatabaseHazards(Trace trace, Producers producers) {
   }
 
   /** A task that starts inside a transaction races with its commit. */
-  private static boolean startsInside(Step task, TransactionBoundary transaction) {
+  private static boolean startsInside(TracedStep task, TransactionBoundary transaction) {
     List<CallStep> path = task.frame().path();
     int depth = transaction.path().size();
     if (task.task().isEmpty()
@@ -132,7 +133,7 @@ record DatabaseHazards(Trace trace, Producers producers) {
     return wholeMethod || task.isWithin(transaction.site());
   }
 
-  private DeliveryHazard split(Step send, Step write, SplitWrite.Order order) {
+  private DeliveryHazard split(TracedStep send, TracedStep write, SplitWrite.Order order) {
     return new SplitWrite(
         send.site(),
         send.topic(),
@@ -144,7 +145,7 @@ record DatabaseHazards(Trace trace, Producers producers) {
         Explanation.NONE);
   }
 
-  private Stream<DeliveryHazard> withoutDatabaseManager(Step write) {
+  private Stream<DeliveryHazard> withoutDatabaseManager(TracedStep write) {
     return trace.kafkaByDefault(write).stream()
         .map(
             annotation -> new DeliveryHazard.UnnamedManager(annotation, Optional.of(write.site())));

@@ -4,8 +4,8 @@ import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Operation;
-import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.DeliveryDependency;
 import dev.eoslint.analyzer.model.DeliveryDependency.Kind;
 import dev.eoslint.analyzer.model.Site;
@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 record DependentSteps(Trace trace, FactCollector facts) {
 
   Stream<DeliveryDependency> find() {
-    return trace.steps(Step::isSend).flatMap(this::dependingOn);
+    return trace.steps(TracedStep::isSend).flatMap(this::dependingOn);
   }
 
-  private Stream<DeliveryDependency> dependingOn(Step send) {
+  private Stream<DeliveryDependency> dependingOn(TracedStep send) {
     Optional<Site> producer = Producers.producerOf(send).map(ClientFact::creation);
     Stream.Builder<DeliveryDependency> found = Stream.builder();
     BiConsumer<Site, Kind> add =
@@ -37,7 +37,7 @@ record DependentSteps(Trace trace, FactCollector facts) {
     return found.build();
   }
 
-  private Optional<Kind> kind(Step step, Step send) {
+  private Optional<Kind> kind(TracedStep step, TracedStep send) {
     if (step.is(Operation.Basic.DATABASE_WRITE)) {
       return Optional.of(Kind.DATABASE_WRITE);
     } else if (step.is(Operation.Basic.ACKNOWLEDGE_OTHER_BROKER)) {

@@ -3,7 +3,7 @@ package dev.eoslint.analyzer.dialect.delivery;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.facts.Operation;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeName;
@@ -35,16 +35,16 @@ public final class FailurePath {
   private static final Set<String> FAILED_SEND =
       Set.of("KafkaException", "ExecutionException", "CompletionException");
 
-  private final Step step;
+  private final TracedStep step;
   private final List<CallStack.Enclosing> stack;
 
-  FailurePath(Step step) {
+  FailurePath(TracedStep step) {
     this.step = step;
     this.stack = CallStack.around(step.site(), step.frame());
   }
 
   /** Returns the {@code catch} that ends the failure of {@code step} and only logs it. */
-  public static Optional<Site> swallowingCatch(Step step) {
+  public static Optional<Site> swallowingCatch(TracedStep step) {
     return new FailurePath(step).swallowed().map(swallow -> swallow.handler().site());
   }
 

@@ -3,7 +3,7 @@ package dev.eoslint.analyzer.dialect.delivery;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Operation;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.facts.Wording.Mistake;
 import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.Framework;
@@ -32,11 +32,11 @@ public final class Producers {
         || producer.isComplete();
   }
 
-  boolean isTransactional(Step send) {
+  boolean isTransactional(TracedStep send) {
     return producerOf(send).filter(producer -> !producer.identities().isEmpty()).isPresent();
   }
 
-  public boolean isPlain(Step send) {
+  public boolean isPlain(TracedStep send) {
     boolean known =
         producerOf(send)
             .filter(producer -> producer.identities().isEmpty() && showsTransactions(producer))
@@ -51,33 +51,33 @@ public final class Producers {
    * Returns whether only unseen configuration could make the send transactional. That would not
    * make it atomic with a database write either.
    */
-  boolean isPlainInSources(Step send) {
+  boolean isPlainInSources(TracedStep send) {
     return isPlain(send)
         || (isManaged(send) && withoutTransactions && send.transactions().kafka().isEmpty());
   }
 
   /** Returns whether the send throws unless the thread has a transaction. */
-  boolean needsTransaction(Step send) {
+  boolean needsTransaction(TracedStep send) {
     return isTransactional(send)
         && templateOf(send).filter(Operation.Template::needsTransaction).isPresent();
   }
 
-  static boolean isManaged(Step step) {
+  static boolean isManaged(TracedStep step) {
     return templateOf(step).isPresent();
   }
 
   /** Returns what the framework that makes {@code send} says about {@code mistake}. */
-  public static Explanation explain(Step send, Mistake mistake) {
+  public static Explanation explain(TracedStep send, Mistake mistake) {
     return templateOf(send)
         .map(template -> template.wording().of(mistake))
         .orElse(Explanation.NONE);
   }
 
-  private static Optional<Operation.Template> templateOf(Step step) {
+  private static Optional<Operation.Template> templateOf(TracedStep step) {
     return step.operation() instanceof Operation.Send send ? send.template() : Optional.empty();
   }
 
-  static Optional<ClientFact> producerOf(Step step) {
+  static Optional<ClientFact> producerOf(TracedStep step) {
     return step.operation() instanceof Operation.Send send ? send.producer() : Optional.empty();
   }
 }

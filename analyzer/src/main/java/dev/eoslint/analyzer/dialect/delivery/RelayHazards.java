@@ -5,8 +5,8 @@ import dev.eoslint.analyzer.checker.program.Step.Write;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.LibraryCalls;
 import dev.eoslint.analyzer.facts.Operation;
-import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.SplitWrite;
 import java.util.List;
@@ -23,17 +23,17 @@ record RelayHazards(Trace trace) {
       Pattern.compile("query(ForList|ForStream)?|getResultList|fetch");
 
   Stream<DeliveryHazard> find() {
-    List<Step> writes = trace.steps(Operation.Basic.DATABASE_WRITE).toList();
+    List<TracedStep> writes = trace.steps(Operation.Basic.DATABASE_WRITE).toList();
     // With a second write, the first may only lease the rows, or the last only clean up.
     return trace.delivery().isPresent() || writes.size() != 1
         ? Stream.empty()
         : trace
-            .steps(Step::isSend)
+            .steps(TracedStep::isSend)
             .filter(Relays::isRelay)
             .flatMap(send -> of(send, writes.get(0)).stream());
   }
 
-  private Optional<DeliveryHazard> of(Step send, Step write) {
+  private Optional<DeliveryHazard> of(TracedStep send, TracedStep write) {
     if (send.follows(write)
         && send.transactions().database().isEmpty()
         && write.transactions().database().isEmpty()
@@ -45,7 +45,7 @@ record RelayHazards(Trace trace) {
   }
 
   /** A statement that gets nothing of the rows cannot tell them from those that were not read. */
-  private boolean settlesAnyRow(Step write) {
+  private boolean settlesAnyRow(TracedStep write) {
     boolean changesRows =
         trace
             .meanings()
@@ -65,11 +65,11 @@ record RelayHazards(Trace trace) {
                             && !call.method().matches("(execute|update|fetch).{0,6}"))));
   }
 
-  private boolean isCall(Step step, Predicate<LibraryCalls.Call> test) {
+  private boolean isCall(TracedStep step, Predicate<LibraryCalls.Call> test) {
     return trace.calls().at(step.site()).anyMatch(test);
   }
 
-  private static DeliveryHazard hazard(Step send, Step write, SplitWrite.Order order) {
+  private static DeliveryHazard hazard(TracedStep send, TracedStep write, SplitWrite.Order order) {
     return new SplitWrite(
         send.site(),
         send.topic(),

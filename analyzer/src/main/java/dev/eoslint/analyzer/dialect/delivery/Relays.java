@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.dialect.delivery;
 
 import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import java.util.Collections;
 
 /** Recognizes the jobs that send the rows of a table, as the relay of an outbox does. */
@@ -13,7 +13,7 @@ public final class Relays {
    * A job without parameters can only get what it sends from the rows that it reads. It finds an
    * unmarked row again, so sending before the commit is right for it.
    */
-  public static boolean isRelay(Step send) {
+  public static boolean isRelay(TracedStep send) {
     Frame frame = send.frame();
     boolean overRows =
         frame.iterations().stream()

@@ -2,8 +2,8 @@ package dev.eoslint.analyzer.dialect.delivery;
 
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.facts.Wording.Mistake;
 import dev.eoslint.analyzer.model.DeliveryHazard;
@@ -25,7 +25,7 @@ record StraySends(Trace trace, Producers producers) {
                 (send.transactions().kafka().isEmpty() ? outside(send) : inside(send)).stream());
   }
 
-  private Optional<DeliveryHazard> inside(Step send) {
+  private Optional<DeliveryHazard> inside(TracedStep send) {
     if (send.frame().handlesException()) {
       // A report of the failure is meant to survive the rollback.
       return Optional.empty();
@@ -53,7 +53,7 @@ record StraySends(Trace trace, Producers producers) {
         : Optional.empty();
   }
 
-  private Optional<DeliveryHazard> outside(Step send) {
+  private Optional<DeliveryHazard> outside(TracedStep send) {
     if (send.transactions().isNone()) {
       return send.task()
           .filter(task -> producers.needsTransaction(send))
@@ -65,7 +65,7 @@ record StraySends(Trace trace, Producers producers) {
         .map(completed -> stray(send, StraySend.Reason.AFTER_COMPLETION, completed.site()));
   }
 
-  private static DeliveryHazard stray(Step send, StraySend.Reason reason, Site boundary) {
+  private static DeliveryHazard stray(TracedStep send, StraySend.Reason reason, Site boundary) {
     Mistake mistake =
         switch (reason) {
           case NESTED_TRANSACTION -> Mistake.NESTED_TRANSACTION;

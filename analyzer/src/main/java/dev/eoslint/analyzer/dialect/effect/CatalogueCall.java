@@ -7,7 +7,7 @@ import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.StoreAccess;
 import dev.eoslint.analyzer.dialect.effect.catalogue.CallRule;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
-import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
+import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
 import dev.eoslint.analyzer.dialect.effect.http.RequestSteps;
 import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
@@ -80,17 +80,17 @@ final class CatalogueCall {
   /** What is said of one request does not hold for the next one that the same client makes. */
   private static boolean isAboutReceiver(CallRule rule) {
     return rule.steps().stream()
-        .map(Step::kind)
+        .map(RowStep::kind)
         .allMatch(
             kind ->
-                kind != Step.Kind.NEW
-                    && kind != Step.Kind.COPY
+                kind != RowStep.Kind.NEW
+                    && kind != RowStep.Kind.COPY
                     && (kind.isDescription()
-                        || kind == Step.Kind.WRITES_BODY
-                        || kind == Step.Kind.READS_ANSWER));
+                        || kind == RowStep.Kind.WRITES_BODY
+                        || kind == RowStep.Kind.READS_ANSWER));
   }
 
-  private void execute(Step step) {
+  private void execute(RowStep step) {
     switch (step.kind().subject()) {
       case RESULT -> result(step).filter(result -> !outcome.isCheck()).ifPresent(outcome::returns);
       case REQUEST -> request.execute(step);
@@ -100,7 +100,7 @@ final class CatalogueCall {
     }
   }
 
-  private Optional<AbstractValue> result(Step step) {
+  private Optional<AbstractValue> result(RowStep step) {
     return switch (step.kind()) {
       case NEW -> Optional.of(objects.created(step.text(), draft));
       case COPY -> invocation.type().map(type -> objects.created(type.name(), draft));

@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.catalogue.CallRule;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
-import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
+import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.catalogue.TypeRules;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
@@ -86,14 +86,14 @@ final class CatalogueCalls implements LibrarySemantics {
         new CatalogueCall(invocation, receiver, reporter, interceptors).execute(rule.get());
     unsent =
         rule.get().steps().stream()
-            .filter(step -> step.kind() == Step.Kind.SENDS_IF_DROPPED)
+            .filter(step -> step.kind() == RowStep.Kind.SENDS_IF_DROPPED)
             .findFirst()
             .map(step -> new Unsent(invocation, receiver, step));
     return Optional.of(result);
   }
 
   /** The latest call, if some releases of its library send the request without a further one. */
-  private record Unsent(Invocation invocation, Receiver receiver, Step step) {}
+  private record Unsent(Invocation invocation, Receiver receiver, RowStep step) {}
 
   @Override
   public void resultDropped(AbstractValue result, Site call, State state, Frame frame) {
@@ -105,17 +105,17 @@ final class CatalogueCalls implements LibrarySemantics {
                 .execute(new CallRule(Set.of(), stepsInVersion(request.step()))));
   }
 
-  private List<Step> stepsInVersion(Step sendsIfDropped) {
+  private List<RowStep> stepsInVersion(RowStep sendsIfDropped) {
     String[] words = sendsIfDropped.text().split(" ", 2);
     Optional<KafkaVersion> used = versions.apply(words[0]);
     if (used.isEmpty()) {
       return List.of(
-          new Step(Step.Kind.KIND, List.of(), EffectKind.HTTP.name()),
-          new Step(Step.Kind.MAY_ADD, List.of(), ""));
+          new RowStep(RowStep.Kind.KIND, List.of(), EffectKind.HTTP.name()),
+          new RowStep(RowStep.Kind.MAY_ADD, List.of(), ""));
     }
     return used.get().isMinorOrLater(KafkaVersion.parse(words[1]).orElseThrow())
         ? List.of()
-        : List.of(new Step(Step.Kind.SENDS, List.of(), ""));
+        : List.of(new RowStep(RowStep.Kind.SENDS, List.of(), ""));
   }
 
   private static boolean isFollowed(TypeRules rules, Invocation invocation) {

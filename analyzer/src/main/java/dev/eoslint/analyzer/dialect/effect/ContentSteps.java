@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.FieldUses;
-import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
+import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.model.Value;
@@ -14,7 +14,7 @@ import java.util.Optional;
 /** The steps of a call that say what is written to a store, and under which condition. */
 record ContentSteps(CallObjects objects, Draft draft) {
 
-  void execute(Step step) {
+  void execute(RowStep step) {
     Optional<AbstractValue> first = objects.argument(step, 0);
     switch (step.kind()) {
       case IDENTIFIES -> first.ifPresent(draft::identity);

@@ -6,7 +6,7 @@ import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.StoreAccess;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
-import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
+import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -22,7 +22,7 @@ record EffectSteps(
     CallOutcome outcome,
     StoreAccess store) {
 
-  void execute(Step step) {
+  void execute(RowStep step) {
     switch (step.kind()) {
       case KIND -> kind(step.text());
       case ONCE -> draft.mark(Draft.Mark.ONLY_ONCE);
@@ -65,7 +65,7 @@ record EffectSteps(
   }
 
   /** A fluent request holds both the update and the filter. */
-  private Judgement updates(Step step) {
+  private Judgement updates(RowStep step) {
     if (step.operands().isEmpty()) {
       return DocumentUpdates.judge(draft, draft, invocation);
     }
@@ -77,7 +77,7 @@ record EffectSteps(
   }
 
   /** What is stored: an argument, or what was filled in before. */
-  private Optional<Draft> stored(Step step) {
+  private Optional<Draft> stored(RowStep step) {
     return step.operands().isEmpty()
         ? Optional.of(draft)
         : objects.argument(step, 0).flatMap(objects::draftOf);

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.dialect.flow;
 
-import dev.eoslint.analyzer.checker.program.Advice;
-import dev.eoslint.analyzer.checker.program.Advice.Propagation;
-import dev.eoslint.analyzer.checker.program.Advice.Resource;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice.Propagation;
+import dev.eoslint.analyzer.checker.program.AroundAdvice.Resource;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.dialect.inject.Annotated;
@@ -34,26 +34,26 @@ final class Advices {
   private static final Set<String> ASYNC = Set.of("io.micronaut.scheduling.annotation.Async");
 
   /** A retry is outside the transaction, so that each attempt has its own. */
-  private static final List<Class<? extends Advice>> ORDER =
+  private static final List<Class<? extends AroundAdvice>> ORDER =
       List.of(
-          Advice.BeforeCommit.class,
-          Advice.AfterCommit.class,
-          Advice.Async.class,
-          Advice.Retry.class,
-          Advice.Transaction.class);
+          AroundAdvice.BeforeCommit.class,
+          AroundAdvice.AfterCommit.class,
+          AroundAdvice.Async.class,
+          AroundAdvice.Retry.class,
+          AroundAdvice.Transaction.class);
 
   private Advices() {}
 
-  static List<Advice> around(
+  static List<AroundAdvice> around(
       List<Adviser> advisers,
       MethodSymbol method,
       Frame frame,
       Function<MethodSymbol, Routine> lower) {
-    List<Advice> found = new ArrayList<>();
+    List<AroundAdvice> found = new ArrayList<>();
     advisers.forEach(adviser -> found.addAll(adviser.around(method, frame, lower)));
     Annotated.find(method.declaration().annotations(), ASYNC, method.owner())
-        .ifPresent(async -> found.add(new Advice.Async(async.site())));
-    if (found.stream().noneMatch(Advice.Transaction.class::isInstance)) {
+        .ifPresent(async -> found.add(new AroundAdvice.Async(async.site())));
+    if (found.stream().noneMatch(AroundAdvice.Transaction.class::isInstance)) {
       // Other frameworks only show their transactions as scopes.
       for (Frame.EnclosingScope scope : frame.scopes()) {
         if (scope instanceof TransactionBoundary boundary
@@ -73,13 +73,13 @@ final class Advices {
     return found;
   }
 
-  static List<Advice> within(Trace trace, Site site, List<Frame.EnclosingScope> added) {
+  static List<AroundAdvice> within(Trace trace, Site site, List<Frame.EnclosingScope> added) {
     Optional<Call> call = trace.calls().at(site).findFirst();
     Propagation propagation =
         call.filter(known -> known.role() == LibraryCalls.Role.NEW_TRANSACTION).isPresent()
             ? Propagation.NEW
             : Propagation.JOIN;
-    List<Advice> found = new ArrayList<>();
+    List<AroundAdvice> found = new ArrayList<>();
     for (Frame.EnclosingScope scope : added) {
       if (scope instanceof ScopeFact kafka
           && kafka.kind() != TransactionScope.Kind.LISTENER_CONTAINER) {
@@ -104,7 +104,7 @@ final class Advices {
       }
     }
     if (call.filter(known -> known.role() == LibraryCalls.Role.FALLS_BACK).isPresent()) {
-      found.add(new Advice.Fallback(site));
+      found.add(new AroundAdvice.Fallback(site));
     }
     if (found.isEmpty()
         && call.filter(known -> known.name().startsWith("TransactionTemplate.execute"))
@@ -112,7 +112,7 @@ final class Advices {
       // Inside another transaction, a template adds no scope.
       found.add(transaction(site, Resource.DATABASE, propagation));
     } else if (call.filter(Advices::retries).isPresent()) {
-      found.add(new Advice.Retry(site, Advice.Attempts.USUAL, List.of(), List.of()));
+      found.add(new AroundAdvice.Retry(site, AroundAdvice.Attempts.USUAL, List.of(), List.of()));
     }
     return found;
   }
@@ -121,8 +121,8 @@ final class Advices {
     return RETRIES.matcher(call.type() + "." + call.method()).matches();
   }
 
-  private static Advice transaction(Site site, Resource resource, Propagation propagation) {
-    return new Advice.Transaction(
+  private static AroundAdvice transaction(Site site, Resource resource, Propagation propagation) {
+    return new AroundAdvice.Transaction(
         site, resource, propagation, "", List.of(Exceptions.ANY), List.of());
   }
 }

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.flow;
 
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -116,13 +116,13 @@ final class FlowMarks implements Marks {
   }
 
   @Override
-  public List<Advice> around(
+  public List<AroundAdvice> around(
       MethodSymbol method, Frame frame, Function<MethodSymbol, Routine> lower) {
     return Advices.around(code.advisers(), method, frame, lower);
   }
 
   @Override
-  public List<Advice> within(Site call, List<Frame.EnclosingScope> added) {
+  public List<AroundAdvice> within(Site call, List<Frame.EnclosingScope> added) {
     return Advices.within(trace, call, added);
   }
 

@@ -13,8 +13,8 @@ import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
-import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -96,7 +96,7 @@ record FlowSemantics(FactCollector facts, CallRoles roles, ClientCalls clients, 
   @Override
   public void onEscape(AbstractValue value, State state, Frame frame, Engine engine) {
     Trace trace = facts.trace();
-    if (trace.has(Step::isSend)) {
+    if (trace.has(TracedStep::isSend)) {
       trace.meanings().handsOut(sendsIn(value, state), Sources.of(value, state));
     }
   }

@@ -10,8 +10,8 @@ import dev.eoslint.analyzer.facts.FlowFacts;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Site;
@@ -226,7 +226,7 @@ final class Ownership {
             });
   }
 
-  private static String frameworkOf(Step send) {
+  private static String frameworkOf(TracedStep send) {
     Operation.Send operation = (Operation.Send) send.operation();
     return operation.producer().isEmpty() && operation.template().isPresent()
         ? "unknown"

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.flow;
 
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
@@ -52,12 +52,12 @@ record RetryPolicies(MethodSymbol method) {
   /** An annotation. Spring's proxies, unlike generated subclasses, miss calls on {@code this}. */
   record Policy(
       Site site,
-      Advice.Attempts attempts,
+      AroundAdvice.Attempts attempts,
       List<Recovery> recoveries,
       List<String> notRecoverable,
       boolean seesSelf) {
-    Advice advice(Function<MethodSymbol, Routine> lower) {
-      return new Advice.Retry(
+    AroundAdvice advice(Function<MethodSymbol, Routine> lower) {
+      return new AroundAdvice.Retry(
           site,
           attempts,
           recoveries.stream().map(each -> each.lowered(lower)).toList(),
@@ -76,13 +76,13 @@ record RetryPolicies(MethodSymbol method) {
           position);
     }
 
-    private Advice.Recovery lowered(Function<MethodSymbol, Routine> lower) {
+    private AroundAdvice.Recovery lowered(Function<MethodSymbol, Routine> lower) {
       String name = Exceptions.nameOf(exception.name());
       boolean ofOutage =
           exception.symbol().isEmpty()
               && !exception.name().startsWith("java.lang.")
               && !Failures.isOfBadRecord(name);
-      return new Advice.Recovery(lower.apply(method), name, position, ofOutage);
+      return new AroundAdvice.Recovery(lower.apply(method), name, position, ofOutage);
     }
   }
 
@@ -143,8 +143,8 @@ record RetryPolicies(MethodSymbol method) {
             .findFirst()
             .orElse(TimeUnit.MILLISECONDS)
             .toMillis(number(found.elements("delayString", "delay"), 1000));
-    Advice.Attempts attempts =
-        new Advice.Attempts(
+    AroundAdvice.Attempts attempts =
+        new AroundAdvice.Attempts(
             1 + number(found.elements("maxRetriesString", "maxRetries"), 3),
             delay,
             classes(found, "includes", "value"),
@@ -167,8 +167,8 @@ record RetryPolicies(MethodSymbol method) {
                                             AnnotationValue.of(nested, name, backOff.scope())
                                                 .stream())))
             .toList();
-    Advice.Attempts attempts =
-        new Advice.Attempts(
+    AroundAdvice.Attempts attempts =
+        new AroundAdvice.Attempts(
             number(found.elements("maxAttemptsExpression", "maxAttempts"), 3),
             number(delays, 1000),
             classes(found, "retryFor", "value", "include"),
@@ -201,10 +201,10 @@ record RetryPolicies(MethodSymbol method) {
 
   /** An aspect does not see the annotations of a method that is overridden. */
   private Stream<Policy> ofResilience4j(String type) {
-    Advice.Attempts attempts =
+    AroundAdvice.Attempts attempts =
         type.endsWith(".Retry")
-            ? new Advice.Attempts(3, 500, List.of(), List.of(), true)
-            : Advice.Attempts.ONE;
+            ? new AroundAdvice.Attempts(3, 500, List.of(), List.of(), true)
+            : AroundAdvice.Attempts.ONE;
     return find(type)
         .filter(found -> method.owner().declaration().site().contains(found.site()))
         .map(found -> new Policy(found.site(), attempts, fallbackMethods(found), List.of(), false));
@@ -229,8 +229,8 @@ record RetryPolicies(MethodSymbol method) {
   }
 
   private static Policy ofMicronaut(MergedAnnotation found) {
-    Advice.Attempts attempts =
-        new Advice.Attempts(
+    AroundAdvice.Attempts attempts =
+        new AroundAdvice.Attempts(
             1 + number(found.elements("attempts"), 3),
             1000,
             classes(found, "includes", "value"),
@@ -240,8 +240,8 @@ record RetryPolicies(MethodSymbol method) {
   }
 
   private static Policy ofMicroProfile(MergedAnnotation found) {
-    Advice.Attempts attempts =
-        new Advice.Attempts(
+    AroundAdvice.Attempts attempts =
+        new AroundAdvice.Attempts(
             1 + number(found.elements("maxRetries"), 3),
             number(found.elements("delay"), 0),
             classes(found, "retryOn"),
@@ -268,7 +268,7 @@ record RetryPolicies(MethodSymbol method) {
                         : applyOn.stream().map(type -> new Recovery(each, type, -1)))
             .toList();
     return new Policy(
-        found.site(), Advice.Attempts.ONE, recoveries, classes(found, "skipOn"), true);
+        found.site(), AroundAdvice.Attempts.ONE, recoveries, classes(found, "skipOn"), true);
   }
 
   /** Returns the classes of the project that an attribute names. */

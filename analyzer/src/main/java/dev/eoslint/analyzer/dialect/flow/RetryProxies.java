@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.flow;
 
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.dialect.flow.RetryPolicies.Policy;
 import dev.eoslint.analyzer.dialect.flow.RetryPolicies.Recovery;
@@ -117,7 +117,7 @@ final class RetryProxies implements Adviser, CallObserver, FrameworkModel {
   }
 
   @Override
-  public List<Advice> around(
+  public List<AroundAdvice> around(
       MethodSymbol method, Frame frame, Function<MethodSymbol, Routine> lower) {
     return policies(method, frame).stream().map(policy -> policy.advice(lower)).toList();
   }

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.flow;
 
-import dev.eoslint.analyzer.checker.Checker;
+import dev.eoslint.analyzer.checker.ModelChecker;
 import dev.eoslint.analyzer.checker.Result;
 import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.checker.program.Container;
@@ -85,7 +85,10 @@ final class Search {
             .map(
                 each ->
                     new Part(
-                        each, Checker.check(each.program()), blind, confirmsInCallback(code, each)))
+                        each,
+                        ModelChecker.check(each.program()),
+                        blind,
+                        confirmsInCallback(code, each)))
             .toList();
   }
 

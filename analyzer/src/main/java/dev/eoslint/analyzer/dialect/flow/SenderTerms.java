@@ -9,7 +9,7 @@ import dev.eoslint.analyzer.dialect.delivery.Relays;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.Operation;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.facts.UnobservedFact;
 import dev.eoslint.analyzer.facts.Wording.Mistake;
@@ -56,7 +56,7 @@ record SenderTerms(FlowCode code, Search search) {
 
   /** The send announces a change, and nothing after it records whether that has happened. */
   boolean followsWrite(Violation lost) {
-    List<Step> writes =
+    List<TracedStep> writes =
         code.events(event -> event.is(Operation.Basic.DATABASE_WRITE))
             .flatMap(event -> event.step().stream())
             .toList();
@@ -71,7 +71,7 @@ record SenderTerms(FlowCode code, Search search) {
     if (lost.cause() != Cause.MARKED_EARLY) {
       return Optional.empty();
     }
-    Optional<Step> mark =
+    Optional<TracedStep> mark =
         code.events(
                 event ->
                     event.is(Operation.Basic.DATABASE_WRITE) && event.site().equals(lost.other()))
@@ -86,7 +86,7 @@ record SenderTerms(FlowCode code, Search search) {
         .flatMap(send -> mark.map(write -> hazard(lost, send, write)));
   }
 
-  private static DeliveryHazard hazard(Violation lost, Step send, Step mark) {
+  private static DeliveryHazard hazard(Violation lost, TracedStep send, TracedStep mark) {
     boolean transactional =
         lost.step().action() instanceof Send how && how.binding() != Binding.NONE;
     if (send.follows(mark)

@@ -16,7 +16,7 @@ import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Variable;
@@ -112,7 +112,7 @@ final class ClientSemantics implements LibrarySemantics {
     }
     boolean complete = producer.fact().isComplete();
     Operation.Template rules = new Operation.Template(complete, false, MicronautWording.GENERAL);
-    Step step =
+    TracedStep step =
         facts
             .trace()
             .add(

@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.dialect.reactor.Publisher;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.Site;
@@ -96,7 +96,7 @@ record ErrorHandler(String operator, Extent chain, Site function, Kind kind) {
   }
 
   /** Returns whether the failure of {@code step} reaches it. */
-  boolean covers(Step step) {
+  boolean covers(TracedStep step) {
     return chain.contains(step);
   }
 }

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.reactorkafka;
 
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Set;
 
@@ -12,7 +12,7 @@ import java.util.Set;
  */
 record Extent(Site code, Set<Integer> subscribed) {
 
-  boolean contains(Step step) {
+  boolean contains(TracedStep step) {
     return step.isWithin(code) || subscribed.contains(step.id());
   }
 }

@@ -9,8 +9,8 @@ import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,7 +52,7 @@ final class Reception implements ChainObserver {
       Frame subscriber) {}
 
   /** A call that acknowledges or commits the offset of a record. */
-  record Acknowledgment(Step step, Frame frame, ElementContext context) {}
+  record Acknowledgment(TracedStep step, Frame frame, ElementContext context) {}
 
   /**
    * A send for a record.
@@ -62,7 +62,7 @@ final class Reception implements ChainObserver {
    * @param merged whether the records of the receiver all go through one call of the sender
    */
   record Output(
-      Step step,
+      TracedStep step,
       Optional<ClientFact> producer,
       Optional<ScopeFact> transaction,
       Optional<Boolean> reportsFailure,
@@ -114,7 +114,7 @@ final class Reception implements ChainObserver {
   }
 
   /** Returns the sends and effects for a record, without those that deal with its failure. */
-  List<Step> work() {
+  List<TracedStep> work() {
     return trace
         .steps(
             step ->
@@ -127,7 +127,7 @@ final class Reception implements ChainObserver {
   /**
    * Returns the subscription inside the chain that runs {@code step} and that nothing waits for.
    */
-  Optional<Site> forkOf(Step step) {
+  Optional<Site> forkOf(TracedStep step) {
     Optional<Site> merge = ElementContext.around(step.frame()).flatMap(ElementContext::merge);
     return forks.stream()
         .filter(fork -> step.isWithin(fork) || merge.filter(fork::equals).isPresent())
@@ -145,7 +145,7 @@ final class Reception implements ChainObserver {
         trace
             .steps(step -> true)
             .skip(since)
-            .map(Step::id)
+            .map(TracedStep::id)
             .collect(Collectors.toUnmodifiableSet()));
   }
 

@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.dialect.reactorkafka;
 
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
@@ -131,7 +131,7 @@ record ReceptionClaims(
     if (!hazards.isEmpty()) {
       return;
     }
-    List<Step> work = reception.work();
+    List<TracedStep> work = reception.work();
     for (Reception.Acknowledgment ack : reception.acknowledgments) {
       if (ack.context().reorderedBy().isPresent() && !reception.source.defersCommits()) {
         open(
@@ -208,7 +208,7 @@ record ReceptionClaims(
   }
 
   private void stateOutput(FlowFact flow, Reception.Output output) {
-    Step step = output.step();
+    TracedStep step = output.step();
     boolean withOffsets =
         output
             .transaction()

@@ -6,7 +6,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.facts.Fork;
 import dev.eoslint.analyzer.facts.Operation;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
 import dev.eoslint.analyzer.model.Explanation;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * <p>Source: {@code CommittableBatch}, which commits the offset that was acknowledged last,
  * whatever became of earlier records.
  */
-record ReceptionHazards(Reception reception, JavaProject project, List<Step> work) {
+record ReceptionHazards(Reception reception, JavaProject project, List<TracedStep> work) {
 
   private static final String LOST =
       "A failure or a crash loses the records whose work is not done yet.";
@@ -131,7 +131,7 @@ record ReceptionHazards(Reception reception, JavaProject project, List<Step> wor
         .findFirst();
   }
 
-  private Optional<Site> taskOf(Step step) {
+  private Optional<Site> taskOf(TracedStep step) {
     return step.task()
         .map(Fork::site)
         .filter(reception.tasks::contains)
@@ -179,7 +179,7 @@ record ReceptionHazards(Reception reception, JavaProject project, List<Step> wor
     return work.stream()
         .filter(this::isAsynchronous)
         .findFirst()
-        .map(Step::site)
+        .map(TracedStep::site)
         .or(this::waitBeforeUnseenWork)
         .map(
             site ->
@@ -207,7 +207,7 @@ record ReceptionHazards(Reception reception, JavaProject project, List<Step> wor
         .findFirst();
   }
 
-  private boolean isAsynchronous(Step step) {
+  private boolean isAsynchronous(TracedStep step) {
     return ElementContext.around(step.frame()).filter(ElementContext::asynchronous).isPresent()
         || reception.outputs.stream().anyMatch(output -> output.step().equals(step))
         || reception.awaited.values().stream().anyMatch(inner -> inner.contains(step));
@@ -218,12 +218,12 @@ record ReceptionHazards(Reception reception, JavaProject project, List<Step> wor
   }
 
   /** The work whose failure no code of the application deals with. */
-  private Stream<Step> unhandled() {
+  private Stream<TracedStep> unhandled() {
     // A handler knows the steps of its first round, and later rounds have the same sites.
     Set<Site> handled =
         work.stream()
             .filter(step -> handlers(ErrorHandler.Kind.HANDLES).anyMatch(each -> each.covers(step)))
-            .map(Step::site)
+            .map(TracedStep::site)
             .collect(Collectors.toSet());
     return work.stream()
         .filter(step -> !handled.contains(step.site()))
@@ -266,7 +266,8 @@ record ReceptionHazards(Reception reception, JavaProject project, List<Step> wor
                     .findFirst());
   }
 
-  private DeliveryHazard skipped(Site handler, String message, Step step, boolean transactional) {
+  private DeliveryHazard skipped(
+      Site handler, String message, TracedStep step, boolean transactional) {
     // Handlers are listed from the inside out, and a retry around this one never sees the failure.
     boolean retried =
         reception.handlers.values().stream()

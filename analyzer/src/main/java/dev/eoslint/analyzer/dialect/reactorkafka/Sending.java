@@ -18,7 +18,7 @@ import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.facts.Wording;
 import dev.eoslint.analyzer.facts.Wording.Mistake;
 import dev.eoslint.analyzer.model.Action;
@@ -237,7 +237,7 @@ record Sending(FactCollector facts, Clients clients, SenderTransactions transact
     }
     // A listener of another framework commits its offset without waiting for a subscription.
     boolean forgotten = !subscription.isAwaited() && facts.trace().delivery().isPresent();
-    Step step =
+    TracedStep step =
         facts
             .trace()
             .add(

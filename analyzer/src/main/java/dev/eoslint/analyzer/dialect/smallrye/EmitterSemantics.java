@@ -14,7 +14,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.FactCollector;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.Site;
@@ -68,7 +68,7 @@ record EmitterSemantics(Emitters emitters, MessageSemantics messages, FactCollec
 
   private AbstractValue send(Channel channel, Invocation call) {
     boolean inTransaction = call.isOn(MessagingTypes.TRANSACTIONAL_EMITTER);
-    Step send =
+    TracedStep send =
         new ChannelSends(facts)
             .add(
                 channel,

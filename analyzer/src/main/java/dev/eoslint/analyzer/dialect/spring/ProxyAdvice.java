@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.dialect.spring;
 
-import dev.eoslint.analyzer.checker.program.Advice;
-import dev.eoslint.analyzer.checker.program.Advice.Propagation;
-import dev.eoslint.analyzer.checker.program.Advice.Resource;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice.Propagation;
+import dev.eoslint.analyzer.checker.program.AroundAdvice.Resource;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
@@ -20,9 +20,9 @@ import java.util.function.Function;
 record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals transactionals)
     implements Adviser {
   @Override
-  public List<Advice> around(
+  public List<AroundAdvice> around(
       MethodSymbol method, Frame frame, Function<MethodSymbol, Routine> lower) {
-    List<Advice> found = new ArrayList<>(Synchronizations.around(method).stream().toList());
+    List<AroundAdvice> found = new ArrayList<>(Synchronizations.around(method).stream().toList());
     Optional<MergedAnnotation> async = ProxyAnnotations.async(method);
     Optional<MergedAnnotation> transactional = transactionals.on(method);
     List<MergedAnnotation> listeners = MergedAnnotations.on(method, MethodProxies.EVENT_LISTENER);
@@ -37,9 +37,9 @@ record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals t
             listener ->
                 found.add(
                     ProxyAnnotations.constant(listener, "phase").equals("BEFORE_COMMIT")
-                        ? new Advice.BeforeCommit(listener.site())
-                        : new Advice.AfterCommit(listener.site(), /* logsFailure= */ true)));
-    async.ifPresent(annotation -> found.add(new Advice.Async(annotation.site())));
+                        ? new AroundAdvice.BeforeCommit(listener.site())
+                        : new AroundAdvice.AfterCommit(listener.site(), /* logsFailure= */ true)));
+    async.ifPresent(annotation -> found.add(new AroundAdvice.Async(annotation.site())));
     transactional.ifPresent(
         annotation ->
             resources(annotation)
@@ -63,7 +63,7 @@ record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals t
     };
   }
 
-  private Optional<Advice> transaction(MergedAnnotation annotation, Resource resource) {
+  private Optional<AroundAdvice> transaction(MergedAnnotation annotation, Resource resource) {
     String propagation = ProxyAnnotations.propagation(annotation);
     if (propagation.equals("NEVER")) {
       return Optional.empty();
@@ -74,7 +74,7 @@ record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals t
       rollbackFor.add("Exception");
     }
     return Optional.of(
-        new Advice.Transaction(
+        new AroundAdvice.Transaction(
             annotation.site(),
             resource,
             switch (propagation) {

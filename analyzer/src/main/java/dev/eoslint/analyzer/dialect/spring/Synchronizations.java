@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.spring;
 
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -98,7 +98,7 @@ final class Synchronizations implements LibrarySemantics {
    * What {@code afterCommit} throws reaches the caller, and what {@code afterCompletion} throws is
    * only logged.
    */
-  static Optional<Advice> around(MethodSymbol method) {
+  static Optional<AroundAdvice> around(MethodSymbol method) {
     String name = method.declaration().name();
     if (!name.matches("beforeCommit|afterCommit|afterCompletion")
         || method.owner().superTypeNames().stream().noneMatch(type -> type.startsWith(CALLBACK))) {
@@ -107,7 +107,7 @@ final class Synchronizations implements LibrarySemantics {
     Site site = method.declaration().nameSite();
     return Optional.of(
         name.equals("beforeCommit")
-            ? new Advice.BeforeCommit(site)
-            : new Advice.AfterCommit(site, name.equals("afterCompletion")));
+            ? new AroundAdvice.BeforeCommit(site)
+            : new AroundAdvice.AfterCommit(site, name.equals("afterCompletion")));
   }
 }

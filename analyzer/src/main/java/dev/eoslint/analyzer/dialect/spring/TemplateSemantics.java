@@ -21,7 +21,7 @@ import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Copies;
@@ -169,7 +169,7 @@ final class TemplateSemantics implements LibrarySemantics {
         sendInOwnTransaction(invocation.frame());
       }
     }
-    Step step =
+    TracedStep step =
         facts
             .trace()
             .add(new Operation.Send(send.topic(), factory, Optional.of(rules.get())), invocation);

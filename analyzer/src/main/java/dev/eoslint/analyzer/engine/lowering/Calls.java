@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.engine.lowering;
 
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Step;
@@ -121,7 +121,7 @@ record Calls(Session session) {
             .map(session.routines::of)
             .distinct()
             .toList();
-    List<Advice> advice =
+    List<AroundAdvice> advice =
         ran.stream()
             .map(run -> session.marks.within(site, run.added()))
             .filter(found -> !found.isEmpty())
@@ -129,7 +129,7 @@ record Calls(Session session) {
             .orElseGet(
                 () ->
                     session.marks.within(site, List.of()).stream()
-                        .filter(Advice.Fallback.class::isInstance)
+                        .filter(AroundAdvice.Fallback.class::isInstance)
                         .toList());
     return new Op.Call(
         site,
@@ -174,7 +174,8 @@ record Calls(Session session) {
     }
     List<Op> all = new ArrayList<>(arguments.subList(0, fixed));
     all.add(
-        Parts.call(site, Libraries.ARRAY, "of", null, arguments.subList(fixed, arguments.size())));
+        Parts.call(
+            site, LibraryHints.ARRAY, "of", null, arguments.subList(fixed, arguments.size())));
     return List.copyOf(all);
   }
 }

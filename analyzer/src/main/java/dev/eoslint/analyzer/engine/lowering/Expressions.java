@@ -25,7 +25,7 @@ record Expressions(Session session) {
       return step(unary, scope);
     }
     Op lowered = lower(expression, scope);
-    if (lowered instanceof Op.Call call && Libraries.onlyLogs(call)) {
+    if (lowered instanceof Op.Call call && LibraryHints.onlyLogs(call)) {
       return Parts.block(Parts.of(call).stream().filter(this::hasEffect).toList());
     }
     // Code that does not ask whether a wait has timed out takes its limit to be long enough.
@@ -46,7 +46,7 @@ record Expressions(Session session) {
             .anyMatch(
                 op ->
                     op instanceof Op.Assign
-                        || (op instanceof Op.Call call && Libraries.mayAdvance(call)));
+                        || (op instanceof Op.Call call && LibraryHints.mayAdvance(call)));
   }
 
   Op lower(Expression expression, Scope scope) {
@@ -100,10 +100,11 @@ record Expressions(Session session) {
     } else if (expression instanceof Expression.InstanceOf test) {
       return typeTest(test, scope);
     } else if (expression instanceof Expression.ArrayCreation array) {
-      return Parts.call(site, Libraries.ARRAY, "of", null, lowerAll(array.elements(), scope));
+      return Parts.call(site, LibraryHints.ARRAY, "of", null, lowerAll(array.elements(), scope));
     } else if (expression instanceof Expression.ArrayAccess access) {
       Op array = lower(access.array(), scope);
-      return Parts.call(site, Libraries.ARRAY, "get", array, List.of(lower(access.index(), scope)));
+      return Parts.call(
+          site, LibraryHints.ARRAY, "get", array, List.of(lower(access.index(), scope)));
     } else if (expression instanceof Expression.ClassLiteral literal) {
       return new Op.Constant(literal.type().simpleName());
     } else if (expression instanceof Expression.This || expression instanceof Expression.Super) {
@@ -174,7 +175,8 @@ record Expressions(Session session) {
     if (target instanceof Op.Call element) {
       List<Op> arguments = new ArrayList<>(element.arguments());
       arguments.add(value);
-      return Parts.call(site, Libraries.ARRAY, "set", element.receiver(), List.copyOf(arguments));
+      return Parts.call(
+          site, LibraryHints.ARRAY, "set", element.receiver(), List.copyOf(arguments));
     } else if (!(target instanceof Op.Local || target instanceof Op.Field)) {
       return value;
     }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** Finds the value that a field has before the program first runs. */
 record Initials(Session session) {
   private static final Set<String> INJECTING =
-      Libraries.words(
+      LibraryHints.words(
           "Autowired Inject Resource Value ConfigProperty Channel PersistenceContext Property");
   private static final Pattern MAKES_EMPTY =
       Pattern.compile("new\\w*(Set|List|Map|Queue|Deque)|newSetFromMap|synchronized\\w+");

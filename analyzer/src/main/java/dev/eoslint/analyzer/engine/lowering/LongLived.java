@@ -13,8 +13,8 @@ import java.util.Set;
 /** Tells the classes whose objects outlive a record from those that hold its data. */
 final class LongLived {
   private static final Set<String> OF_BEANS =
-      Libraries.words("Component Service Repository Configuration ApplicationScoped Singleton");
-  private static final Set<String> OF_DATA = Libraries.words("Entity Document Embeddable Table");
+      LibraryHints.words("Component Service Repository Configuration ApplicationScoped Singleton");
+  private static final Set<String> OF_DATA = LibraryHints.words("Entity Document Embeddable Table");
 
   private final Session session;
   private final Set<TypeSymbol> types = new HashSet<>();

@@ -41,6 +41,6 @@ public final class Lowering {
     return new Code(
         lowered,
         memory,
-        all.stream().anyMatch(op -> op instanceof Op.Call call && Libraries.usesOffsets(call)));
+        all.stream().anyMatch(op -> op instanceof Op.Call call && LibraryHints.usesOffsets(call)));
   }
 }

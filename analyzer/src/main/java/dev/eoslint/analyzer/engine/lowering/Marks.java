@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.engine.lowering;
 
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -30,10 +30,11 @@ public interface Marks {
    * @param frame the one that it ran in
    * @param lower lowers a recovery method under the same path
    */
-  List<Advice> around(MethodSymbol method, Frame frame, Function<MethodSymbol, Routine> lower);
+  List<AroundAdvice> around(
+      MethodSymbol method, Frame frame, Function<MethodSymbol, Routine> lower);
 
   /** Returns what a library does around code that it ran with the scopes {@code added}. */
-  List<Advice> within(Site call, List<Frame.EnclosingScope> added);
+  List<AroundAdvice> within(Site call, List<Frame.EnclosingScope> added);
 
   /** Returns the loop statement that polls. */
   Optional<Site> pollLoop();

@@ -53,7 +53,7 @@ final class Memories {
       slotOf(assign.value()).ifPresent(passedOn::add);
     } else if (op instanceof Op.Call call) {
       sites.add(call.site());
-      slotOf(call.receiver()).filter(slot -> Libraries.mutates(call)).ifPresent(mutated::add);
+      slotOf(call.receiver()).filter(slot -> LibraryHints.mutates(call)).ifPresent(mutated::add);
       pass(call.arguments());
     } else if (op instanceof Op.Invoke invoke) {
       pass(invoke.arguments());

@@ -22,7 +22,7 @@ import java.util.Set;
 /** Lowers names: variables, fields, constants. */
 record Names(Session session) {
   private static final Set<String> WHOLE_NUMBERS =
-      Libraries.words("int long short byte Integer Long Short Byte");
+      LibraryHints.words("int long short byte Integer Long Short Byte");
   private static final Map<String, Object> JDK_CONSTANTS =
       Map.of(
           "Boolean.TRUE",
@@ -78,7 +78,7 @@ record Names(Session session) {
       return field(owner, field.get(), read);
     }
     return name.equals("length")
-        ? Parts.call(select.site(), Libraries.ARRAY, "size", owner, List.of())
+        ? Parts.call(select.site(), LibraryHints.ARRAY, "size", owner, List.of())
         : new Op.Field(owner, new Slot("", name), null);
   }
 

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.engine.lowering;
 
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Step;
@@ -81,12 +81,12 @@ final class Parts {
     return List.of();
   }
 
-  static Stream<Routine> recoveries(List<Advice> advice) {
+  static Stream<Routine> recoveries(List<AroundAdvice> advice) {
     return advice.stream()
         .flatMap(
             each ->
-                each instanceof Advice.Retry retry
-                    ? retry.recoveries().stream().map(Advice.Recovery::routine)
+                each instanceof AroundAdvice.Retry retry
+                    ? retry.recoveries().stream().map(AroundAdvice.Recovery::routine)
                     : Stream.empty());
   }
 

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.engine.lowering;
 
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -28,7 +28,7 @@ final class Routines {
   private record Context(Object code, List<CallStep> path) {}
 
   private record Content(
-      Site site, String name, List<String> parameters, Op body, List<Advice> advice) {}
+      Site site, String name, List<String> parameters, Op body, List<AroundAdvice> advice) {}
 
   Routines(Session session) {
     this.session = session;
@@ -63,7 +63,7 @@ final class Routines {
     Routine outer = running.put(method, routine);
     Op body = declared.body().map(block -> body(block, scope)).orElse(Op.NOTHING);
     running.compute(method, (same, inner) -> outer);
-    List<Advice> advice =
+    List<AroundAdvice> advice =
         frame
             .map(
                 ranIn ->
@@ -127,7 +127,7 @@ final class Routines {
   }
 
   /** Completes a routine, and returns it or an inactive one of another context that is the same. */
-  Routine finish(Routine routine, Op body, List<Advice> advice) {
+  Routine finish(Routine routine, Op body, List<AroundAdvice> advice) {
     session.summaries.define(routine, body, advice);
     return routine.isActive()
         ? routine

@@ -138,7 +138,7 @@ final class Slice {
           && summaries.of(attempt.body()).steps > 0;
     } else if (op instanceof Op.Call call
         && (!call.advice().isEmpty()
-            || Libraries.isModelledExactly(call)
+            || LibraryHints.isModelledExactly(call)
             || (call.step() != null && !isIdle(call.step())))) {
       return true;
     }

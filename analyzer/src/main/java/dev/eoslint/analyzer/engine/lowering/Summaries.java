@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.engine.lowering;
 
-import dev.eoslint.analyzer.checker.program.Advice;
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Step;
@@ -63,10 +63,10 @@ final class Summaries {
   }
 
   /** Gives a routine its body. */
-  void define(Routine routine, Op body, List<Advice> advice) {
+  void define(Routine routine, Op body, List<AroundAdvice> advice) {
     Summary summary = of(body);
     Parts.recoveries(advice).forEach(recovery -> summary.addCalled(of(recovery)));
-    summary.active |= advice.stream().anyMatch(Advice.Async.class::isInstance);
+    summary.active |= advice.stream().anyMatch(AroundAdvice.Async.class::isInstance);
     finished.put(routine, summary);
     routine.define(body, advice, summary.active, summary.polls);
   }
@@ -83,8 +83,8 @@ final class Summaries {
       Step step = call.step();
       summary.steps += step == null ? 0 : 1;
       summary.polls |= step != null && step.action() == Step.Client.POLL;
-      summary.active |= Libraries.activates(call);
-      summary.mutates |= Libraries.mutates(call);
+      summary.active |= LibraryHints.activates(call);
+      summary.mutates |= LibraryHints.mutates(call);
     } else if (op instanceof Op.Assign assign) {
       summary.writesField |= assign.target() instanceof Op.Field;
     } else if (op instanceof Op.Exit exit) {

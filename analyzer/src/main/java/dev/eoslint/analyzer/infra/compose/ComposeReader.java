@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.infra.compose;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.FlatKeys;
 import dev.eoslint.analyzer.config.ValueStyle;
-import dev.eoslint.analyzer.infra.workload.Container;
 import dev.eoslint.analyzer.infra.workload.ContainerVariables;
 import dev.eoslint.analyzer.infra.workload.ImageName;
 import dev.eoslint.analyzer.infra.workload.InstanceCount;
@@ -11,6 +10,7 @@ import dev.eoslint.analyzer.infra.workload.InstanceVariables;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.Workload.Platform;
+import dev.eoslint.analyzer.infra.workload.WorkloadContainer;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -130,8 +130,8 @@ public final class ComposeReader {
 
   private static Workload workload(String name, ManifestView service, String folder) {
     Site declaration = service.entries().get(0).site();
-    Container container =
-        new Container(
+    WorkloadContainer container =
+        new WorkloadContainer(
             name,
             service.value("image").flatMap(ImageName::of),
             service.value("image").flatMap(ImageName::tagOf),

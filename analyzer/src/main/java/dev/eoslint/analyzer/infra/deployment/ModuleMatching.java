@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.infra.deployment;
 
-import dev.eoslint.analyzer.infra.workload.Container;
 import dev.eoslint.analyzer.infra.workload.ImageName;
 import dev.eoslint.analyzer.infra.workload.InfrastructureImages;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.Workload.Platform;
+import dev.eoslint.analyzer.infra.workload.WorkloadContainer;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.Folders;
@@ -67,7 +67,7 @@ final class ModuleMatching {
   }
 
   /** Returns whether a container runs a well-known server. */
-  static boolean isInfrastructure(Container container) {
+  static boolean isInfrastructure(WorkloadContainer container) {
     return container.image().filter(InfrastructureImages::contains).isPresent();
   }
 
@@ -101,7 +101,7 @@ final class ModuleMatching {
           meaningful(
               workload.containers().stream()
                   .filter(container -> !isInfrastructure(container))
-                  .map(Container::name)
+                  .map(WorkloadContainer::name)
                   .toList()));
     }
     return evidence;

@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.config.ConfigReader;
 import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
 import dev.eoslint.analyzer.config.placeholder.PropertyLookup;
-import dev.eoslint.analyzer.infra.workload.Container;
 import dev.eoslint.analyzer.infra.workload.ContainerVariables;
 import dev.eoslint.analyzer.infra.workload.ImageName;
 import dev.eoslint.analyzer.infra.workload.InstanceCount;
@@ -14,6 +13,7 @@ import dev.eoslint.analyzer.infra.workload.InstanceVariables;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.Workload.Platform;
+import dev.eoslint.analyzer.infra.workload.WorkloadContainer;
 import dev.eoslint.analyzer.model.Deployment.Names;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -132,7 +132,7 @@ public final class KubernetesReader {
   private Stream<Workload> workload(
       ManifestView manifest, String kind, Optional<InstanceCount> instances) {
     ManifestView pod = manifest.below("spec.template");
-    List<Container> containers =
+    List<WorkloadContainer> containers =
         pod.items("spec.containers").stream()
             .map(container -> container(container, mountedFiles(pod)))
             .toList();
@@ -169,7 +169,7 @@ public final class KubernetesReader {
       String nameKey,
       String kind,
       Optional<InstanceCount> instances,
-      List<Container> containers,
+      List<WorkloadContainer> containers,
       List<String> labels) {
     Optional<String> name = manifest.written(nameKey);
     Optional<Site> site = manifest.site(nameKey);
@@ -222,8 +222,8 @@ public final class KubernetesReader {
         .toList();
   }
 
-  private Container container(ManifestView container, List<ConfigMaps.Data> mountedFiles) {
-    return new Container(
+  private WorkloadContainer container(ManifestView container, List<ConfigMaps.Data> mountedFiles) {
+    return new WorkloadContainer(
         container.text("name").orElse(""),
         container.value("image").flatMap(ImageName::of),
         container.value("image").flatMap(ImageName::tagOf),

@@ -43,7 +43,7 @@ public record DeployedContainer(
 
   public static DeployedContainer of(
       Workload workload,
-      Container container,
+      WorkloadContainer container,
       String reading,
       List<String> profiles,
       boolean configuredInline) {

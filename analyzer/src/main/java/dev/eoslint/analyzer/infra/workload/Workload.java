@@ -36,7 +36,7 @@ public record Workload(
     Site declaration,
     Deployment.Names names,
     Optional<InstanceCount> instances,
-    List<Container> containers,
+    List<WorkloadContainer> containers,
     List<String> labels,
     Optional<String> chart,
     List<String> build) {
@@ -105,10 +105,10 @@ public record Workload(
         union(build, other.build));
   }
 
-  private List<Container> mergedContainers(Workload other) {
-    Map<String, Container> merged = new LinkedHashMap<>();
+  private List<WorkloadContainer> mergedContainers(Workload other) {
+    Map<String, WorkloadContainer> merged = new LinkedHashMap<>();
     Stream.concat(containers.stream(), other.containers.stream())
-        .forEach(container -> merged.merge(container.name(), container, Container::merge));
+        .forEach(container -> merged.merge(container.name(), container, WorkloadContainer::merge));
     return List.copyOf(merged.values());
   }
 

@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Rec;
@@ -66,7 +66,8 @@ final class FakeHost implements Host {
             List.of(),
             false,
             List.of());
-    return Library.call(new LibraryCall(op, receiver, List.of(arguments), this)).orElseThrow();
+    return LibraryModels.call(new LibraryCall(op, receiver, List.of(arguments), this))
+        .orElseThrow();
   }
 
   @Override
@@ -120,18 +121,18 @@ final class FakeHost implements Host {
   }
 
   @Override
-  public Promise spawn(Op.Call call, boolean ordered, Supplier<Val> task) {
-    Promise promise = new Promise();
+  public PendingResult spawn(Op.Call call, boolean ordered, Supplier<Val> task) {
+    PendingResult promise = new PendingResult();
     tasks.add(
         () -> {
-          Promise ran = Futures.attempt(task);
+          PendingResult ran = Futures.attempt(task);
           ran.failure().ifPresentOrElse(promise::fail, () -> promise.complete(ran.result()));
         });
     return promise;
   }
 
   @Override
-  public void await(Promise promise) {
+  public void await(PendingResult promise) {
     awaitUntil(promise::isDone);
   }
 

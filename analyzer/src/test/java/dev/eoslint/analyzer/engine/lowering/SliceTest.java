@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.engine.lowering;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.checker.Checker;
+import dev.eoslint.analyzer.checker.ModelChecker;
 import dev.eoslint.analyzer.checker.Result;
 import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.checker.program.Branch;
@@ -184,7 +184,7 @@ final class SliceTest {
             /* ordersAcknowledgments= */ false,
             new Container.Failure(site(), true, Container.Outcome.REDELIVERED, false),
             Container.Signature.PLAIN);
-    return Checker.check(
+    return ModelChecker.check(
         new Program(slice(body), Optional.of(container), false, 500, step -> false));
   }
 

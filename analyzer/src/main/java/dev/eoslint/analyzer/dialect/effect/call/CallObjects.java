@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
-import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
+import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
@@ -42,14 +42,14 @@ public final class CallObjects {
   }
 
   /** Returns the argument that {@code step} names at the place {@code operand}. */
-  public Optional<AbstractValue> argument(Step step, int operand) {
+  public Optional<AbstractValue> argument(RowStep step, int operand) {
     return operand < step.operands().size()
         ? invocation.argument(step.operands().get(operand).index())
         : Optional.empty();
   }
 
   /** Returns the arguments that {@code step} names. */
-  public List<AbstractValue> arguments(Step step) {
+  public List<AbstractValue> arguments(RowStep step) {
     return step.operands().stream()
         .flatMap(operand -> invocation.argument(operand.index()).stream())
         .toList();

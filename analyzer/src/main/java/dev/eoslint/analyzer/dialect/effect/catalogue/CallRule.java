@@ -9,7 +9,7 @@ import java.util.Set;
  * @param methods the names
  * @param steps the steps in order
  */
-public record CallRule(Set<String> methods, List<Step> steps) {
+public record CallRule(Set<String> methods, List<RowStep> steps) {
 
   /** The name that stands for all methods without a rule of their own. */
   static final String ANY_OTHER = "*";
@@ -23,14 +23,14 @@ public record CallRule(Set<String> methods, List<Step> steps) {
 
   /** Returns whether the row only says that the methods change nothing outside the process. */
   public boolean isInert() {
-    return steps.stream().anyMatch(step -> step.kind() == Step.Kind.INERT);
+    return steps.stream().anyMatch(step -> step.kind() == RowStep.Kind.INERT);
   }
 
   /** Returns whether a call reaches another system. */
   public boolean acts() {
     return steps.stream()
-        .map(Step::kind)
-        .anyMatch(kind -> !kind.isDescription() && kind != Step.Kind.JSON);
+        .map(RowStep::kind)
+        .anyMatch(kind -> !kind.isDescription() && kind != RowStep.Kind.JSON);
   }
 
   /**

@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 /** Reads the library tables, whose format the README beside them explains. */
 final class CatalogueReader {
 
-  private static final Map<String, Step.Kind> STEPS =
-      Arrays.stream(Step.Kind.values())
-          .collect(Collectors.toUnmodifiableMap(Step.Kind::word, Function.identity()));
+  private static final Map<String, RowStep.Kind> STEPS =
+      Arrays.stream(RowStep.Kind.values())
+          .collect(Collectors.toUnmodifiableMap(RowStep.Kind::word, Function.identity()));
   private static final Map<String, Receiver> RECEIVERS =
       Arrays.stream(Receiver.values())
           .collect(Collectors.toUnmodifiableMap(Receiver::word, Function.identity()));
@@ -92,20 +92,20 @@ final class CatalogueReader {
         Arrays.stream(line.substring(0, colon).split(","))
             .map(String::strip)
             .collect(Collectors.toUnmodifiableSet());
-    List<Step> steps =
+    List<RowStep> steps =
         Arrays.stream(line.substring(colon + 1).split(";"))
             .map(step -> step(step.strip(), line))
             .toList();
     return new CallRule(methods, steps);
   }
 
-  private static Step step(String written, String line) {
+  private static RowStep step(String written, String line) {
     List<String> words = words(written);
-    Step.Kind kind = STEPS.get(words.get(0));
+    RowStep.Kind kind = STEPS.get(words.get(0));
     if (kind == null) {
       throw new IllegalArgumentException("Unknown step '" + words.get(0) + "' in: " + line);
     }
-    List<Step.Operand> operands = new ArrayList<>();
+    List<RowStep.Operand> operands = new ArrayList<>();
     List<String> text = new ArrayList<>();
     for (String word : words.subList(1, words.size())) {
       if (word.startsWith("#")) {
@@ -114,13 +114,13 @@ final class CatalogueReader {
         text.add(word);
       }
     }
-    return new Step(kind, operands, String.join(" ", text));
+    return new RowStep(kind, operands, String.join(" ", text));
   }
 
-  private static Step.Operand operand(String word) {
+  private static RowStep.Operand operand(String word) {
     boolean optional = word.endsWith("?");
     String number = word.substring(1, word.length() - (optional ? 1 : 0));
-    return new Step.Operand(Integer.parseInt(number), optional);
+    return new RowStep.Operand(Integer.parseInt(number), optional);
   }
 
   private static List<String> words(String line) {

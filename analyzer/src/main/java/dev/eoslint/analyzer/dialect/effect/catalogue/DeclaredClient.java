@@ -67,27 +67,29 @@ public record DeclaredClient(
 
   List<CallRule> rules() {
     List<CallRule> rules = new ArrayList<>();
-    List<Step> adding = new ArrayList<>();
+    List<RowStep> adding = new ArrayList<>();
     key.ifPresent(
-        index -> adding.add(new Step(Step.Kind.KEY, List.of(new Step.Operand(index, true)), "")));
-    adding.add(step(Step.Kind.ADDS, REASON));
+        index ->
+            adding.add(
+                new RowStep(RowStep.Kind.KEY, List.of(new RowStep.Operand(index, true)), "")));
+    adding.add(step(RowStep.Kind.ADDS, REASON));
     add(rules, adds, adding);
-    add(rules, repeats, List.of(step(Step.Kind.REPEATS, "")));
-    add(rules, reads, List.of(step(Step.Kind.READS, "")));
-    add(rules, remembers, List.of(step(Step.Kind.ONCE, ""), step(Step.Kind.REPEATS, "")));
+    add(rules, repeats, List.of(step(RowStep.Kind.REPEATS, "")));
+    add(rules, reads, List.of(step(RowStep.Kind.READS, "")));
+    add(rules, remembers, List.of(step(RowStep.Kind.ONCE, ""), step(RowStep.Kind.REPEATS, "")));
     return rules;
   }
 
-  private void add(List<CallRule> rules, Set<String> methods, List<Step> steps) {
+  private void add(List<CallRule> rules, Set<String> methods, List<RowStep> steps) {
     if (!methods.isEmpty()) {
-      List<Step> all = new ArrayList<>();
-      all.add(step(Step.Kind.KIND, kind.name()));
+      List<RowStep> all = new ArrayList<>();
+      all.add(step(RowStep.Kind.KIND, kind.name()));
       all.addAll(steps);
       rules.add(new CallRule(methods, all));
     }
   }
 
-  private static Step step(Step.Kind kind, String text) {
-    return new Step(kind, List.of(), text);
+  private static RowStep step(RowStep.Kind kind, String text) {
+    return new RowStep(kind, List.of(), text);
   }
 }

@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.dialect.effect.call.CallOutcome;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
-import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
+import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -37,7 +37,7 @@ public record RequestSteps(
 
   private static final Set<String> MEDIA_TYPES = Set.of("okhttp3.MediaType");
 
-  public void execute(Step step) {
+  public void execute(RowStep step) {
     switch (step.kind()) {
       case VERB -> verb(step);
       case URL -> objects.argument(step, 0).ifPresent(this::url);
@@ -70,7 +70,7 @@ public record RequestSteps(
 
   // ------------------------------------------------------------------ what is sent
 
-  private void verb(Step step) {
+  private void verb(RowStep step) {
     switch (step.text()) {
       case "" -> objects.argument(step, 0).ifPresent(draft::verb);
       case "by-document" -> objects.argument(step, 0).ifPresent(this::verbOfDocument);
@@ -110,14 +110,14 @@ public record RequestSteps(
     }
   }
 
-  private void header(AbstractValue name, Step step) {
+  private void header(AbstractValue name, RowStep step) {
     draft.header(
         name,
         objects.argument(step, 1).map(objects::headerValue).orElseGet(AbstractValue::opaque),
         invocation.site());
   }
 
-  private void headers(Step step) {
+  private void headers(RowStep step) {
     if (step.operands().isEmpty()) {
       List<AbstractValue> all = invocation.arguments();
       for (int index = 0; index + 1 < all.size(); index += 2) {
@@ -135,7 +135,7 @@ public record RequestSteps(
     }
   }
 
-  private void body(Step step) {
+  private void body(RowStep step) {
     Optional<AbstractValue> first =
         objects.arguments(step).stream().filter(value -> !isMediaType(value)).findFirst();
     if (first.isEmpty()) {
@@ -170,7 +170,7 @@ public record RequestSteps(
    * Takes over the request that is an argument; an address alone is none. Where the step names a
    * type, the argument may be a lambda that fills in an object of it.
    */
-  private void request(Step step) {
+  private void request(RowStep step) {
     for (AbstractValue argument : objects.arguments(step)) {
       Optional<Draft> built = filledIn(argument, step);
       if (built.isPresent()) {
@@ -194,7 +194,7 @@ public record RequestSteps(
     }
   }
 
-  private Optional<Draft> filledIn(AbstractValue argument, Step step) {
+  private Optional<Draft> filledIn(AbstractValue argument, RowStep step) {
     if (step.text().isEmpty() || !objects.isClosure(argument)) {
       return objects.draftOf(argument);
     }
@@ -233,7 +233,7 @@ public record RequestSteps(
   }
 
   /** Calls an operation of a service; what it is given tells its name, or else the method does. */
-  private void call(Step step) {
+  private void call(RowStep step) {
     if (draft.isPartlyUnseen()) {
       outcome.report(EffectKind.REMOTE_CALL, Judgement.undecided());
       return;

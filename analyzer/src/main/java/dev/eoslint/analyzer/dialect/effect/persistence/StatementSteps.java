@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.dialect.effect.call.CallOutcome;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.PendingWrites;
-import dev.eoslint.analyzer.dialect.effect.catalogue.Step;
+import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
@@ -25,7 +25,7 @@ public record StatementSteps(
 
   private static final String CONNECTION = "java.sql.Connection";
 
-  public void execute(Step step) {
+  public void execute(RowStep step) {
     switch (step.kind()) {
       case SQL -> objects.argument(step, 0).ifPresent(this::sql);
       case TABLE -> objects.argument(step, 0).ifPresent(this::insertInto);
@@ -69,14 +69,14 @@ public record StatementSteps(
         || objects.elementsOf(keys).isPresent();
   }
 
-  private void parameter(Step step) {
+  private void parameter(RowStep step) {
     objects
         .argument(step, 0)
         .ifPresent(
             place -> objects.argument(step, 1).ifPresent(value -> draft.parameter(place, value)));
   }
 
-  private void parameters(Step step) {
+  private void parameters(RowStep step) {
     if (step.operands().isEmpty()) {
       return;
     }
@@ -121,7 +121,7 @@ public record StatementSteps(
     }
   }
 
-  private void inTransaction(Step step) {
+  private void inTransaction(RowStep step) {
     PendingWrites.take(invocation.state());
     Optional<AbstractValue> code = objects.argument(step, 0).filter(objects::isClosure);
     if (code.isPresent()) {

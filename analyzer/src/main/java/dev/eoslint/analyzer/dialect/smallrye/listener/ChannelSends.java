@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.dialect.smallrye.channel.Channel;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Operation;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
@@ -23,7 +23,7 @@ public record ChannelSends(FactCollector facts) {
    * @param operands what is sent
    * @param inTransaction whether the emitter of a transaction sends it
    */
-  public Step add(
+  public TracedStep add(
       Channel channel,
       Value topic,
       Site site,

@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.dialect.smallrye.channel.Channel;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Site;
@@ -76,7 +76,7 @@ record ListenerClaims(ListenerRun run, FlowFact flow) {
                     "Let the failure reach the channel's failure strategy."));
   }
 
-  private void stateOutput(Step send, Optional<Claim.Confirmation> confirmation) {
+  private void stateOutput(TracedStep send, Optional<Claim.Confirmation> confirmation) {
     flow.writes(
         send.site(),
         send.topic(),
@@ -178,7 +178,7 @@ record ListenerClaims(ListenerRun run, FlowFact flow) {
   }
 
   private boolean acknowledgesLast() {
-    List<Step> acknowledgments = run.trace().steps(Operation.Basic.ACKNOWLEDGE).toList();
+    List<TracedStep> acknowledgments = run.trace().steps(Operation.Basic.ACKNOWLEDGE).toList();
     return (run.passesMessageOn() || !acknowledgments.isEmpty())
         && !run.forks()
         && acknowledgments.stream()

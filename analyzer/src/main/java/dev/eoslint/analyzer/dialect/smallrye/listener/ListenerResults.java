@@ -11,7 +11,7 @@ import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Operation;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -50,7 +50,7 @@ public record ListenerResults(
 
   private void await(AbstractValue result, ListenerRun run, Execution at) {
     Set<Integer> sources = Sources.of(result, at.state());
-    for (Step send : run.trace().steps(Step::isSend).toList()) {
+    for (TracedStep send : run.trace().steps(TracedStep::isSend).toList()) {
       if (sources.contains(send.id())) {
         addWait(send.site(), Set.of(send.id()), at);
       } else if (run.mayReturnOutcomeOf(send) && !isAwaited(send, run)) {
@@ -60,7 +60,7 @@ public record ListenerResults(
     }
   }
 
-  private static boolean isAwaited(Step send, ListenerRun run) {
+  private static boolean isAwaited(TracedStep send, ListenerRun run) {
     return !send.transactions().kafka().isEmpty()
         || run.trace()
             .steps(Operation.Basic.WAIT)
@@ -74,7 +74,7 @@ public record ListenerResults(
         .ifPresent(
             channel -> {
               Value topic = messages.topicOf(channel, result, output.site(), at.state());
-              Step send =
+              TracedStep send =
                   new ChannelSends(facts)
                       .add(channel, topic, output.site(), List.of(result), false, at);
               addWait(output.site(), Set.of(send.id()), at);

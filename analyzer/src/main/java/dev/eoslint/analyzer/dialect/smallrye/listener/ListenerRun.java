@@ -7,8 +7,8 @@ import dev.eoslint.analyzer.facts.ContainerFact;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
@@ -32,9 +32,9 @@ public final class ListenerRun implements Frame.EnclosingScope {
   private final PipelineFact pipeline;
   private final Trace trace;
   private final List<OffsetTransaction> offsetTransactions = new ArrayList<>();
-  private final Set<Step> chainedSends = new LinkedHashSet<>();
-  private final Set<Step> transactionalSends = new LinkedHashSet<>();
-  private final Map<Step, Optional<Claim.Confirmation>> confirmations = new LinkedHashMap<>();
+  private final Set<TracedStep> chainedSends = new LinkedHashSet<>();
+  private final Set<TracedStep> transactionalSends = new LinkedHashSet<>();
+  private final Map<TracedStep, Optional<Claim.Confirmation>> confirmations = new LinkedHashMap<>();
   private final Set<ScopeFact> awaitedTransactions = new HashSet<>();
   private Optional<Site> unseenCommand = Optional.empty();
   private boolean passesMessageOn;
@@ -133,24 +133,24 @@ public final class ListenerRun implements Frame.EnclosingScope {
   }
 
   /** Says that the outcome of {@code send} acknowledges or rejects the incoming message. */
-  public void sendsMessageOn(Step send) {
+  public void sendsMessageOn(TracedStep send) {
     markPassingMessageOn();
     chainedSends.add(send);
   }
 
   /** Says that {@code send} is made with the emitter of a transaction. */
-  public void sendsInTransaction(Step send) {
+  public void sendsInTransaction(TracedStep send) {
     transactionalSends.add(send);
   }
 
   /** Says how {@code send} is confirmed; nothing if that is not known. */
-  void confirms(Step send, Optional<Claim.Confirmation> confirmation) {
+  void confirms(TracedStep send, Optional<Claim.Confirmation> confirmation) {
     confirmations.put(send, confirmation);
   }
 
   /** Returns the sends whose confirmation the trace does not show. */
-  Map<Step, Optional<Claim.Confirmation>> confirmations() {
-    Map<Step, Optional<Claim.Confirmation>> all = new LinkedHashMap<>(confirmations);
+  Map<TracedStep, Optional<Claim.Confirmation>> confirmations() {
+    Map<TracedStep, Optional<Claim.Confirmation>> all = new LinkedHashMap<>(confirmations);
     if (signature.acknowledgment() == Signature.Acknowledgment.MANUAL) {
       // The first of several sends to complete acknowledges for all of them.
       boolean sole = chainedSends.size() == 1 && !trace.has(Operation.Basic.ACKNOWLEDGE);
@@ -165,7 +165,7 @@ public final class ListenerRun implements Frame.EnclosingScope {
     return all;
   }
 
-  private Optional<Claim.Confirmation> ofTransaction(Step send) {
+  private Optional<Claim.Confirmation> ofTransaction(TracedStep send) {
     if (isInOffsetTransaction(send)) {
       return Optional.of(Claim.Confirmation.IN_TRANSACTION);
     }
@@ -175,7 +175,7 @@ public final class ListenerRun implements Frame.EnclosingScope {
   }
 
   /** Returns whether {@code step} runs in a transaction that commits the offset, and no other. */
-  boolean isInOffsetTransaction(Step step) {
+  boolean isInOffsetTransaction(TracedStep step) {
     return offsetTransactions.stream()
         .anyMatch(each -> step.transactions().kafka().equals(List.of(each.scope())));
   }
@@ -197,7 +197,7 @@ public final class ListenerRun implements Frame.EnclosingScope {
   }
 
   /** Returns whether the outcome of {@code send} may reach the result of the listener. */
-  boolean mayReturnOutcomeOf(Step send) {
+  boolean mayReturnOutcomeOf(TracedStep send) {
     return hasAcknowledgmentCallback || !droppedSends.contains(send.id());
   }
 
@@ -207,7 +207,7 @@ public final class ListenerRun implements Frame.EnclosingScope {
   }
 
   /** Returns the steps that change something outside the process, but for those after a failure. */
-  Stream<Step> work() {
+  Stream<TracedStep> work() {
     return trace.steps(step -> step.isWork() && !step.frame().handlesException());
   }
 

@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.dialect.mutiny.Recovery;
 import dev.eoslint.analyzer.dialect.smallrye.channel.Channel;
 import dev.eoslint.analyzer.dialect.smallrye.channel.Channels;
 import dev.eoslint.analyzer.facts.Operation;
-import dev.eoslint.analyzer.facts.Step;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.facts.Wording.Mistake;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.model.DeliveryHazard;
@@ -210,7 +210,7 @@ record StrategyHazards(ListenerRun run, Channels channels) {
                             + SmallRyeWording.keepFailedRecords(run.channel()))));
   }
 
-  private static Stream<Recovery> swallowing(Step step) {
+  private static Stream<Recovery> swallowing(TracedStep step) {
     return Recovery.among(step.frame().scopes().stream()).filter(Recovery::swallows);
   }
 

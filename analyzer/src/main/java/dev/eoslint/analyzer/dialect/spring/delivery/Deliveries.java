@@ -14,8 +14,8 @@ import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Handling;
-import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Variable;
@@ -155,7 +155,7 @@ public final class Deliveries {
                                   mode.name(),
                                   run.container().annotation().site())))
           .ifPresent(facts::addHazard);
-      if (run.trace().has(Step::isWork)) {
+      if (run.trace().has(TracedStep::isWork)) {
         retryTopics.stream()
             .flatMap(topics -> topics.readBy(run.container()))
             .forEach(facts::addHazard);
@@ -196,7 +196,7 @@ public final class Deliveries {
     ListenerContainer container = run.container();
     Method method = container.method().declaration();
     return commit(container, run.mode()) != Delivery.Commit.ON_RETURN
-        && run.trace().has(Step::isWork)
+        && run.trace().has(TracedStep::isWork)
         && method.site().contains(container.annotation().site())
         && method.parameters().stream()
             .noneMatch(parameter -> CAN_COMMIT.contains(parameter.type().simpleName()))

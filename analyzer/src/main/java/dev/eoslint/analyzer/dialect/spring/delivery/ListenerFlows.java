@@ -11,8 +11,8 @@ import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Operation;
-import dev.eoslint.analyzer.facts.Step;
 import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.Claim;
@@ -125,7 +125,7 @@ public final class ListenerFlows implements CallObserver {
       FlowFact flow, ListenerContainer container, Optional<AckMode> mode, Trace trace) {
     Site entry = container.annotation().site();
     Delivery delivery = trace.delivery().orElseThrow();
-    List<Step> acknowledgments = trace.steps(Operation.Basic.ACKNOWLEDGE).toList();
+    List<TracedStep> acknowledgments = trace.steps(Operation.Basic.ACKNOWLEDGE).toList();
     trace
         .steps(
             step ->
@@ -171,12 +171,13 @@ public final class ListenerFlows implements CallObserver {
     }
   }
 
-  private static void stateAcknowledged(FlowFact flow, Delivery delivery, Step first, Trace trace) {
+  private static void stateAcknowledged(
+      FlowFact flow, Delivery delivery, TracedStep first, Trace trace) {
     boolean comesFirst =
         first.isSynchronous()
             && first.frame().conditions().isEmpty()
-            && trace.has(Step::isWork)
-            && trace.steps(Step::isWork).allMatch(work -> work.follows(first));
+            && trace.has(TracedStep::isWork)
+            && trace.steps(TracedStep::isWork).allMatch(work -> work.follows(first));
     if (comesFirst && delivery.commit() == Delivery.Commit.IMMEDIATELY) {
       flow.state(
           Claim.Commit.BEFORE_PROCESSING,
@@ -194,7 +195,7 @@ public final class ListenerFlows implements CallObserver {
   }
 
   private static Grounds ofTransaction(
-      ListenerContainer container, Optional<AckMode> mode, List<Step> acknowledgments) {
+      ListenerContainer container, Optional<AckMode> mode, List<TracedStep> acknowledgments) {
     Site entry = container.annotation().site();
     if (container.returnsFuture()) {
       return Grounds.broken(
@@ -231,7 +232,7 @@ public final class ListenerFlows implements CallObserver {
   }
 
   /** A frame knows the conditions around a call, but not those under which its callers return. */
-  private static boolean isOnEveryPath(Step ack) {
+  private static boolean isOnEveryPath(TracedStep ack) {
     List<Statement> earlier = new ArrayList<>();
     CallStack.around(ack.site(), ack.frame()).stream()
         .flatMap(

@@ -26,8 +26,8 @@ class CatalogueReaderTest {
     assertThat(rules).isEqualTo(catalogue.rulesOf("a.Client").orElseThrow());
     assertThat(rules.receiver()).isEqualTo(Receiver.CLIENT);
     assertThat(rules.rule("send", 1).orElseThrow().steps())
-        .extracting(Step::kind)
-        .containsExactly(Step.Kind.VERB, Step.Kind.REQUEST, Step.Kind.SENDS);
+        .extracting(RowStep::kind)
+        .containsExactly(RowStep.Kind.VERB, RowStep.Kind.REQUEST, RowStep.Kind.SENDS);
     assertThat(rules.rule("send", 1).orElseThrow().steps().get(0).text()).isEqualTo("POST");
     assertThat(catalogue.isMarked("names", "a.Verb")).isTrue();
   }
@@ -46,14 +46,14 @@ class CatalogueReaderTest {
             .rulesOf("a.Builder")
             .orElseThrow();
 
-    assertThat(kindOf(rules, "header", 2)).isEqualTo(Step.Kind.HEADER);
-    assertThat(kindOf(rules, "header", 1)).isEqualTo(Step.Kind.HEADERS);
-    assertThat(kindOf(rules, "body", 1)).isEqualTo(Step.Kind.BODY);
-    assertThat(kindOf(rules, "body", 0)).isEqualTo(Step.Kind.SELF);
+    assertThat(kindOf(rules, "header", 2)).isEqualTo(RowStep.Kind.HEADER);
+    assertThat(kindOf(rules, "header", 1)).isEqualTo(RowStep.Kind.HEADERS);
+    assertThat(kindOf(rules, "body", 1)).isEqualTo(RowStep.Kind.BODY);
+    assertThat(kindOf(rules, "body", 0)).isEqualTo(RowStep.Kind.SELF);
     assertThat(rules.rule("<init>", 0)).isEmpty();
   }
 
-  private static Step.Kind kindOf(TypeRules rules, String method, int count) {
+  private static RowStep.Kind kindOf(TypeRules rules, String method, int count) {
     return rules.rule(method, count).orElseThrow().steps().get(0).kind();
   }
 
@@ -89,8 +89,8 @@ class CatalogueReaderTest {
     assertThat(catalogue.rules().values())
         .flatExtracting(TypeRules::rules)
         .flatExtracting(CallRule::steps)
-        .filteredOn(step -> step.kind() == Step.Kind.NEW)
-        .extracting(Step::text)
+        .filteredOn(step -> step.kind() == RowStep.Kind.NEW)
+        .extracting(RowStep::text)
         .isNotEmpty()
         .allSatisfy(type -> assertThat(catalogue.rulesOf(type)).as(type).isPresent());
   }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param records the set of records that it concerns
  * @param other a second place, as the kind says
  */
-public record Event(
+public record RunEvent(
     Kind kind, Site site, int records, @Nullable Step step, Detail detail, @Nullable Site other) {
   /** What happens. */
   public enum Kind {

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** What the names of library types and methods tell. */
-final class Libraries {
+final class LibraryHints {
   static final String ARRAY = "[]";
 
   private static final Pattern CONCURRENT =
@@ -20,7 +20,7 @@ final class Libraries {
           "java\\.util\\.concurrent\\.\\w*(Future|Stage|Executor|Service|Pool|Latch|Semaphore|Phaser|Barrier)"
               + "|(reactor\\.core|io\\.smallrye\\.mutiny|io\\.reactivex)\\..*|.*\\.ListenableFuture");
 
-  private Libraries() {}
+  private LibraryHints() {}
 
   static Set<String> words(String text) {
     return Set.of(text.split(" "));

@@ -15,7 +15,7 @@ import java.util.Set;
  * @param earlier the ids of the steps that precede it on some path
  * @param fork what moved it to another thread, if that is known
  */
-public record Step(
+public record TracedStep(
     int id,
     Operation operation,
     Site site,
@@ -43,7 +43,7 @@ public record Step(
     return operation instanceof Operation.Send send ? send.topic() : Value.unknown();
   }
 
-  public boolean follows(Step other) {
+  public boolean follows(TracedStep other) {
     return earlier.contains(other.id);
   }
 

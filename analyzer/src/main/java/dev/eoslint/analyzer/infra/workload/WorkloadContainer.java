@@ -16,19 +16,19 @@ import java.util.stream.Stream;
  * @param variables what the manifest sets for it: environment variables, and properties with dots
  *     that its command line sets. A variable has several values when several files set it
  */
-public record Container(
+public record WorkloadContainer(
     String name,
     Optional<ImageName> image,
     Optional<String> tag,
     Map<String, List<Value>> variables) {
 
   /** Copies the variables. */
-  public Container {
+  public WorkloadContainer {
     variables = Map.copyOf(variables);
   }
 
   /** Returns this container with what another file says of it. */
-  Container merge(Container other) {
+  WorkloadContainer merge(WorkloadContainer other) {
     Map<String, List<Value>> merged = new LinkedHashMap<>(variables);
     other.variables.forEach(
         (variable, values) ->
@@ -36,6 +36,6 @@ public record Container(
                 variable,
                 values,
                 (left, right) -> Stream.concat(left.stream(), right.stream()).toList()));
-    return new Container(name, image.or(other::image), tag.or(other::tag), merged);
+    return new WorkloadContainer(name, image.or(other::image), tag.or(other::tag), merged);
   }
 }

@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.checker;
 
+import dev.eoslint.analyzer.checker.machine.BranchChoices;
 import dev.eoslint.analyzer.checker.machine.Choice;
-import dev.eoslint.analyzer.checker.machine.Event;
 import dev.eoslint.analyzer.checker.machine.Fault;
-import dev.eoslint.analyzer.checker.machine.Route;
 import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
 import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Program;
@@ -22,20 +22,20 @@ import java.util.Set;
  * <p>Routes and faults multiply, so the search combines them only while that is cheap. From then on
  * it covers each branch and each fault once.
  */
-public final class Checker {
+public final class ModelChecker {
   /** Past this many routes, one is only tried if it takes a condition a way that none has. */
   private static final int COMBINED_ROUTES = 16;
 
   private final Lives lives;
   private final Judge judge;
   private final boolean givesUp;
-  private final List<Route> routes = new ArrayList<>(List.of(Route.USUAL));
-  private final Set<Route> queued = new HashSet<>(routes);
+  private final List<BranchChoices> routes = new ArrayList<>(List.of(BranchChoices.USUAL));
+  private final Set<BranchChoices> queued = new HashSet<>(routes);
   private final Set<Choice> choices = new HashSet<>();
   private final Set<Arm> arms = new HashSet<>();
   private final Set<Fault> injected = new HashSet<>();
   private final Set<Arm> armsAfterFaults = new HashSet<>();
-  private final Set<List<Event>> histories = new HashSet<>();
+  private final Set<List<RunEvent>> histories = new HashSet<>();
 
   /** One way of the condition at a site, whatever it is applied to. */
   private record Arm(Site site, boolean taken) {
@@ -44,7 +44,7 @@ public final class Checker {
     }
   }
 
-  private Checker(Program program, boolean oneCall) {
+  private ModelChecker(Program program, boolean oneCall) {
     this.lives = new Lives(program, oneCall);
     this.judge = new Judge(lives);
     this.givesUp = program.container().filter(Container::givesUp).isPresent();
@@ -56,7 +56,7 @@ public final class Checker {
 
   /** One call of a listener shows all that can happen, unless it leaves something for the next. */
   private static Result check(Program program, boolean oneCall) {
-    Checker checker = new Checker(program, oneCall);
+    ModelChecker checker = new ModelChecker(program, oneCall);
     checker.search();
     return checker.lives.needsMoreCalls() ? check(program, false) : checker.judge.result();
   }
@@ -71,10 +71,10 @@ public final class Checker {
   }
 
   private void search() {
-    Set<Route> covering = new HashSet<>(routes);
+    Set<BranchChoices> covering = new HashSet<>(routes);
     List<Scenario> explored = new ArrayList<>();
     for (int index = 0; index < routes.size() && judge.withinBudget(); index++) {
-      Route route = routes.get(index);
+      BranchChoices route = routes.get(index);
       if (isWorthExploring(route, covering)) {
         Scenario scenario = lives.scenario(route);
         Run run = lives.run(scenario);
@@ -106,7 +106,7 @@ public final class Checker {
   }
 
   /** A buffer that loses records under some load loses the work of each of their branches. */
-  private void combine(Route load, List<Scenario> explored) {
+  private void combine(BranchChoices load, List<Scenario> explored) {
     for (Scenario content : explored) {
       if (!content.route().dependsOn(Choice.Kind.LOAD)
           && content.route().dependsOn(Choice.Kind.CONTENT)
@@ -127,7 +127,7 @@ public final class Checker {
   }
 
   /** Most branches of a large program only compute, as a run on one record shows at less cost. */
-  private boolean isWorthExploring(Route route, Set<Route> covering) {
+  private boolean isWorthExploring(BranchChoices route, Set<BranchChoices> covering) {
     if (!lives.isCheap() && !covering.contains(route)) {
       return false;
     }
@@ -139,11 +139,11 @@ public final class Checker {
     return false;
   }
 
-  private void branch(Route route, Choice choice, Set<Route> covering) {
+  private void branch(BranchChoices route, Choice choice, Set<BranchChoices> covering) {
     if (route.choices().containsKey(choice.symbol())) {
       return;
     }
-    Route other = route.against(choice);
+    BranchChoices other = route.against(choice);
     if (arms.add(Arm.opposite(choice))) {
       covering.add(other);
     }
@@ -230,15 +230,15 @@ public final class Checker {
   private static boolean isRetriedInPlace(Fault fault, Run run) {
     History history = new History(run.events());
     int size = run.events().size();
-    int failed = history.first(0, size, History.is(Event.Kind.FAILED));
+    int failed = history.first(0, size, History.is(RunEvent.Kind.FAILED));
     int next =
         history.first(
             failed + 1,
             size,
-            event -> event.kind() == Event.Kind.DELIVERED || event.kind() == Event.Kind.DONE);
+            event -> event.kind() == RunEvent.Kind.DELIVERED || event.kind() == RunEvent.Kind.DONE);
     return fault.kind().compareTo(Fault.Kind.THROWS) <= 0
         && failed >= 0
         && next >= 0
-        && history.at(next).kind() == Event.Kind.DONE;
+        && history.at(next).kind() == RunEvent.Kind.DONE;
   }
 }

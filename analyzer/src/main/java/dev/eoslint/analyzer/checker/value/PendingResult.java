@@ -6,18 +6,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The outcome of a send or task that has been started. */
-public final class Promise implements Val {
+public final class PendingResult implements Val {
   private final List<Runnable> listeners = new ArrayList<>();
   private @Nullable Val result;
   private @Nullable Failure failure;
-  private List<Promise> needs = List.of();
+  private List<PendingResult> needs = List.of();
 
   /** Says which promises have to settle for this one to, so that a wait runs only those. */
-  public void dependsOn(List<Promise> others) {
+  public void dependsOn(List<PendingResult> others) {
     needs = List.copyOf(others);
   }
 
-  public List<Promise> needs() {
+  public List<PendingResult> needs() {
     return needs;
   }
 

@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 
 /** What a proxy or a template does around code. */
-public sealed interface Advice {
+public sealed interface AroundAdvice {
   Site site();
 
   /**
@@ -21,7 +21,7 @@ public sealed interface Advice {
       String manager,
       List<String> rollbackFor,
       List<String> noRollbackFor)
-      implements Advice {}
+      implements AroundAdvice {}
 
   /** What a transaction covers. */
   enum Resource {
@@ -47,7 +47,7 @@ public sealed interface Advice {
    * @param notRecoverable the exceptions that none of them gets
    */
   record Retry(Site site, Attempts attempts, List<Recovery> recoveries, List<String> notRecoverable)
-      implements Advice {}
+      implements AroundAdvice {}
 
   /**
    * How often, and for which failures, code runs.
@@ -77,18 +77,18 @@ public sealed interface Advice {
   record Recovery(Routine routine, String exception, int position, boolean ofOutage) {}
 
   /** Gives the failure of a library call to the code that the call was seen to run besides. */
-  record Fallback(Site site) implements Advice {}
+  record Fallback(Site site) implements AroundAdvice {}
 
   /** Runs it as a task of a thread pool. */
-  record Async(Site site) implements Advice {}
+  record Async(Site site) implements AroundAdvice {}
 
   /**
    * Runs it once the open database transaction has committed.
    *
    * @param logsFailure whether its failure is only logged, and does not reach the caller
    */
-  record AfterCommit(Site site, boolean logsFailure) implements Advice {}
+  record AfterCommit(Site site, boolean logsFailure) implements AroundAdvice {}
 
   /** Runs the code as the last part of the open database transaction, if that is to commit. */
-  record BeforeCommit(Site site) implements Advice {}
+  record BeforeCommit(Site site) implements AroundAdvice {}
 }

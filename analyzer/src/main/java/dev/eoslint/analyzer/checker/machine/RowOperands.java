@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The data that a call gives to a store, row by row. */
-final class Operands {
-  private Operands() {}
+final class RowOperands {
+  private RowOperands() {}
 
   /** Returns the operands of each row that the call is for. */
   static List<List<Val>> of(Optional<Jdbc.Statement> statement, LibraryCall call) {

@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.checker.library;
 
 import dev.eoslint.analyzer.checker.program.LibraryNames;
 import dev.eoslint.analyzer.checker.value.Data;
-import dev.eoslint.analyzer.checker.value.Promise;
+import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Offset;
@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the model of a call. A model answers {@code null} to a call that it does not know. */
-public final class Library {
-  private Library() {}
+public final class LibraryModels {
+  private LibraryModels() {}
 
   /** Returns the result of a call; empty if it is not modelled. */
   public static Optional<Val> call(LibraryCall call) {
@@ -55,7 +55,7 @@ public final class Library {
       return KafkaData.ofPartition(partition, call);
     } else if (receiver instanceof Model model) {
       return model.answer(call);
-    } else if (receiver instanceof Promise promise) {
+    } else if (receiver instanceof PendingResult promise) {
       return Futures.call(promise, call);
     } else if (receiver instanceof Publisher publisher) {
       return Chains.call(publisher, call);

@@ -10,7 +10,7 @@ import java.util.Locale;
  * @param operands the arguments of the call that it is about
  * @param text what else belongs to it: a verb, a type, a reason
  */
-public record Step(Kind kind, List<Operand> operands, String text) {
+public record RowStep(Kind kind, List<Operand> operands, String text) {
 
   /**
    * An argument of the call.
