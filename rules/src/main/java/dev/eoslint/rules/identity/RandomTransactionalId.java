@@ -33,7 +33,8 @@ import java.util.Set;
     title = "Transactional id changes on every restart",
     since = "0.1.0",
     severity = Severity.WARNING,
-    infoIf = "the producer is no Flink sink, and sends no offsets without their group's generation",
+    infoIf =
+        "the producer is not a Flink sink, and it sends no offsets or its consumer group fences zombies",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "identity"})
 public final class RandomTransactionalId implements Rule {

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
     warningIf =
         "read_uncommitted is only a default, or the pipeline is not shown to publish results of transactional input",
     infoIf =
-        "it is a default, and the input has no known transactional writer: in Flink, in a listener of Spring Boot's that sends nothing, or if the project writes it without transactions",
+        "it is only a default, and either the project writes the input without transactions, or a Flink source or a Spring Boot listener that sends nothing has no known transactional writer",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "transactions", "isolation"})
