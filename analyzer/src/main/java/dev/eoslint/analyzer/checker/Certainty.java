@@ -62,7 +62,8 @@ record Certainty(Lives lives, BooleanSupplier withinBudget) {
   }
 
   /**
-   * A task that has serialized a batch may write a record without the call being seen to get it.
+   * A sink task may serialize a batch into one payload, and the search then loses track of its
+   * records. So a write between the delivery and the commit may have covered the record.
    */
   private static boolean mayBeInBatch(Harm harm) {
     History history = harm.history();
@@ -109,7 +110,8 @@ record Certainty(Lives lives, BooleanSupplier withinBudget) {
   }
 
   /**
-   * The last write of a relay takes its row out of the query, or else the relay would never end.
+   * Returns whether the early mark is the last write of an outbox relay. That write must take the
+   * row out of the relay's query, or the row would be sent forever, so this is no guess.
    */
   private boolean isRelayed(Harm harm, Scenario scenario) {
     if (lives.consumes() || harm.blame().cause() != Cause.MARKED_EARLY) {
@@ -129,8 +131,9 @@ record Certainty(Lives lives, BooleanSupplier withinBudget) {
   }
 
   /**
-   * A condition that only a redelivery meets may just ask of a stored row what was asked of its
-   * record.
+   * Returns whether the other way of a condition may be the only real one. Besides opaque
+   * conditions, that holds for one on content that only a redelivery meets: it may ask the stored
+   * row what the first delivery asked the record, and so always get the same answer.
    */
   private boolean isUncertain(Choice choice, Harm harm, Scenario scenario) {
     return choice.kind() == Choice.Kind.OPAQUE
@@ -149,10 +152,10 @@ record Certainty(Lives lives, BooleanSupplier withinBudget) {
 
   private boolean avoids(Harm harm, Scenario other) {
     Run run = lives.run(other);
-    // Code that aborts expects failures that are not fatal, whichever those are.
+
     if (harm.blame().cause() == Cause.UNPROCESSED
         && aborts(run.events()) > aborts(harm.history().events())) {
-      // The code asks whether the poll is complete, and may always know the right answer.
+      // The condition decides between commit and abort, so it may detect the unprocessed record.
       return true;
     }
     boolean fatal = harm.blame().cause() == Cause.NOT_REWOUND && run.end() == Run.End.THREW;

@@ -23,7 +23,7 @@ import java.util.TreeSet;
 
 /** Collects the shortest violation of each cause from the runs that the search tries. */
 final class Judge {
-  /** What is lost when retries are over anyway, which no number of attempts excuses. */
+  /** These causes arise after the retries have ended, so they never count as exhausted retries. */
   private static final Set<Cause> FINAL_CAUSES =
       Set.of(Cause.NOT_RECOVERED, Cause.DROPPED, Cause.HANDLED_IN_TRANSACTION, Cause.NOT_REWOUND);
 
@@ -82,7 +82,7 @@ final class Judge {
   /** Notes what the run of a route shows without any fault. */
   void faultless(Scenario scenario, Run run) {
     complete &= run.shows(Run.Trait.POLLS);
-    // A sender's loss shows when it returns, which one that sends forever does not.
+    // A sender's loss only shows when it returns, so one that sends forever cannot be judged.
     complete &=
         lives.consumes() || run.end() != Run.End.STUCK || run.shows(Run.Trait.LISTENER_THREW);
     commits |= run.passed() != 0;
@@ -156,8 +156,9 @@ final class Judge {
   }
 
   /**
-   * No loss can show on a route that throws or never ends even without a fault. All that a listener
-   * does is for its records, also where the search has lost track of which.
+   * Notes the steps whose loss the search would have seen. On a route that throws or never ends
+   * even without a fault, there are none. A step of a batch listener counts only if the search
+   * knows which records it is for, or if only a fault leads to it.
    */
   private void noteExamined(Scenario scenario, Run run) {
     Run faultless = lives.run(scenario.withoutFaults());
@@ -177,7 +178,10 @@ final class Judge {
         .forEach(step -> failed.merge(step, conclusive, Boolean::logicalOr));
   }
 
-  /** A run that meets the same condition again rarely shows that the harm does not rest on it. */
+  /**
+   * Returns whether this run may prove a violation that is still in doubt. Once runs are expensive,
+   * only one that does not meet the doubtful condition is tried.
+   */
   private boolean mayBeSettled(Violation known, Run run) {
     return known.doubt().isPresent()
         && (lives.isCheap()
@@ -215,14 +219,16 @@ final class Judge {
             .count();
   }
 
-  /** A sender that answers otherwise after a failure has told its caller, who tries again. */
+  /**
+   * A sender that catches a failure and returns another result has told its caller, who can retry.
+   */
   private boolean tellsCaller(Harm harm, Scenario scenario, Run run) {
     return !lives.consumes()
         && harm.blame().cause() == Cause.SWALLOWED
         && run.resultDiffersFrom(lives.run(lives.scenario(scenario.route())), harm.record());
   }
 
-  /** Such a harm has been weighed in the run without faults, which meets all its conditions. */
+  /** Returns whether the harm also happens without the faults, and so has been judged already. */
   private boolean needsNoFault(Harm harm, Scenario scenario) {
     return !scenario.faults().isEmpty()
         && lives.harms(scenario.withoutFaults()).stream()
@@ -233,7 +239,10 @@ final class Judge {
                         && same.blame().site().equals(harm.blame().site()));
   }
 
-  /** The failure of another record is not to blame for one that is lost without it. */
+  /**
+   * Returns whether the record is also lost without the faults of other records, which are then not
+   * to blame.
+   */
   private boolean isLostAnyway(Harm harm, Scenario scenario) {
     List<Fault> others =
         scenario.faults().stream()

@@ -113,7 +113,10 @@ final class Lives {
         });
   }
 
-  /** Once a container is past the subject, routes that differ in its content restart alike. */
+  /**
+   * Returns the life after a crash. Once a container has committed the record that the route
+   * describes, the content of that record no longer matters, so such routes share one restart.
+   */
   Run restart(Scenario crashed, Durable left) {
     Val.Rec subject = input.subject();
 

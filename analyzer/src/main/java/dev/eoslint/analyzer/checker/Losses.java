@@ -71,7 +71,7 @@ final class Losses {
         || history.events().stream().noneMatch(History.is(Kind.FAILED, record, step))) {
       return false;
     }
-    // A run that was cut off, or that delivers the record again, does not count its rounds.
+    // Counts cannot be compared if the run without faults was cut off or redelivered the record.
     Run faultless = lives.run(scenario.withoutFaults());
     return faultless.end() != Run.End.STUCK
         && faultless.events().stream().filter(History.is(Kind.DELIVERED, record)).count() == 1
@@ -79,7 +79,10 @@ final class Losses {
             < Math.min(due, History.counts(faultless.events(), record).getOrDefault(step, 0));
   }
 
-  /** The life without the crash shows what the commit was too early for. */
+  /**
+   * Finds the cause of a loss. Where a crash has only cut the work short, the run without the crash
+   * is diagnosed, since it shows the work that the commit did not wait for.
+   */
   Blame blameFor(Step step, int record, History history) {
     Blame blame = new Diagnosis(history, step, record).ofLoss();
     if (blame.cause() == Cause.HAND_OFF) {
@@ -130,7 +133,10 @@ final class Losses {
         .findFirst();
   }
 
-  /** The code may take a failure for an answer, and send or store that in place of the success. */
+  /**
+   * Returns whether the code has turned the failure into a result, such as a status FAILED, and has
+   * sent, stored or returned that in place of the success.
+   */
   private boolean isFailureRecorded(int record, History history) {
     int size = history.events().size();
     int failed =

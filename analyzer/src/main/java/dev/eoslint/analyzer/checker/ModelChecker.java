@@ -54,7 +54,10 @@ public final class ModelChecker {
     return check(program, commitsEachCall(program));
   }
 
-  /** One call of a listener shows all that can happen, unless it leaves something for the next. */
+  /**
+   * Searches with one call of the listener first, and again with several if it keeps state between
+   * calls.
+   */
   private static Result check(Program program, boolean oneCall) {
     ModelChecker checker = new ModelChecker(program, oneCall);
     checker.search();
@@ -105,7 +108,10 @@ public final class ModelChecker {
         && lives.harms(scenario).stream().anyMatch(harm -> harm.blame().cause().loses());
   }
 
-  /** A buffer that loses records under some load loses the work of each of their branches. */
+  /**
+   * Combines a load under which a buffer loses records with each branch on their content, to find
+   * all the work that is lost.
+   */
   private void combine(BranchChoices load, List<Scenario> explored) {
     for (Scenario content : explored) {
       if (!content.route().dependsOn(Choice.Kind.LOAD)
@@ -117,7 +123,10 @@ public final class ModelChecker {
     }
   }
 
-  /** A failure that ends the work on a poll also costs the later records their other branches. */
+  /**
+   * Makes the first record of a poll fail. If that ends the poll, the later records lose the work
+   * of whichever branch they would have taken.
+   */
   private void failBeforeSubject(Scenario scenario) {
     Run run = lives.run(scenario);
     run.possibleFaults().stream()
@@ -126,7 +135,10 @@ public final class ModelChecker {
         .ifPresent(fault -> inject(scenario.with(fault), run));
   }
 
-  /** Most branches of a large program only compute, as a run on one record shows at less cost. */
+  /**
+   * In a large program, a route is explored only if a cheap run on one record shows new events:
+   * most branches only compute values.
+   */
   private boolean isWorthExploring(BranchChoices route, Set<BranchChoices> covering) {
     if (!lives.isCheap() && !covering.contains(route)) {
       return false;
@@ -203,7 +215,7 @@ public final class ModelChecker {
           second.step() != null
               && second.step().isWork()
               && !without.reached().contains(second.step())
-              && second.kind().compareTo(Fault.Kind.THROWS) <= 0;
+              && second.failsWithoutEffect();
       if ((handles || second.kind() == Fault.Kind.NEW_GROUP)
           && (injected.add(second) || lives.isCheap())) {
         inject(scenario.with(second), run);
@@ -212,7 +224,9 @@ public final class ModelChecker {
   }
 
   /**
-   * A route of its own tries a condition of the usual code with this fault, if all are combined.
+   * Returns whether a condition must be turned together with the fault. One that the run without
+   * the fault also meets gets a route of its own, as long as the search combines all routes with
+   * all faults.
    */
   private boolean isOfFailure(Choice choice, Run run, Run without) {
     return !without.asks(choice.symbol())
@@ -222,7 +236,7 @@ public final class ModelChecker {
   private boolean isRetriedByContainer(Fault fault, Run run) {
     return givesUp
         && fault.step() != null
-        && fault.kind().compareTo(Fault.Kind.THROWS) <= 0
+        && fault.failsWithoutEffect()
         && (fault.records() & 1) != 0
         && run.shows(Run.Trait.LISTENER_THREW);
   }
@@ -236,7 +250,7 @@ public final class ModelChecker {
             failed + 1,
             size,
             event -> event.kind() == RunEvent.Kind.DELIVERED || event.kind() == RunEvent.Kind.DONE);
-    return fault.kind().compareTo(Fault.Kind.THROWS) <= 0
+    return fault.failsWithoutEffect()
         && failed >= 0
         && next >= 0
         && history.at(next).kind() == RunEvent.Kind.DONE;

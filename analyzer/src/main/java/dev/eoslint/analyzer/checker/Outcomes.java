@@ -27,7 +27,7 @@ final class Outcomes {
   private final Losses losses;
   private final Map<List<Object>, Harm> found = new LinkedHashMap<>();
 
-  /** Outside a Kafka transaction, each further repetition of these has the same cause. */
+  /** The steps that a redelivery is known to repeat. Further repetitions have the same cause. */
   private final Set<Step> redelivered = new HashSet<>();
 
   Outcomes(Lives lives, Scenario scenario, Run run) {
@@ -48,8 +48,9 @@ final class Outcomes {
   }
 
   /**
-   * Among the states from which a restart does the same, the first has the most left to lose and
-   * the last the most to repeat. A crash before the first fault is one of the run without it.
+   * Returns the states in which to crash, the final one first. Of consecutive states with the same
+   * durable data, only two matter: the first has the most work left to lose, and the last the most
+   * to repeat. States before the first fault are covered by the run without it.
    */
   private List<Run.Snapshot> crashes() {
     int firstFault =
@@ -64,7 +65,8 @@ final class Outcomes {
     List<Run.Snapshot> all =
         run.snapshots().stream().filter(state -> state.events() > firstFault).toList();
     if (scenario.faults().stream().anyMatch(Fault::isOfDatabaseCommit)) {
-      // Nearly every listener that acknowledges in a transaction would be blamed for this pair.
+      // No crash is added to a failed database commit: the two together would be blamed on nearly
+      // every listener that acknowledges inside its transaction.
       return all.subList(all.size() - 1, all.size());
     }
     List<Run.Snapshot> states = new ArrayList<>();

@@ -1,32 +1,27 @@
 package dev.eoslint.analyzer.checker;
 
+import static dev.eoslint.analyzer.checker.TestProgram.OUTAGE;
+import static dev.eoslint.analyzer.checker.TestProgram.block;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.checker.Violation.Cause;
 import dev.eoslint.analyzer.checker.program.Branch;
-import dev.eoslint.analyzer.checker.program.Code;
-import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Program;
-import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** What the judge makes of the runs of listeners that are written as programs. */
 final class JudgeTest {
-  private static final Op RECORD = new Op.Local("record");
-  private static final String OUTAGE = "DataAccessException";
-
-  private int line;
+  private final TestProgram code = new TestProgram();
 
   @Test
   void anIdempotentWriteHasNoViolation() {
-    Result result = judge(write(Step.Repetition.ABSORBED));
+    Result result = judge(code.write(Step.Repetition.ABSORBED));
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.complete()).isTrue();
@@ -35,7 +30,7 @@ final class JudgeTest {
 
   @Test
   void aRepetitionIsKeptOnceHoweverManyRunsShowIt() {
-    assertThat(judge(write(Step.Repetition.ADDS)).violations())
+    assertThat(judge(code.write(Step.Repetition.ADDS)).violations())
         .extracting(Violation::cause)
         .containsExactly(Cause.REDELIVERED);
   }
@@ -53,8 +48,8 @@ final class JudgeTest {
 
   @Test
   void aLossThatASettingCanAvoidIsInDoubt() {
-    Branch branch = new Branch(site(), null, false, false, false);
-    Op rethrow = new Op.Throw(site(), new Op.Local("e"));
+    Branch branch = new Branch(code.site(), null, false, false, false);
+    Op rethrow = new Op.Throw(code.site(), new Op.Local("e"));
     Op handling = new Op.If(branch, new Op.Unknown("strict", List.of()), rethrow, Op.NOTHING);
 
     assertThat(judge(attempt(handler(handling))).violations())
@@ -65,13 +60,14 @@ final class JudgeTest {
   @Test
   void aMarkAfterTheWorkGuardsOnlyAFinishedRecord() {
     Op.Call seen =
-        access(Step.Repetition.READS, new Step.Check("inbox", false, false, true, "", true), null);
-    Op mark = access(Step.Repetition.ABSORBED, null, new Step.Write("inbox", Step.Change.PUT));
-    Op.Call work = write(Step.Repetition.ADDS);
+        code.access(
+            Step.Repetition.READS, new Step.Check("inbox", false, false, true, "", true), null);
+    Op mark = code.access(Step.Repetition.ABSORBED, null, new Step.Write("inbox", Step.Change.PUT));
+    Op.Call work = code.write(Step.Repetition.ADDS);
     Result result =
         judge(
             new Op.If(
-                new Branch(site(), null, false, false, false),
+                new Branch(code.site(), null, false, false, false),
                 seen,
                 Op.NOTHING,
                 new Op.Block(List.of(work, mark))));
@@ -86,52 +82,46 @@ final class JudgeTest {
                     .anyMatch(step -> step.text().endsWith("has not marked it")));
   }
 
+  @Test
+  void aFailureThatOutlastsTheCodesOwnRetriesIsNoPlainSwallowing() {
+    Op.Call write = code.write(Step.Repetition.ABSORBED);
+    Op.Try second = code.attempt(write, OUTAGE);
+    Site lastHandler = second.handlers().get(0).site();
+    Result result = judge(code.attempt(write, OUTAGE, second));
+
+    assertThat(result.violations())
+        .extracting(Violation::cause)
+        .containsExactly(Cause.RETRIES_EXHAUSTED);
+    assertThat(result.retries()).isEqualTo(Map.of(lastHandler, new Result.Retries(2, 0)));
+  }
+
+  @Test
+  void aStepIsNotExaminedIfTheListenerAlwaysThrows() {
+    Op.Call write = code.write(Step.Repetition.ABSORBED);
+    Op raise = new Op.Throw(code.site(), code.library("java.lang.IllegalStateException", "<init>"));
+    Result result = judge(block(write, raise));
+
+    assertThat(result.reached()).contains(write.step());
+    assertThat(result.examined()).isEmpty();
+    assertThat(judge(write).examined()).contains(write.step());
+  }
+
+  @Test
+  void aSearchThatNeverGetsToAPollIsIncomplete() {
+    Program program = code.main(false, code.write(Step.Repetition.ABSORBED));
+
+    assertThat(ModelChecker.check(program).complete()).isFalse();
+  }
+
   private Result judge(Op body) {
-    Site site = site();
-    Routine listener = new Routine(site, "Listener", "on", List.of("record"), false);
-    listener.define(body, List.of(), true, false);
-    Container container =
-        new Container(
-            site,
-            Container.Commit.ON_RETURN,
-            /* transactional= */ false,
-            /* batch= */ false,
-            /* awaitsResult= */ false,
-            /* ordersAcknowledgments= */ false,
-            new Container.Failure(site, true, Container.Outcome.REDELIVERED, false),
-            Container.Signature.PLAIN);
-    return ModelChecker.check(
-        new Program(
-            new Code(List.of(listener), Map.of(), false),
-            Optional.of(container),
-            false,
-            500,
-            step -> true));
+    return ModelChecker.check(code.listener(body));
   }
 
   private Op attempt(Op.Catch handler) {
-    return new Op.Try(write(Step.Repetition.ABSORBED), List.of(handler), Op.NOTHING);
+    return new Op.Try(code.write(Step.Repetition.ABSORBED), List.of(handler), Op.NOTHING);
   }
 
   private Op.Catch handler(Op body) {
-    return new Op.Catch(site(), List.of(OUTAGE), "e", body, false);
-  }
-
-  private Op.Call write(Step.Repetition repetition) {
-    return access(repetition, null, null);
-  }
-
-  private Op.Call access(
-      Step.Repetition repetition, Step.@Nullable Check check, Step.@Nullable Write write) {
-    Site site = site();
-    Step.Access access =
-        new Step.Access("the call", repetition, true, "", List.of(OUTAGE), false, check, write);
-    Step step = new Step(site, List.of(), "Dao.call", false, access);
-    return new Op.Call(site, "", "call", null, List.of(RECORD), step, List.of(), false, List.of());
-  }
-
-  private Site site() {
-    line++;
-    return new Site("Listener.java", line, 1, line, 2);
+    return new Op.Catch(code.site(), List.of(OUTAGE), "e", body, false);
   }
 }

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.jdk.EnvironmentModel;
 import dev.eoslint.analyzer.engine.jdk.JdkSemantics;
 import dev.eoslint.analyzer.engine.jdk.ResourceFiles;
+import dev.eoslint.analyzer.engine.record.Recording;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
@@ -58,6 +59,7 @@ public final class ProbedCode {
   private final Path root;
   private final List<LibrarySemantics> libraries = new ArrayList<>();
   private FrameworkModel framework = new WithoutFramework();
+  private Recording recording;
 
   private ProbedCode(Path root) {
     this.root = root;
@@ -122,6 +124,12 @@ public final class ProbedCode {
     return this;
   }
 
+  /** Has the execution logged in {@code recording}. */
+  public ProbedCode recordedIn(Recording recording) {
+    this.recording = recording;
+    return this;
+  }
+
   /** Reads the project without executing it. */
   public <T> T read(java.util.function.Function<JavaProject, T> question) {
     SourceTree sources = sources();
@@ -143,6 +151,9 @@ public final class ProbedCode {
                   project, new RelevanceFilter(List.of("see", "look"), List.of()), file -> true);
           Interpreter interpreter =
               new Interpreter(project, entries.callers(), semantics, framework, Progress.NONE);
+          if (recording != null) {
+            interpreter.recordInto(() -> recording);
+          }
           List<MethodSymbol> methods =
               entries.files().stream().flatMap(file -> entries.in(file).stream()).toList();
           methods.stream()

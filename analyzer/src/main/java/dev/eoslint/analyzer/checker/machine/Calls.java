@@ -107,7 +107,10 @@ final class Calls {
     return result;
   }
 
-  /** The interpreter may not see what a call of the JDK runs where the search knows it. */
+  /**
+   * Returns whether a call that the interpreter could not follow has a model here, as a thread or a
+   * collection that is given a lambda has.
+   */
   private boolean isModelled(Step step, LibraryCall call) {
     return step.action() instanceof Step.Unseen
         && (call.type().equals("Thread")
@@ -179,7 +182,9 @@ final class Calls {
     return call.derived();
   }
 
-  /** A send is for the records in its arguments, whatever its producer has come with. */
+  /**
+   * A send is for the records in its arguments, not for record data that the producer object holds.
+   */
   private static Data dataOf(Step.Action action, LibraryCall call) {
     Data given = Data.of(call.method(), call.arguments());
     return action instanceof Step.Send && given.records() != 0 ? given : call.derived();
@@ -337,7 +342,7 @@ final class Calls {
         && !op.detaches()) {
       return machine.host.apply(receiver, call.arguments(), op);
     }
-    if (machine.consumer.isInRebalanceListener()
+    if (machine.membership.isInRebalanceListener()
         && receiver != null
         && call.arguments().isEmpty()
         && (op.method().equals("run")

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** Plays the framework that a {@link Container} describes. */
 final class ContainerModel {
-  /** A fault is over after one retry, so two tell it from a record that always fails. */
+  /** A passing fault is over after one retry, so a record that fails three times always fails. */
   private static final int ATTEMPTS = 3;
 
   private static final String BATCH_FAILURE = "BatchListenerFailedException";
@@ -119,7 +119,7 @@ final class ContainerModel {
         .sorted(Comparator.comparingInt(Rec::offset).reversed())
         .forEach(
             record ->
-                machine.consumer.seek(
+                machine.positions.seek(
                     record.partition(),
                     record.offset(),
                     container.site(),
@@ -399,7 +399,7 @@ final class ContainerModel {
   /** Returns the acknowledged records before which all of their partition are acknowledged. */
   private int gapless() {
     Input input = machine.scenario.input();
-    int settled = acknowledged | machine.consumer.passed();
+    int settled = acknowledged | machine.commits.passed();
     return ConsumerModel.setOf(
         input.among(acknowledged).stream()
             .filter(each -> (input.before(each.partition(), each.offset()) & ~settled) == 0)
@@ -416,7 +416,7 @@ final class ContainerModel {
       if (open.isPresent()) {
         open.get().addOffset(record.partition(), record.offset() + 1, site);
       } else if (record.offset() >= machine.durable.committed().get(record.partition())) {
-        machine.consumer.moveCommitted(record.partition(), record.offset() + 1, site, how);
+        machine.commits.moveCommitted(record.partition(), record.offset() + 1, site, how);
       }
     }
     machine.snapshot();

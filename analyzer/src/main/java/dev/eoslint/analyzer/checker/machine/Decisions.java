@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides the conditions that cannot be computed, as the route of the scenario says. */
 final class Decisions {
-  /** A smaller number is more likely one of attempts or threads. */
+  /**
+   * The smallest constant that counts as a batch size. Smaller ones tend to limit attempts or
+   * threads.
+   */
   private static final int SMALLEST_LIMIT = 10;
 
   private final Machine machine;

@@ -121,7 +121,10 @@ final class Evaluator {
     return Val.NULL;
   }
 
-  /** A record whose content makes inactive code throw is malformed, which is a fault of its own. */
+  /**
+   * Throws, unless both arms of a condition are running. Then only this arm ends: a record that
+   * fails validation is tried separately, as a malformed one.
+   */
   private void raise(Val exception, Activation at) {
     if (perhaps == null) {
       throw new Thrown(

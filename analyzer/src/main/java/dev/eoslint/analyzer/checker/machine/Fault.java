@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param detail the exception of a call, or else where the fault strikes
  */
 public record Fault(Kind kind, @Nullable Step step, int records, String detail) {
-  /** What goes wrong. Crashes are no faults of a run: each state that it passes is tried as one. */
+  /**
+   * What goes wrong, in the order in which the search tries it. A crash is not listed, because
+   * every state of every run is tried with one.
+   */
   public enum Kind {
     /** The send is accepted, and its future and callback learn later that it has failed. */
     FAILS_LATER,
@@ -35,6 +38,11 @@ public record Fault(Kind kind, @Nullable Step step, int records, String detail) 
 
   public boolean isOfDatabaseCommit() {
     return step == null && (kind == Kind.THROWS || kind == Kind.OUTAGE);
+  }
+
+  /** Returns whether a call fails once with an exception, and has had no effect. */
+  public boolean failsWithoutEffect() {
+    return kind == Kind.FAILS_LATER || kind == Kind.THROWS;
   }
 
   public boolean interrupts() {

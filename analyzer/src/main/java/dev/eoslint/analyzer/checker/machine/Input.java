@@ -1,7 +1,11 @@
 package dev.eoslint.analyzer.checker.machine;
 
+import dev.eoslint.analyzer.checker.value.Aggregate;
+import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.checker.value.Val.Partition;
 import dev.eoslint.analyzer.checker.value.Val.Rec;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The records in the input topic.
@@ -67,5 +71,21 @@ public record Input(List<Rec> records, int firstPoll, Rec subject, boolean alike
 
   int end(int partition) {
     return Integer.bitCount(before(partition, Integer.MAX_VALUE));
+  }
+
+  /** Returns the partitions that hold records. */
+  List<Val> partitions() {
+    return IntStream.range(0, PARTITIONS)
+        .filter(each -> end(each) > 0)
+        .<Val>mapToObj(Partition::new)
+        .toList();
+  }
+
+  /** An empty collection means all partitions, and an unknown one is taken to hold them all. */
+  List<Val> partitionsIn(Val given) {
+    List<Val> elements = given instanceof Aggregate all ? all.elements() : List.of();
+    return !elements.isEmpty() && elements.stream().allMatch(Partition.class::isInstance)
+        ? elements
+        : partitions();
   }
 }

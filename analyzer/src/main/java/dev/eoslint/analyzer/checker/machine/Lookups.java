@@ -26,7 +26,10 @@ final class Lookups {
 
   private final Machine machine;
 
-  /** The last check of each store that has found no row of the search's own, by its symbol. */
+  /**
+   * For each store, the symbol of the last check that found none of the rows written in this
+   * search.
+   */
   private final Map<String, Long> unanswered = new HashMap<>();
 
   /** The symbol of what each query of a relay was first asked with. */

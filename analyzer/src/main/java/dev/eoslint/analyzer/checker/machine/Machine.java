@@ -35,7 +35,10 @@ public final class Machine {
   final Rounds rounds = new Rounds(this);
   final Jdbc jdbc = new Jdbc(this);
   final Host host = new LibraryHost(this);
+  final GroupMembership membership = new GroupMembership(this);
   final ConsumerModel consumer;
+  final FetchPositions positions;
+  final CommittedOffsets commits;
   final ContainerModel container;
   Strand strand = new Strand(null, 0);
   Durable durable;
@@ -48,6 +51,8 @@ public final class Machine {
     this.scenario = scenario;
     this.durable = scenario.start();
     this.consumer = new ConsumerModel(this, scenario);
+    this.positions = new FetchPositions(this, scenario);
+    this.commits = new CommittedOffsets(this, scenario.input());
     this.container = new ContainerModel(this);
   }
 
@@ -77,7 +82,7 @@ public final class Machine {
       run.end = halt.end;
     }
     run.snapshots.add(new Run.Snapshot(run.events.size(), durable));
-    run.passed = consumer.passed();
+    run.passed = commits.passed();
     return run;
   }
 

@@ -126,7 +126,10 @@ final class Operators {
     return Data.of(operator, left, right);
   }
 
-  /** A few records stand for any number, so that they may or may not reach a limit above one. */
+  /**
+   * Returns whether a number of records is compared with a limit above one. The search's few
+   * records stand for any number, so both outcomes are possible.
+   */
   private static boolean isLimit(Val size, Val limit) {
     return is(size, Origin.SIZE)
         && (limit instanceof Data || (is(limit, Origin.CONSTANT) && Operands.number(limit, 0) > 1));

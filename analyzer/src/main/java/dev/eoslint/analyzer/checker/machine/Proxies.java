@@ -44,7 +44,11 @@ record Proxies(Machine machine) {
     return Val.NULL;
   }
 
-  /** An event without a transaction is dropped, while a callback is in that of an unseen caller. */
+  /**
+   * Defers code until the database commit. Without a transaction, Spring drops a transactional
+   * event, whereas a registered callback implies the transaction of a caller that is not seen, and
+   * runs at once.
+   */
   private Val afterCommit(AroundAdvice.AfterCommit advice, Supplier<Val> code) {
     Optional<Transaction> open = machine.strand.innermost(AroundAdvice.Resource.DATABASE, "");
     if (open.isEmpty()) {

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 final class Rounds {
   private final Machine machine;
 
-  /** The sends of rounds that stand for many. */
+  /** The sends made in a loop of which one round stands for any number of rounds. */
   private final Set<PendingResult> sends = new HashSet<>();
 
   /** The variables in which a finished loop has left such a send. */

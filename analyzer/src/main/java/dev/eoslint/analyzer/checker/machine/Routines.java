@@ -78,7 +78,10 @@ final class Routines {
     return targets.get(targets.size() - 1);
   }
 
-  /** The search covers both ways of each site, which for many targets must be one each. */
+  /**
+   * The search only ensures both outcomes at each site. So with more than two targets, each needs a
+   * site of its own to be tried.
+   */
   private static Site siteOfChoice(Op.Invoke invoke, Routine target) {
     return invoke.targets().size() > 2 ? target.site() : invoke.site();
   }

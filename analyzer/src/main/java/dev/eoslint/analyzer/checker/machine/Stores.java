@@ -147,8 +147,9 @@ final class Stores {
   }
 
   /**
-   * An offset is the same in each partition, and the id of a record for each of its elements. A
-   * redelivered batch can have other bounds, so the id of one record does not identify it.
+   * Returns whether different requests get the same idempotency key. An offset recurs in every
+   * partition, and the id of a record is the same for all its elements. Nor does the id of one
+   * record identify a batch, which can have other bounds when it is redelivered.
    */
   private boolean isShared(Data key, Data operands) {
     return (key.fields() == Data.OFFSET && machine.scenario.input().end(1) > 0)
@@ -196,7 +197,10 @@ final class Stores {
     return durable -> durable.writing(key, row);
   }
 
-  /** Each library has its own class for it, and a handler names that of the library it calls. */
+  /**
+   * Returns a duplicate-key exception that matches the class of every library, since a handler
+   * names only that of the library it calls.
+   */
   private static Failure duplicateKey(Step step) {
     List<String> types =
         new ArrayList<>(

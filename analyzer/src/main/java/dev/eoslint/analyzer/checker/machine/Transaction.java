@@ -134,7 +134,7 @@ final class Transaction {
     machine.durable = over(machine.durable);
     offsets.forEach(
         (partition, offset) ->
-            machine.consumer.moveCommitted(
+            machine.commits.moveCommitted(
                 partition, offset, offsetsSent, RunEvent.Detail.IN_KAFKA_TRANSACTION));
     machine.snapshot();
     List.copyOf(afterCommit).forEach(Runnable::run);

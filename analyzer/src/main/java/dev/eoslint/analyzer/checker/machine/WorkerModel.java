@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * <p>Source: {@code WorkerSinkTask.deliverMessages} and {@code commitOffsets}.
  */
 final class WorkerModel {
-  /** A fault is over after one retry, so two tell it from a record that always fails. */
+  /** A passing fault is over after one retry, so a record that fails three times always fails. */
   private static final int ATTEMPTS = 3;
 
   private static final Data TASK = Data.named("this");
@@ -94,7 +94,7 @@ final class WorkerModel {
         (partition, offset) -> {
           // The worker ignores an offset that lies past what it has delivered.
           if (offset <= accepted.getOrDefault(partition, -1)) {
-            machine.consumer.moveCommitted(partition, offset, place, RunEvent.Detail.BY_CONTAINER);
+            machine.commits.moveCommitted(partition, offset, place, RunEvent.Detail.BY_CONTAINER);
           }
         });
     machine.snapshot();
@@ -105,7 +105,7 @@ final class WorkerModel {
     accepted.forEach(
         (partition, offset) -> current.put(new Val.Partition(partition), new Val.Offset(offset)));
     Val answer = machine.routines.enter(code, TASK, List.of(Values.map(current)));
-    return task.choosesOffsets() ? machine.consumer.offsetsIn(answer, code.site()) : accepted;
+    return task.choosesOffsets() ? machine.commits.offsetsIn(answer, code.site()) : accepted;
   }
 
   private void rewind(Site place) {
@@ -115,14 +115,15 @@ final class WorkerModel {
     }
     for (int partition : accepted.keySet()) {
       int committed = machine.durable.committed().get(partition);
-      machine.consumer.seek(partition, committed, place, RunEvent.Detail.BY_CONTAINER);
+      machine.positions.seek(partition, committed, place, RunEvent.Detail.BY_CONTAINER);
     }
     accepted.clear();
   }
 
   /**
-   * The flush may wait for the thread behind a queue. And where it outlives the failure of a call
-   * that names no record, such as the flush of a library, that may have held any.
+   * Notes a doubt where the search cannot tell what the task's flush covers: it may wait for the
+   * thread that drains a queue, or it has survived the failure of a call whose records are unknown,
+   * such as the flush of a library.
    */
   private void doubt(int before, Site place) {
     List<RunEvent> events = machine.run.events;
