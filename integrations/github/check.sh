@@ -12,7 +12,7 @@ while read -r argument; do
   [[ -z $argument ]] || arguments+=("$argument")
 done <<<"${INPUT_ARGUMENTS:-}"
 
-# A single run does not repay making the class-data archive.
+# A single run does not repay filling a cache.
 export EOSLINT_CACHE=${EOSLINT_CACHE:-off}
 exit_code=0
 "${INPUT_COMMAND:-$GITHUB_ACTION_PATH/eoslint}" check "${arguments[@]}" -- "${INPUT_PATH:-.}" ||

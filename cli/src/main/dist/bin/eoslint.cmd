@@ -1,5 +1,5 @@
 @echo off
-rem Starts eoslint.
+rem Starts eoslint. With --prepare, it makes the class-data archive that speeds up later starts.
 rem
 rem JAVA_HOME             the Java to use (17 or newer) instead of the one on the PATH
 rem EOSLINT_JAVA_OPTIONS  more options for Java, such as -Xmx2g
@@ -24,17 +24,13 @@ set "state=%state:/=%"
 set "state=%state::=%"
 set "archive=%cache%\classes-%state: =%.jsa"
 set "sharing="
+if "%~1"=="--prepare" goto prepare
 if exist "%archive%" goto share
 
 rem Java itself would exit with 1, the code for findings.
 "%java%" --dry-run -jar "%jar%" 1>&2
 if errorlevel 1 goto noJava
-if "%cache%"=="off" goto run
-mkdir "%cache%" 2>nul
-if not exist "%cache%" goto run
-"%java%" "@%options%" -cp "%jar%" dev.eoslint.cli.archive.ClassArchive "%jar%" "%options%" "%archive%" >nul 2>&1
-rem An empty archive records that this Java cannot make one.
-if not exist "%archive%" type nul >"%archive%"
+goto run
 
 :share
 for %%F in ("%archive%") do if not "%%~zF"=="0" set sharing="-XX:SharedArchiveFile=%%~fF"
@@ -44,6 +40,16 @@ rem The language server runs long enough for the optimizing compiler to pay off.
 if "%~1"=="lsp" set "EOSLINT_JAVA_OPTIONS=-XX:TieredStopAtLevel=4 %EOSLINT_JAVA_OPTIONS%"
 "%java%" "@%options%" %sharing% %EOSLINT_JAVA_OPTIONS% -jar "%jar%" %*
 exit /b %ERRORLEVEL%
+
+:prepare
+if "%cache%"=="off" goto noArchive
+mkdir "%cache%" 2>nul
+"%java%" "@%options%" -cp "%jar%" dev.eoslint.cli.archive.ClassArchive "%jar%" "%options%" "%archive%" >nul 2>&1
+if not errorlevel 1 exit /b 0
+
+:noArchive
+>&2 echo error: The class-data archive cannot be made. eoslint works without one.
+exit /b 3
 
 :noJava
 >&2 echo error: eoslint needs Java 17 or newer. Install it, or set JAVA_HOME.

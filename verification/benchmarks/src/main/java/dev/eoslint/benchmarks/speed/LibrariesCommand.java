@@ -58,10 +58,11 @@ public final class LibrariesCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     Path root = tree.toRealPath();
     String classPath = "--classpath=@" + jars.toRealPath();
-    // The run that Race does not measure makes the class-data archive, which all runs share.
     Path cache = Files.createTempDirectory("eoslint-libraries");
 
     try {
+      SpeedCommand.prepare(
+          List.of("env", "EOSLINT_CACHE=" + cache, eoslint.toAbsolutePath().toString()), root, out);
       List<Competitor> competitors =
           List.of(
               new Competitor(SpeedReport.WITHOUT_JARS, check(cache), DONE),

@@ -1,5 +1,6 @@
 package dev.eoslint.benchmarks.speed;
 
+import dev.eoslint.benchmarks.ChildProcess;
 import dev.eoslint.benchmarks.ChildProcess.Outcome;
 import dev.eoslint.benchmarks.speed.SpeedReport.Step;
 import java.io.IOException;
@@ -7,6 +8,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +87,7 @@ public final class SpeedCommand implements Callable<Integer> {
     // Not below this project: its root would be the root of what is linted.
     Path work = Files.createTempDirectory("eoslint-speed");
     try {
+      prepare(List.of(eoslint.toAbsolutePath().toString()), work, out);
       Path service = work.resolve("service");
       new ServiceGenerator(files, kafkaFiles).write(service);
       if (!withoutService) {
@@ -159,6 +162,17 @@ public final class SpeedCommand implements Callable<Integer> {
       competitors.add(pmd(pmd.get(), pmdRule.get()));
     }
     return competitors;
+  }
+
+  /** Makes the class-data archive. A launcher that cannot is measured without one. */
+  static void prepare(List<String> launcher, Path folder, PrintWriter out)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(launcher);
+    command.add("--prepare");
+    ChildProcess.run(command, folder, Duration.ofMinutes(10))
+        .errors()
+        .lines()
+        .forEach(out::println);
   }
 
   /** What cannot be parsed ends eoslint with 3, which is no reason to measure nothing. */
