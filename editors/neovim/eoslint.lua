@@ -1,4 +1,4 @@
--- Starts eoslint's language server for Java and configuration files. For Neovim 0.7 or later.
+-- Starts eoslint's language server for Java, Kotlin and configuration files. For Neovim 0.7 or later.
 local M = {}
 
 local filetypes = { 'java', 'jproperties', 'yaml', 'json', 'xml', 'sh', 'sql', 'groovy', 'kotlin' }

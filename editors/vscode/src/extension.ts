@@ -3,7 +3,7 @@ import { LanguageClient } from "vscode-languageclient/node";
 import { serverCommand } from "./serverCommand";
 
 /** By name, since other extensions give these files language ids of their own. */
-const FILES = "**/*.{java,properties,conf,env,yml,yaml,xml,json,sh,bash,sql,gradle,kts,toml}";
+const FILES = "**/*.{java,kt,properties,conf,env,yml,yaml,xml,json,sh,bash,sql,gradle,kts,toml}";
 
 let client: LanguageClient | undefined;
 

@@ -144,6 +144,9 @@ final class CheckCommand implements Command {
                 arguments.has(STATISTICS)),
             settings);
     List<ReportNotWritable> failures = writer.write(result, choices);
+    if (!quiet) {
+      new ClassPathOption(arguments, surroundings).suggestRecords(result);
+    }
     return exitCode(result, settings, failures);
   }
 

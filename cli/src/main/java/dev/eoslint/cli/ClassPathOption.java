@@ -1,7 +1,13 @@
 package dev.eoslint.cli;
 
 import dev.eoslint.analyzer.lint.LibrarySettings;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.source.ClassPathRecord;
+import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.path.FileNames;
+import dev.eoslint.reports.Printable;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.cli.Option;
 
@@ -31,19 +38,69 @@ record ClassPathOption(Arguments arguments, Surroundings surroundings) {
 
   private static final int LARGEST_LIST = 8 << 20;
 
+  /** A build lists its output folders even before it has created them. */
+  private static final Pattern OUTPUT_FOLDER =
+      Pattern.compile(".*[/\\\\](target|build|out|bin)([/\\\\][\\w-]+)+");
+
   /** Returns {@code settings} with the class path of the project in {@code root}, and a cache. */
-  LibrarySettings over(LibrarySettings settings, Path root) throws UsageException {
+  LibrarySettings over(LibrarySettings settings, Path root) throws UsageException, IOException {
     if (!arguments.has(CLASSPATH)) {
       return settings;
     }
     refuseExpandedWildcard();
     Set<Path> files = new LinkedHashSet<>();
     for (String value : arguments.values(CLASSPATH)) {
-      files.addAll(value.startsWith("@") ? listedIn(value.substring(1)) : typed(value));
+      List<Path> listed = value.startsWith("@") ? listedIn(value.substring(1)) : typed(value);
+      List<Path> libraries = listed.stream().filter(file -> isLibrary(file, root)).toList();
+      if (libraries.isEmpty()) {
+        print("warning: --classpath %s names no jar, so nothing is read from it.".formatted(value));
+      }
+      files.addAll(libraries);
     }
-    LibrarySettings named =
-        settings.withClassPath(files.stream().filter(file -> isLibrary(file, root)).toList());
+    if (!settings.read()) {
+      print("warning: --classpath has no effect, since the settings have 'readLibraries: false'.");
+    }
+    LibrarySettings named = settings.withClassPath(List.copyOf(files));
     return cacheFolder().map(folder -> named.withCache(folder.resolve("libraries"))).orElse(named);
+  }
+
+  /**
+   * Names the class path that a build has recorded, if the run has missed a library. It is not used
+   * unasked: a baseline holds for one way of running.
+   */
+  void suggestRecords(LintResult result) throws IOException {
+    if (arguments.has(CLASSPATH)) {
+      return;
+    }
+    Optional<ClassPathRecord> recorded =
+        Stream.concat(
+                result.findings().stream()
+                    .filter(each -> advises(each.why() + each.fix()))
+                    .map(Finding::site),
+                result.coverage().gaps().stream()
+                    .filter(gap -> advises(gap.remedy()))
+                    .map(CoverageGap::site))
+            .flatMap(site -> Folders.upwardsFrom(Folders.parent(site.file())).stream())
+            .distinct()
+            .flatMap(
+                folder -> ClassPathRecord.of(FileNames.resolve(result.root(), folder)).stream())
+            .findFirst();
+    if (recorded.isPresent()) {
+      Path file = recorded.get().file();
+      Path here = real(surroundings.workingFolder());
+      print(
+          "note: A build has recorded the jars of this project. To have them read, add --classpath @"
+              + FileNames.toString(file.startsWith(here) ? here.relativize(file) : file));
+    }
+  }
+
+  private static boolean advises(String text) {
+    return text.contains("--" + CLASSPATH.getLongOpt());
+  }
+
+  private void print(String line) throws IOException {
+    surroundings.err().write((Printable.lines(line) + "\n").getBytes(StandardCharsets.UTF_8));
+    surroundings.err().flush();
   }
 
   private void refuseExpandedWildcard() throws UsageException {
@@ -160,7 +217,10 @@ record ClassPathOption(Arguments arguments, Surroundings surroundings) {
   /** Build tools also list POMs, and the output folders of the sources that are read anyway. */
   private static boolean isLibrary(Path file, Path root) {
     String name = FileNames.name(file);
-    boolean ownOutput = !isJar(name) && !Files.isRegularFile(file) && real(file).startsWith(root);
+    boolean ownOutput =
+        real(file).startsWith(root)
+            && (Files.isDirectory(file)
+                || (!Files.exists(file) && OUTPUT_FOLDER.matcher(file.toString()).matches()));
     return !ownOutput && !name.endsWith(".pom");
   }
 

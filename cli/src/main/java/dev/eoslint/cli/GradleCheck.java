@@ -10,6 +10,8 @@ import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.source.ClassPathRecord;
+import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.reports.ConsoleReport;
 import dev.eoslint.reports.ConsoleStyle;
 import dev.eoslint.reports.ReportFiles;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The task {@code eoslintCheck}. */
 record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings surroundings) {
@@ -43,6 +46,7 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
     List<ReportFormat> printed = readReports(files);
     GradleRequest build = new GradleRequest(values, linter, surroundings);
     LintRequest request = build.read();
+    request.modules().forEach(ClassPathRecord::write);
     // Before the analysis, so that an edit during it counts as a change.
     String inputs = inputs(request);
     Comparison comparison =
@@ -84,18 +88,34 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
   /** Returns whether the last check passed on the same inputs, and its reports are still there. */
   boolean isUpToDate() throws UsageException, SettingsException, IOException {
     Map<Path, ReportFormat> files = new LinkedHashMap<>();
+    LintRequest request = new GradleRequest(values, linter, surroundings).read();
+    // An edit of a script outdates the records, even if it changes nothing for the check.
+    request.modules().forEach(ClassPathRecord::write);
     return readReports(files).isEmpty()
         && Files.isRegularFile(values.path("state"))
-        && Files.readString(values.path("state"))
-            .equals(state(inputs(new GradleRequest(values, linter, surroundings).read()), files));
+        && Files.readString(values.path("state")).equals(state(inputs(request), files));
   }
 
-  private String inputs(LintRequest request) {
+  private String inputs(LintRequest request) throws IOException {
     List<Path> origins = new ArrayList<>(values.paths("request"));
     origins.addAll(values.paths("modules"));
     origins.addAll(values.paths("classPaths"));
     new GradleRequest(values, linter, surroundings).settingsFile(request).ifPresent(origins::add);
+    for (ResolvedModule module : request.modules()) {
+      for (Path folder : module.classes().folders()) {
+        origins.addAll(filesIn(folder));
+      }
+    }
     return InputDigest.of(request, origins);
+  }
+
+  private static List<Path> filesIn(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> tree = Files.walk(folder)) {
+      return tree.filter(Files::isRegularFile).sorted().toList();
+    }
   }
 
   private static String state(String inputs, Map<Path, ReportFormat> reports) {

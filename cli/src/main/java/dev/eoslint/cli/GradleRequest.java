@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.source.CompiledClasses;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -147,6 +148,7 @@ record GradleRequest(GradleValues values, Supplier<Linter> linter, Surroundings 
         versions,
         Map.of(),
         module.paths("jars"),
-        module.paths("usedModules"));
+        module.paths("usedModules"),
+        new CompiledClasses(module.paths("classes"), module.isOn("compiled")));
   }
 }

@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +55,27 @@ final class ClassPathOptionTest {
           .contains("Class path: 2 jars\n", "Libraries read: shop-kafka-1.2.jar\n");
       assertThat(outcome.out() + outcome.err()).contains("'gone.jar' does not exist");
     }
+  }
+
+  @Test
+  void saysWhenNothingIsReadFromIt() throws IOException {
+    project.write("empty.txt", "\n");
+    project.write("output.txt", "orders/target/classes");
+    project.write("quoted.txt", "\"shop.jar\"");
+    try (ZipOutputStream fat =
+        new ZipOutputStream(Files.newOutputStream(folder.resolve("fat.jar")))) {
+      fat.putNextEntry(new ZipEntry("BOOT-INF/lib/shop-kafka-1.2.jar"));
+      Files.copy(starter.jar(), fat);
+    }
+
+    for (String nothing : List.of("@empty.txt", "@output.txt", "orders/*")) {
+      assertThat(project.run("--classpath", nothing).err())
+          .contains("warning: --classpath " + nothing + " names no jar");
+    }
+    assertThat(project.run("--classpath=@quoted.txt", "--format=json").out())
+        .contains("shop.jar\\\"' does not exist");
+    assertThat(project.run("--classpath=../fat.jar", "--format=json").out())
+        .contains("'fat.jar' is a packaged application", "Unpack it");
   }
 
   @Test
@@ -156,6 +179,13 @@ final class ClassPathOptionTest {
     assertThat(project.run("--format=json").out())
         .contains("its settings manually." + hint, "include its sources." + hint);
     assertThat(project.run("--format=json", starter.option()).out()).doesNotContain("It may be in");
+    assertThat(project.run().err()).doesNotContain("has recorded");
+    project.write("orders/target/eoslint/classpath.txt", starter.jar() + "\n");
+    assertThat(project.run().err())
+        .contains("add --classpath @orders/target/eoslint/classpath.txt");
+    assertThat(project.findings()).doesNotContain(FOUND);
+    assertThat(project.findings("--classpath=@orders/target/eoslint/classpath.txt"))
+        .contains(FOUND);
     assertThat(project.run("map", "--format=markdown").out())
         .contains("its settings manually.")
         .doesNotContain("It may be in");

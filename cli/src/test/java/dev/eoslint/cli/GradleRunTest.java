@@ -90,6 +90,29 @@ final class GradleRunTest {
   }
 
   @Test
+  void isNotUpToDateAfterTheKotlinClassesChange() throws IOException {
+    describe("classes=" + module.resolve("build/kotlin"), "compiled=true");
+    assertThat(run("check", PASSING)).isEmpty();
+    assertThat(run("up-to-date", PASSING)).isEmpty();
+
+    project.write("orders/build/kotlin/Relay.class", "rebuilt");
+
+    assertThat(run("up-to-date", PASSING)).isPresent();
+  }
+
+  @Test
+  void recordsTheClassPathAlsoWhenItIsUpToDate() throws IOException {
+    Path record = module.resolve("build/eoslint/classpath.txt");
+    assertThat(run("check", PASSING)).isEmpty();
+    assertThat(record).hasContent(outside.resolve("client.jar").toString());
+
+    Files.delete(record);
+
+    assertThat(run("up-to-date", PASSING)).isEmpty();
+    assertThat(record).isRegularFile();
+  }
+
+  @Test
   void staysUpToDateAfterAChangeToWhatIsNotRead() throws IOException {
     assertThat(run("check", PASSING)).isEmpty();
 

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
+import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -114,7 +116,7 @@ final class Diagnostics {
     diagnostic.setRelatedInformation(
         Stream.of(numbered(finding.counterexample()), finding.related(), finding.path())
             .flatMap(List::stream)
-            .map(this::related)
+            .map(related -> related(related, finding))
             .toList());
     analysis
         .result()
@@ -132,11 +134,18 @@ final class Diagnostics {
         .toList();
   }
 
-  private DiagnosticRelatedInformation related(RelatedSite related) {
+  /** An editor cannot open a place in a jar, so the label names it and leads to the finding. */
+  private DiagnosticRelatedInformation related(RelatedSite related, Finding finding) {
+    Site site = related.site();
+    String label = related.label();
+    Optional<String> jar = site.library();
+    if (jar.isPresent()) {
+      label += " (%s:%s in %s)".formatted(Folders.name(site.file()), site.startLine(), jar.get());
+      site = finding.site();
+    }
     Location location =
-        new Location(
-            documents.uriOf(analysis.pathOf(related.site())), analysis.rangeOf(related.site()));
-    return new DiagnosticRelatedInformation(location, related.label());
+        new Location(documents.uriOf(analysis.pathOf(site)), analysis.rangeOf(site));
+    return new DiagnosticRelatedInformation(location, label);
   }
 
   /**

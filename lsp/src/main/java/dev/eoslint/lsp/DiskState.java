@@ -14,9 +14,11 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,12 +34,30 @@ final class DiskState {
     try {
       // The root alone may be a link.
       for (Path entry : FileNames.list(root)) {
-        Files.walkFileTree(entry, state.new Visitor());
+        Files.walkFileTree(
+            entry, state.new Visitor(WatchedPaths::isSkipped, DiskState::bearsOnRuns));
       }
     } catch (IOException gone) {
       state.stamps.clear();
     }
     return state;
+  }
+
+  /** Returns the state of these files, and of all files in these folders. */
+  static DiskState ofTrees(List<Path> paths) {
+    DiskState state = new DiskState();
+    for (Path path : paths) {
+      try {
+        Files.walkFileTree(path, state.new Visitor(folder -> false, file -> true));
+      } catch (IOException rebuilt) {
+        // The next poll sees the rest, as a change.
+      }
+    }
+    return state;
+  }
+
+  Set<Path> files() {
+    return Set.copyOf(stamps.keySet());
   }
 
   /** Returns the state of the maps of peers, which may lie where no editor watches. */
@@ -71,16 +91,22 @@ final class DiskState {
 
   private final class Visitor extends SimpleFileVisitor<Path> {
 
+    private final Predicate<Path> skippedFolders;
+    private final Predicate<Path> wantedFiles;
+
+    Visitor(Predicate<Path> skippedFolders, Predicate<Path> wantedFiles) {
+      this.skippedFolders = skippedFolders;
+      this.wantedFiles = wantedFiles;
+    }
+
     @Override
     public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-      return WatchedPaths.isSkipped(folder)
-          ? FileVisitResult.SKIP_SUBTREE
-          : FileVisitResult.CONTINUE;
+      return skippedFolders.test(folder) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
     }
 
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-      if (bearsOnRuns(file)) {
+      if (wantedFiles.test(file)) {
         stamps.put(file, new Stamp(attributes.size(), attributes.lastModifiedTime()));
       }
       return FileVisitResult.CONTINUE;

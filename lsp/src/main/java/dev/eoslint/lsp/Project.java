@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.check.Checker;
 import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.fix.TextEdit;
+import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSession;
@@ -35,6 +36,7 @@ final class Project {
   private final ProjectFolders folders;
   private final Path root;
   private final LintSession session;
+  private final BuildOutput output;
   private ProjectSettings settings = ProjectSettings.DEFAULTS;
   private Map<Path, Revision> seen = Map.of();
   private DiskState peers;
@@ -46,6 +48,7 @@ final class Project {
     this.folders = folders;
     this.root = folders.root();
     this.session = linter.openSession();
+    this.output = new BuildOutput(root);
     this.peers = DiskState.ofPeers(root, settings.values());
   }
 
@@ -72,6 +75,14 @@ final class Project {
     return changed;
   }
 
+  /** Takes note of what a build has written since the last call or run, and returns it. */
+  Set<Path> pollBuildOutput() {
+    Set<Path> changed = output.poll();
+    changed.stream().filter(file -> !file.equals(root)).forEach(session::fileChanged);
+    diskChanged |= !changed.isEmpty();
+    return changed;
+  }
+
   /** Drops what the session has kept, which cannot be trusted after a fault. */
   void reset() {
     session.reset();
@@ -86,6 +97,10 @@ final class Project {
   void update(ProjectScope scope, Map<Path, Revision> everythingOpen, BooleanSupplier cancelled) {
     Map<Path, Revision> open = new HashMap<>(everythingOpen);
     open.keySet().removeIf(file -> !file.startsWith(root));
+    if ((latest == null || diskChanged) && scope.coversAProject()) {
+      output.findModules(DiskState.of(root).files());
+      diskChanged |= !pollBuildOutput().isEmpty();
+    }
     if (!pollPeers().isEmpty()
         || latest == null
         || diskChanged
@@ -129,8 +144,11 @@ final class Project {
       Map<Path, String> buffers,
       BooleanSupplier cancelled,
       Consumer<Notice> errors) {
+    LibrarySettings libraries =
+        settings.values().libraries().withModuleClassPaths(output.classPaths());
     LintRequest request =
-        new LintRequest(root, scope.inputs(), settings.values()).withHome(scope.home());
+        new LintRequest(root, scope.inputs(), settings.values().withLibraries(libraries))
+            .withHome(scope.home());
     Function<LintRequest, LintResult> lint =
         each -> session.lint(each.withBuffers(buffers), cancelled);
     try {

@@ -73,6 +73,7 @@ final class Projects {
           return now;
         });
     byFolders.values().forEach(project -> changed.addAll(project.pollPeers()));
+    byFolders.values().forEach(project -> changed.addAll(project.pollBuildOutput()));
     return changed;
   }
 

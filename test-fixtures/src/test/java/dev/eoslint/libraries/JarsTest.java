@@ -3,16 +3,24 @@ package dev.eoslint.libraries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.lint.LibrarySettings;
+import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.LintSession;
+import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.source.Progress;
+import dev.eoslint.rules.BuiltInRules;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +70,39 @@ final class JarsTest {
     assertThat(Outcome.of(result)).isEqualTo(FOLLOWED);
     assertThat(result.findings().get(0).site().startLine()).isEqualTo(7);
     assertThat(result.coverage().gaps()).isEmpty();
+  }
+
+  @Test
+  void aSessionKeepsWhatItHasReadUntilTheJarChanges() throws IOException {
+    LintSession session = new Linter(BuiltInRules.ruleSet()).openSession();
+    LintRequest request =
+        new LintRequest(
+            service, List.of(service), LintSettings.defaults().withLibraries(Outcome.with(sdk)));
+    assertThat(Outcome.of(session.lint(request, Progress.NONE))).isEqualTo(FOLLOWED);
+
+    // Reading it again would now fail, while its size and time stay the same.
+    FileTime built = Files.getLastModifiedTime(sdk);
+    Files.setLastModifiedTime(Files.write(sdk, new byte[(int) Files.size(sdk)]), built);
+    AtomicInteger analyzed = new AtomicInteger();
+    Progress counting =
+        new Progress() {
+          @Override
+          public void moduleAnalyzed() {
+            analyzed.incrementAndGet();
+          }
+        };
+    assertThat(Outcome.of(session.lint(request, counting))).isEqualTo(FOLLOWED);
+    assertThat(analyzed).hasValue(0);
+
+    Path listener = service.resolve(Service.LISTENER);
+    LintRequest edited = request.withBuffers(Map.of(listener, "\n" + Files.readString(listener)));
+    assertThat(Outcome.of(session.lint(edited, counting))).isEqualTo(FOLLOWED);
+    assertThat(analyzed).hasPositiveValue();
+
+    Files.writeString(sdk, "another");
+    assertThat(session.lint(request, Progress.NONE).coverage().gaps())
+        .map(CoverageGap::reason)
+        .contains("The library 'pay-2.jar' is damaged or is no jar, so it was not read.");
   }
 
   @Test

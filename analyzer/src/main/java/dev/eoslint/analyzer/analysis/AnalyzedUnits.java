@@ -22,12 +22,18 @@ record AnalyzedUnits(List<UnitFacts> units, SourceTree withLibraries, List<Cover
       Workspace workspace, SourceTree sources, List<SourceFile> reported, ReadOptions options) {
     try (LibraryReading jars =
         new LibraryReading(
-            options.classPaths(), sources, workspace.modules(), workspace.files(), reported)) {
+            options.classPaths(),
+            options.cache().jars,
+            sources,
+            workspace.modules(),
+            workspace.files(),
+            reported)) {
       UnitCache cache = options.cache().units;
       List<UnitFacts> units =
           new Scheduler(jars.classPaths().isEmpty() ? workspace : workspace.with(jars), cache)
               .factsFor(reported);
       for (int round = 0; round < MAX_ROUNDS && jars.addRecipients(units); round++) {
+        cache = cache.nextRound();
         List<UnitFacts> deeper = new Scheduler(workspace.with(jars), cache).factsFor(reported);
         // A library that uses up the budget would hide the application's own code after it.
         if (exhausted(deeper) > exhausted(units)) {

@@ -33,11 +33,12 @@ final class LibraryReading implements AutoCloseable {
 
   LibraryReading(
       ClassPaths classPaths,
+      Jars.Kept kept,
       SourceTree sources,
       Modules modules,
       ModuleFiles files,
       List<SourceFile> reported) {
-    this.jars = new Jars(new LibraryCache(classPaths.cache()));
+    this.jars = new Jars(new LibraryCache(classPaths.cache()), kept);
     this.tree = sources;
     if (classPaths.ofModules().isEmpty() && classPaths.common().isEmpty()) {
       return;

@@ -209,8 +209,8 @@ final class LibrarySelection {
                                 Site.startOf(pathOf(FileNames.name(file))),
                                 CoverageGap.Kind.UNREADABLE_FILE,
                                 "The library '%s' %s, so it was not read."
-                                    .formatted(FileNames.name(file), problem),
-                                "Fetch or build it again, or take it off the class path."))
+                                    .formatted(FileNames.name(file), problem.getMessage()),
+                                problem.remedy()))
                     .stream());
   }
 }

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.frontend.java.JavaFrontend;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.AnalysisUnit;
+import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.ReadSet;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -21,6 +22,25 @@ import java.util.stream.Collectors;
 final class UnitCache {
 
   private final Map<ApplicationModule, Entry> entries = new ConcurrentHashMap<>();
+  private final Optional<UnitCache> earlierRound;
+  private final Deferred<UnitCache> nextRound =
+      new Deferred<>(() -> new UnitCache(Optional.of(this)));
+
+  UnitCache() {
+    this(Optional.empty());
+  }
+
+  private UnitCache(Optional<UnitCache> earlierRound) {
+    this.earlierRound = earlierRound;
+  }
+
+  /**
+   * Returns the cache for the analysis with more libraries. In one cache, the facts of the two
+   * rounds would replace each other on every run.
+   */
+  UnitCache nextRound() {
+    return nextRound.get();
+  }
 
   /**
    * An analysed unit.
@@ -46,7 +66,8 @@ final class UnitCache {
   Optional<UnitFacts> known(UnitInputs inputs, Workspace workspace) {
     return Optional.ofNullable(entries.get(inputs.unit().main()))
         .filter(entry -> entry.holdsFor(inputs, workspace))
-        .map(Entry::facts);
+        .map(Entry::facts)
+        .or(() -> earlierRound.flatMap(cache -> cache.known(inputs, workspace)));
   }
 
   /** Analyses a unit and keeps its facts, also if the rest of the run is cancelled. */

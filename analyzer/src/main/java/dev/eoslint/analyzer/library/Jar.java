@@ -30,6 +30,10 @@ public final class Jar implements AutoCloseable {
   private static final Pattern IGNORED =
       Pattern.compile("(BOOT-INF|WEB-INF|META-INF/(versions|maven|native-image|resources))/.*");
 
+  /** The dependencies of a Spring Boot jar or a war file, and the war files of an ear file. */
+  private static final Pattern PACKAGED =
+      Pattern.compile("(BOOT-INF|WEB-INF)/(lib/.*\\.jar|classes/.*\\.class)|[^/]*\\.war");
+
   /** An entry's name becomes a path in reports, so that it must be a plain one. */
   private static final Pattern PLAIN_NAME =
       Pattern.compile("(?:[\\p{L}\\p{N}_$][\\p{L}\\p{N}_$.-]*+/?)++");
@@ -42,6 +46,7 @@ public final class Jar implements AutoCloseable {
   private final Deferred<String> checksum = new Deferred<>(this::digest);
   private int classFiles;
   private long bytes;
+  private boolean packagesAnApplication;
 
   private Jar(Path location) {
     this.location = location;
@@ -50,7 +55,12 @@ public final class Jar implements AutoCloseable {
 
   /** Reads the directory of a jar. */
   public static Jar open(Path location) throws UnreadableJarException {
-    if (!Files.isRegularFile(location)) {
+    // A build tool lists the POM of a dependency whose own dependencies it could not find out.
+    if (location.toString().endsWith(".pom")) {
+      throw new UnreadableJarException(
+          "could not be resolved by the build",
+          "Make it available to the build, since the jars that it depends on are missing too.");
+    } else if (!Files.isRegularFile(location)) {
       throw new UnreadableJarException(
           Files.isDirectory(location) ? "is a folder, and only jars are read" : "does not exist");
     }
@@ -67,6 +77,12 @@ public final class Jar implements AutoCloseable {
       jar.close();
       throw tooLarge;
     }
+    if (jar.packagesAnApplication && jar.classes.isEmpty()) {
+      jar.close();
+      throw new UnreadableJarException(
+          "is a packaged application with its dependencies inside",
+          "Unpack it and name the jars in it, as in --classpath 'BOOT-INF/lib/*'.");
+    }
     // The files of a library that is not read belong to it, and not to the application.
     if (jar.classes.isEmpty() && !jar.readableFolders.isEmpty()) {
       jar.resources.clear();
@@ -78,6 +94,8 @@ public final class Jar implements AutoCloseable {
   private void add(ZipEntry entry) throws UnreadableJarException {
     String name = entry.getName();
     String folder = name.substring(0, name.lastIndexOf('/') + 1);
+    packagesAnApplication |=
+        (name.contains("-INF/") || folder.isEmpty()) && PACKAGED.matcher(name).matches();
     if (name.endsWith(CLASS)) {
       if (!name.endsWith("-info" + CLASS)
           && readableFolders.computeIfAbsent(

@@ -2,7 +2,9 @@ package dev.eoslint.analyzer.lint;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Whether and from where the code of dependencies is read.
@@ -11,29 +13,50 @@ import java.util.Optional;
  * @param classPath absolute paths of the jars for the applications that the run reports on, unless
  *     their build tool tells their own
  * @param cache the folder in which to keep what was derived from jars; it is safe to delete
+ * @param moduleClassPaths the jars of single modules, by the absolute path of their folder; what a
+ *     running build tool tells takes precedence
  */
-public record LibrarySettings(boolean read, List<Path> classPath, Optional<Path> cache) {
+public record LibrarySettings(
+    boolean read,
+    List<Path> classPath,
+    Optional<Path> cache,
+    Map<Path, List<Path>> moduleClassPaths) {
   /** Reads the jars that a build tool names, and keeps nothing between runs. */
   public static final LibrarySettings DEFAULT =
       new LibrarySettings(true, List.of(), Optional.empty());
 
-  /** Copies the list. */
+  /** Copies the collections. */
   public LibrarySettings {
     classPath = List.copyOf(classPath);
+    moduleClassPaths =
+        moduleClassPaths.entrySet().stream()
+            .collect(
+                Collectors.toUnmodifiableMap(
+                    Map.Entry::getKey, each -> List.copyOf(each.getValue())));
+  }
+
+  /** Creates settings without class paths of single modules. */
+  public LibrarySettings(boolean read, List<Path> classPath, Optional<Path> cache) {
+    this(read, classPath, cache, Map.of());
   }
 
   /** Returns these settings with the reading of jars on or off. */
   public LibrarySettings withRead(boolean on) {
-    return new LibrarySettings(on, classPath, cache);
+    return new LibrarySettings(on, classPath, cache, moduleClassPaths);
   }
 
   /** Returns these settings with another class path. */
   public LibrarySettings withClassPath(List<Path> jars) {
-    return new LibrarySettings(read, jars, cache);
+    return new LibrarySettings(read, jars, cache, moduleClassPaths);
+  }
+
+  /** Returns these settings with other {@link #moduleClassPaths}. */
+  public LibrarySettings withModuleClassPaths(Map<Path, List<Path>> jars) {
+    return new LibrarySettings(read, classPath, cache, jars);
   }
 
   /** Returns these settings with a cache in {@code folder}. */
   public LibrarySettings withCache(Path folder) {
-    return new LibrarySettings(read, classPath, Optional.of(folder));
+    return new LibrarySettings(read, classPath, Optional.of(folder), moduleClassPaths);
   }
 }

@@ -212,13 +212,16 @@ final class LintRun {
   private ClassPaths classPaths() {
     LibrarySettings libraries = settings.libraries();
     Map<String, List<Path>> ofModules = new HashMap<>();
+    Map<Path, List<Path>> byFolder = new HashMap<>(libraries.moduleClassPaths());
     for (ResolvedModule module : request.modules()) {
-      if (!module.classPath().isEmpty() && module.folder().normalize().startsWith(request.root())) {
-        ofModules.put(
-            TreePath.of(request.root(), module.folder().normalize()).toString(),
-            module.classPath());
-      }
+      byFolder.put(module.folder(), module.classPath());
     }
+    byFolder.forEach(
+        (folder, jars) -> {
+          if (!jars.isEmpty() && folder.normalize().startsWith(request.root())) {
+            ofModules.put(TreePath.of(request.root(), folder.normalize()).toString(), jars);
+          }
+        });
     return libraries.read()
         ? new ClassPaths(
             ofModules,

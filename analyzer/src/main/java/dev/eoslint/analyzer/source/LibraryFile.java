@@ -2,8 +2,10 @@ package dev.eoslint.analyzer.source;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -15,6 +17,7 @@ public final class LibraryFile {
   private final Deferred<byte[]> text;
   private final Supplier<byte[]> words;
   private final Optional<Set<String>> inherited;
+  private final Map<String, Revision> revisions = new ConcurrentHashMap<>(0);
 
   private LibraryFile(
       Path jar, Supplier<byte[]> text, Optional<byte[]> words, Optional<Set<String>> inherited) {
@@ -44,6 +47,15 @@ public final class LibraryFile {
 
   Optional<Set<String>> inherited() {
     return inherited;
+  }
+
+  /** Returns what an earlier tree has made of this file, with its syntax tree. */
+  Optional<Revision> revisionAt(String path) {
+    return Optional.ofNullable(revisions.get(path)).filter(revision -> !revision.isFaulty());
+  }
+
+  void keep(Revision revision) {
+    revisions.put(revision.file().path(), revision);
   }
 
   Path jar() {

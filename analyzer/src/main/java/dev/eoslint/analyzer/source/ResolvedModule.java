@@ -42,6 +42,20 @@ public record ResolvedModule(
     usedModules = List.copyOf(usedModules);
   }
 
+  /** Returns this description with another {@link #classPath}. */
+  public ResolvedModule withClassPath(List<Path> jars) {
+    return new ResolvedModule(
+        folder,
+        sourceRoots,
+        testRoots,
+        output,
+        dependencies,
+        managedVersions,
+        jars,
+        usedModules,
+        classes);
+  }
+
   /**
    * Creates the description of a module whose classes, if it needs any, are in the default folders.
    */

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -104,9 +105,12 @@ public final class SourceTree {
    */
   public SourceTree withLibraries(Map<String, LibraryFile> entries, TriggerWords triggerWords) {
     List<FoundFile> found = new ArrayList<>();
+    List<Revision> all = new ArrayList<>(revisions);
+    entries.forEach((path, file) -> file.revisionAt(path).ifPresent(all::add));
     entries.forEach(
         (path, file) ->
             FileKind.of(path)
+                .filter(kind -> file.revisionAt(path).isEmpty())
                 .ifPresent(
                     kind ->
                         found.add(
@@ -117,8 +121,10 @@ public final class SourceTree {
                                 Scope.MAIN,
                                 new FoundFile.InJar(file),
                                 Optional.empty()))));
-    List<Revision> all = new ArrayList<>(revisions);
-    all.addAll(new TriggerScan(triggerWords, new Notices()).read(found));
+    for (Revision scanned : new TriggerScan(triggerWords, new Notices()).read(found)) {
+      Objects.requireNonNull(entries.get(scanned.file().path())).keep(scanned);
+      all.add(scanned);
+    }
     all.sort(Comparator.comparing(revision -> revision.file().path()));
     return new SourceTree(root, all, whole.notices());
   }
