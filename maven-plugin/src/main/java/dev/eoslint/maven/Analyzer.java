@@ -88,7 +88,11 @@ final class Analyzer {
             each -> checker(each).run(options.comparison()).withFixesBuilt(),
             Function.identity());
     return new BuildAnalysis(
-        result, reactor, request.settings(), Duration.ofNanos(System.nanoTime() - start));
+        result,
+        reactor,
+        request.settings(),
+        Duration.ofNanos(System.nanoTime() - start),
+        request.modules());
   }
 
   /**

@@ -8,10 +8,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.MojoExecution;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.project.MavenProject;
 import org.apache.maven.project.ProjectDependenciesResolver;
 
@@ -40,6 +45,86 @@ final class Build {
     return execution.getSource() == MojoExecution.Source.CLI;
   }
 
+  /**
+   * Does the work of the goal in the current module, unless Kotlin modules are still to be
+   * compiled. The last of them then does it.
+   */
+  void whenCompiled(Log log, Postponement.Work work)
+      throws MojoExecutionException, MojoFailureException {
+    List<String> awaited =
+        session.getProjects().stream()
+            .filter(project -> new KotlinCompilation(project).exists() && compilesAndRuns(project))
+            .map(MavenProject::getId)
+            .toList();
+    String name = execution.getGoal() + "@" + execution.getExecutionId();
+    if (!new Postponement(shared(), name).run(session.getCurrentProject().getId(), awaited, work)) {
+      log.info("eoslint runs when the last Kotlin module is compiled.");
+    }
+  }
+
+  /** Waiting for a module that never runs this execution would drop the goal. */
+  private boolean compilesAndRuns(MavenProject project) {
+    if (isCalledByName()) {
+      return !execution.getMojoDescriptor().isAggregator()
+          && session.getGoals().stream().anyMatch(goal -> !goal.contains(":"));
+    }
+    Optional<String> phase = phaseIn(project);
+    return phase.isPresent() && phase.equals(phaseIn(session.getCurrentProject()));
+  }
+
+  private Optional<String> phaseIn(MavenProject project) {
+    return Stream.ofNullable(project.getPlugin(execution.getPlugin().getKey()))
+        .filter(plugin -> execution.getPlugin().getVersion().equals(plugin.getVersion()))
+        .flatMap(plugin -> plugin.getExecutions().stream())
+        .filter(each -> each.getId().equals(execution.getExecutionId()))
+        .filter(each -> each.getGoals().contains(execution.getGoal()))
+        .map(
+            each ->
+                Objects.requireNonNullElse(
+                    each.getPhase(), execution.getMojoDescriptor().getPhase()))
+        .findFirst();
+  }
+
+  /** Returns whether the build has Kotlin code, so that goals may be put off. */
+  boolean hasKotlin() {
+    return session.getProjects().stream().anyMatch(each -> new KotlinCompilation(each).exists());
+  }
+
+  /** Returns how to call a goal by name: Maven needs the prefix declared in every module. */
+  String goalPrefix() {
+    GoalBinding binding = binding();
+    return session.getProjects().stream().allMatch(binding::isDeclaredIn)
+        ? ModuleLog.PREFIX
+        : execution.getPlugin().getKey() + ":" + toolVersion();
+  }
+
+  /** Returns whether another module speaks for this one. */
+  boolean leavesToOthers(MavenProject project) {
+    return roleOf(project) == Role.LEAVES_TO_OTHERS;
+  }
+
+  /**
+   * Modules that do not inherit from the POM that lists them lack its configuration, so it speaks
+   * for them also when the goal is called by name.
+   */
+  private Role roleOf(MavenProject project) {
+    GoalBinding binding = binding();
+    Role role = binding.roleOf(project);
+    MavenProject top = session.getTopLevelProject();
+    boolean inAggregator =
+        role == Role.REPORTS
+            && !binding.isDeclaredIn(project)
+            && session.getProjects().contains(top)
+            && binding.isDeclaredIn(top)
+            && binding.roleOf(top) == Role.REPORTS;
+    return inAggregator ? Role.LEAVES_TO_OTHERS : role;
+  }
+
+  private GoalBinding binding() {
+    return new GoalBinding(
+        execution.getPlugin().getKey(), isCalledByName(), session.getUserProperties());
+  }
+
   /** Returns the folder of the project that the user started Maven on. */
   Path startFolder() {
     return Path.of(session.getExecutionRootDirectory()).toAbsolutePath().normalize();
@@ -61,12 +146,9 @@ final class Build {
    * @throws IOException when the folder of a module cannot be found
    */
   Reactor reactor() throws IOException {
-    GoalBinding binding =
-        new GoalBinding(
-            execution.getPlugin().getKey(), isCalledByName(), session.getUserProperties());
     List<BuildModule> modules = new ArrayList<>();
     for (MavenProject project : session.getProjects()) {
-      modules.add(module(project, binding.roleOf(project)));
+      modules.add(module(project, roleOf(project)));
     }
     for (MavenProject project : session.getAllProjects()) {
       if (!session.getProjects().contains(project)) {

@@ -4,11 +4,14 @@ import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.ClassPathRecord;
+import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +24,7 @@ final class BuildAnalysis {
   private final Reactor reactor;
   private final LintSettings settings;
   private final Duration elapsed;
+  private final List<ResolvedModule> modules;
   private final Set<Path> writtenReports = ConcurrentHashMap.newKeySet();
   private final Set<String> logged = new HashSet<>();
   private boolean allLogged;
@@ -31,12 +35,31 @@ final class BuildAnalysis {
    * @param result what the run found, also in modules that are not built
    * @param settings the settings of the run
    * @param elapsed how long the run took
+   * @param modules the modules with the jars that the run had
    */
-  BuildAnalysis(LintResult result, Reactor reactor, LintSettings settings, Duration elapsed) {
+  BuildAnalysis(
+      LintResult result,
+      Reactor reactor,
+      LintSettings settings,
+      Duration elapsed,
+      List<ResolvedModule> modules) {
     this.result = result;
     this.reactor = reactor;
     this.settings = settings;
     this.elapsed = elapsed;
+    this.modules = List.copyOf(modules);
+  }
+
+  /**
+   * Records the jars of each module for editors.
+   *
+   * @param all false to write only the records that are gone, as {@code clean} of a later module
+   *     deletes its own
+   */
+  void recordClassPaths(boolean all) {
+    modules.stream()
+        .filter(module -> all || !Files.exists(ClassPathRecord.fileIn(module.output())))
+        .forEach(ClassPathRecord::write);
   }
 
   /** Returns the failing level of a module that does not say its own. */

@@ -19,16 +19,7 @@ record BuildLibraries(Function<Path, List<Path>> classPaths, Optional<Path> cach
   /** Returns {@code modules}, each with its jars. */
   List<ResolvedModule> addedTo(List<ResolvedModule> modules) {
     return modules.stream()
-        .map(
-            module ->
-                new ResolvedModule(
-                    module.folder(),
-                    module.sourceRoots(),
-                    module.testRoots(),
-                    module.output(),
-                    module.dependencies(),
-                    module.managedVersions(),
-                    classPaths.apply(module.folder())))
+        .map(module -> module.withClassPath(classPaths.apply(module.folder())))
         .toList();
   }
 }

@@ -33,7 +33,8 @@ import org.sonatype.plexus.build.incremental.BuildContext;
  * common folder of the modules upwards, that holds a settings file, <code>.git</code> or <code>.mvn
  * </code> and is no service of a larger project, or else the folder of the outermost local parent
  * POM. It is analyzed once, by the first module that runs the goal, from the sources as they lie on
- * disk; nothing needs to be compiled. Maven downloads the jars of dependencies, unless <code>
+ * disk. Only Kotlin needs to be compiled, so the goal waits for the last Kotlin module of the
+ * build. Maven downloads the jars of dependencies, unless <code>
  * readLibraries</code> is false. So a producer in one module and its consumer in another are seen
  * together, also when Maven builds modules in parallel or only some of them.
  *
@@ -158,17 +159,22 @@ public final class CheckMojo extends AnalysisMojo {
   public void execute() throws MojoExecutionException, MojoFailureException {
     if (skip) {
       getLog().info("eoslint is skipped.");
-      return;
     }
-    if (IdeMarkers.areShownBy(context)) {
+    if (!IdeMarkers.areShownBy(context)) {
+      // A module that reports nothing may be the one that the others wait for.
+      build.whenCompiled(getLog(), skip || build.leavesToOthers(project) ? () -> {} : this::check);
+    } else if (!skip) {
       mark();
-      return;
     }
+  }
+
+  private void check() throws MojoExecutionException, MojoFailureException {
     Optional<FailingLevel> ownLevel =
         ParameterWord.read("failOn", failOn, FailingLevel.words(), FailingLevel::of);
     ReportTargets targets = targets();
     Shared shared = analysis();
     BuildAnalysis analysis = shared.analysis();
+    analysis.recordClassPaths(shared.fresh());
     FailingLevel level = ownLevel.orElse(analysis.failOn());
     boolean gapsFail = failOnGaps == null ? analysis.failOnGaps() : failOnGaps;
     List<ReportNotWritable> unwritten =
@@ -178,7 +184,7 @@ public final class CheckMojo extends AnalysisMojo {
             // Maven 4 prefixes the lines of System.out, which would hide annotations from GitHub.
             new FileOutputStream(FileDescriptor.out));
     LintResult module = analysis.reportedBy(project.getId());
-    ModuleLog log = new ModuleLog(getLog());
+    ModuleLog log = new ModuleLog(getLog(), build.goalPrefix());
     if (analysis.takeTurn(project.getId())) {
       log.write(module);
     }
@@ -193,7 +199,7 @@ public final class CheckMojo extends AnalysisMojo {
           .pronounce(unwritten, targets.sarif());
     } catch (MojoExecutionException | MojoFailureException failure) {
       // Maven skips the modules that follow a failure.
-      if (build.isCalledByName()) {
+      if (build.isCalledByName() || build.hasKotlin()) {
         log.writeLater(analysis.takeAllTurns());
       } else {
         log.countLater(analysis.waiting());

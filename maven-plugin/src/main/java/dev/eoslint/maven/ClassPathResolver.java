@@ -8,14 +8,24 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.maven.project.DefaultDependencyResolutionRequest;
 import org.apache.maven.project.DependencyResolutionException;
+import org.apache.maven.project.DependencyResolutionResult;
 import org.apache.maven.project.MavenProject;
 import org.apache.maven.project.ProjectDependenciesResolver;
+import org.eclipse.aether.DefaultRepositorySystemSession;
 import org.eclipse.aether.RepositorySystemSession;
 import org.eclipse.aether.artifact.Artifact;
+import org.eclipse.aether.collection.DependencyCollectionContext;
+import org.eclipse.aether.collection.DependencySelector;
+import org.eclipse.aether.graph.Dependency;
 import org.eclipse.aether.graph.DependencyNode;
+import org.eclipse.aether.resolution.ArtifactDescriptorException;
+import org.eclipse.aether.resolution.VersionRangeResolutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +39,35 @@ record ClassPathResolver(
 
   private static final Set<String> NO_CODE = Set.of("sources", "javadoc");
 
-  /** Returns the jars in Maven's order. One that is missing has the path where it belongs. */
+  /**
+   * Returns the jars in Maven's order. One that is missing has the path where it belongs, and the
+   * dependencies that Maven cannot make out follow as the paths of their POMs.
+   */
   List<Path> of(MavenProject project) {
-    DependencyNode graph = project.getDependencies().isEmpty() ? null : graphOf(project);
+    if (project.getDependencies().isEmpty()) {
+      return List.of();
+    }
+    DependencyResolutionResult result = resolve(project, session);
+    Map<String, Artifact> broken = new TreeMap<>();
+    // After one POM or version range that it cannot resolve, Maven fetches no jar at all.
+    boolean again = !result.getCollectionErrors().isEmpty();
+    while (again) {
+      DefaultRepositorySystemSession narrower = new DefaultRepositorySystemSession(session);
+      narrower.setDependencySelector(
+          new Without(Set.copyOf(broken.keySet()), session.getDependencySelector()));
+      result = resolve(project, narrower);
+      int known = broken.size();
+      result.getCollectionErrors().stream()
+          .flatMap(error -> culpritOf(error).stream())
+          .forEach(artifact -> broken.putIfAbsent(nameOf(artifact), artifact));
+      again = broken.size() > known;
+    }
+    return Stream.concat(
+            jarsIn(result.getDependencyGraph()).stream(), broken.values().stream().map(this::pomOf))
+        .toList();
+  }
+
+  private List<Path> jarsIn(@Nullable DependencyNode graph) {
     if (graph == null) {
       return List.of();
     }
@@ -45,15 +81,53 @@ record ClassPathResolver(
         .toList();
   }
 
-  private @Nullable DependencyNode graphOf(MavenProject project) {
+  private DependencyResolutionResult resolve(MavenProject project, RepositorySystemSession within) {
     try {
-      return resolver
-          .resolve(
-              new DefaultDependencyResolutionRequest(project, session)
-                  .setResolutionFilter((node, parents) -> isExternalJar(node)))
-          .getDependencyGraph();
+      return resolver.resolve(
+          new DefaultDependencyResolutionRequest(project, within)
+              .setResolutionFilter((node, parents) -> isExternalJar(node)));
     } catch (DependencyResolutionException incomplete) {
-      return incomplete.getResult().getDependencyGraph();
+      return incomplete.getResult();
+    }
+  }
+
+  private static Optional<Artifact> culpritOf(Exception error) {
+    if (error instanceof ArtifactDescriptorException pom) {
+      return Optional.of(pom.getResult().getRequest().getArtifact());
+    }
+    return error instanceof VersionRangeResolutionException range
+        ? Optional.of(range.getResult().getRequest().getArtifact())
+        : Optional.empty();
+  }
+
+  /** Only the name of the file counts, and a version range is no valid name on every system. */
+  private Path pomOf(Artifact artifact) {
+    String version = artifact.getVersion().matches("[\\w.+-]+") ? "-" + artifact.getVersion() : "";
+    return repository().resolve(artifact.getArtifactId() + version + ".pom");
+  }
+
+  private Path repository() {
+    return session.getLocalRepository().getBasedir().toPath().toAbsolutePath();
+  }
+
+  private static String nameOf(Artifact artifact) {
+    return artifact.getGroupId() + ":" + artifact.getArtifactId();
+  }
+
+  /** Leaves the dependencies of tests and the broken ones out of the graph. */
+  private record Without(Set<String> broken, @Nullable DependencySelector usual)
+      implements DependencySelector {
+
+    @Override
+    public boolean selectDependency(Dependency dependency) {
+      return !"test".equals(dependency.getScope())
+          && !broken.contains(nameOf(dependency.getArtifact()))
+          && (usual == null || usual.selectDependency(dependency));
+    }
+
+    @Override
+    public DependencySelector deriveChildSelector(DependencyCollectionContext context) {
+      return new Without(broken, usual == null ? null : usual.deriveChildSelector(context));
     }
   }
 
@@ -63,7 +137,7 @@ record ClassPathResolver(
         && !isForTests(node)
         && artifact.getExtension().equals("jar")
         && !NO_CODE.contains(artifact.getClassifier())
-        && !siblings.contains(artifact.getGroupId() + ":" + artifact.getArtifactId());
+        && !siblings.contains(nameOf(artifact));
   }
 
   private static boolean isForTests(DependencyNode node) {
@@ -103,16 +177,10 @@ record ClassPathResolver(
         artifact.getClassifier());
   }
 
-  /** After one POM that it cannot read, Maven resolves no jar, not even those that it has. */
   private Path fileOf(Artifact artifact) {
-    Path file =
-        artifact.getFile() != null
-            ? artifact.getFile().toPath()
-            : session
-                .getLocalRepository()
-                .getBasedir()
-                .toPath()
-                .resolve(session.getLocalRepositoryManager().getPathForLocalArtifact(artifact));
-    return file.toAbsolutePath();
+    return artifact.getFile() != null
+        ? artifact.getFile().toPath().toAbsolutePath()
+        : repository()
+            .resolve(session.getLocalRepositoryManager().getPathForLocalArtifact(artifact));
   }
 }

@@ -53,6 +53,13 @@ final class GoalBinding {
                         NO_PHASE.equals(execution.getPhase()) || skips(execution, project)));
   }
 
+  /** Returns whether a project names the plugin, among its plugins or those that it manages. */
+  boolean isDeclaredIn(MavenProject project) {
+    return project.getPlugin(plugin) != null
+        || (project.getPluginManagement() != null
+            && project.getPluginManagement().getPluginsAsMap().containsKey(plugin));
+  }
+
   private static Role roleOf(boolean skips) {
     return skips ? Role.KEEPS_SILENT : Role.REPORTS;
   }

@@ -76,8 +76,11 @@ public final class MapMojo extends AnalysisMojo {
   public void execute() throws MojoExecutionException, MojoFailureException {
     if (skip) {
       getLog().info("eoslint is skipped.");
-      return;
     }
+    build.whenCompiled(getLog(), skip ? () -> {} : this::map);
+  }
+
+  private void map() throws MojoExecutionException, MojoFailureException {
     BuildAnalysis analysis = Analyzer.of(build).map(options(Comparison.BASELINE));
     LintResult result = analysis.whole();
     Map<Path, MapFormat> files = files(FileNames.resolve(result.root(), result.summary().home()));

@@ -19,17 +19,26 @@ import org.apache.maven.plugin.logging.Log;
 /** Writes results to Maven's log, each line with a call of its own. */
 final class ModuleLog {
 
+  static final String PREFIX = "eoslint";
+
   private final Log log;
+  private final String prefix;
 
   ModuleLog(Log log) {
+    this(log, PREFIX);
+  }
+
+  /** Takes what stands before the name of a goal in the commands that the log advises. */
+  ModuleLog(Log log, String prefix) {
     this.log = log;
+    this.prefix = prefix;
   }
 
   /** Writes the findings, notices and coverage gaps of a module. */
   void write(LintResult module) {
     MavenConsoleLines lines = new MavenConsoleLines(module);
     for (Finding finding : module.findings()) {
-      write(finding, lines.of(finding));
+      write(finding, withPrefix(lines.of(finding)));
       lines.steps(finding).forEach(step -> write(finding, step));
       Stream.concat(finding.path().stream(), finding.related().stream())
           .forEach(place -> log.debug("  " + lines.of(place)));
@@ -63,7 +72,7 @@ final class ModuleLog {
   void countLater(LintResult later) {
     int count = later.findings().size();
     if (count > 0) {
-      log.info(
+      advise(
           "Later modules have %s more finding%s. To list all: mvn eoslint:check"
               .formatted(count, count == 1 ? "" : "s"));
     }
@@ -81,14 +90,22 @@ final class ModuleLog {
     List<Notice> stale = build.known().staleEntries();
     lines.staleEntries().forEach(log::warn);
     if (!stale.isEmpty()) {
-      log.info("To remove stale baseline entries: mvn eoslint:baseline -Deoslint.baseline.prune");
+      advise("To remove stale baseline entries: mvn eoslint:baseline -Deoslint.baseline.prune");
     }
-    lines.advisoryGaps().forEach(log::info);
-    lines.fixable().ifPresent(log::info);
-    log.info(lines.summary(Optional.of(elapsed)));
+    lines.advisoryGaps().forEach(this::advise);
+    lines.fixable().ifPresent(this::advise);
+    advise(lines.summary(Optional.of(elapsed)));
     if (!build.findings().isEmpty()) {
       report.ifPresent(file -> log.info(Printable.lines("Report: " + file)));
     }
+  }
+
+  private void advise(String line) {
+    log.info(withPrefix(line));
+  }
+
+  private String withPrefix(String line) {
+    return line.replace("mvn " + PREFIX + ":", "mvn " + prefix + ":");
   }
 
   private void write(Finding finding, String line) {

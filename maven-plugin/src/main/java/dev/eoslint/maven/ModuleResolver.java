@@ -1,6 +1,7 @@
 package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.source.CompiledClasses;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,13 +80,19 @@ final class ModuleResolver {
             base.resolve(path).startsWith(base)
                 ? folder.resolve(base.relativize(base.resolve(path)))
                 : base.resolve(path);
+    KotlinCompilation kotlin = new KotlinCompilation(project);
     return new ResolvedModule(
         folder,
-        project.getCompileSourceRoots().stream().map(real).toList(),
-        project.getTestCompileSourceRoots().stream().map(real).toList(),
+        kotlin.sourceRoots().stream().map(real).distinct().toList(),
+        kotlin.testRoots().stream().map(real).distinct().toList(),
         real.apply(project.getBuild().getDirectory()),
         dependencies,
-        managed);
+        managed,
+        List.of(),
+        List.of(),
+        new CompiledClasses(
+            List.of(real.apply(project.getBuild().getOutputDirectory())),
+            built && kotlin.isDone()));
   }
 
   private static boolean showsKafkaVersion(

@@ -42,7 +42,8 @@ final class BuildAnalysisTest {
                 finding("unbuilt/C.java", Severity.ERROR)),
             List.of(
                 incomplete("."), incomplete("billing/Broken.java"), incomplete("unbuilt/D.java")));
-    analysis = new BuildAnalysis(result, reactor, LintSettings.defaults(), Duration.ZERO);
+    analysis =
+        new BuildAnalysis(result, reactor, LintSettings.defaults(), Duration.ZERO, List.of());
   }
 
   @Test

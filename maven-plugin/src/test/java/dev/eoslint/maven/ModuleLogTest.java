@@ -168,6 +168,17 @@ final class ModuleLogTest {
   }
 
   @Test
+  void advisesTheFullCoordinatesWhereThePrefixIsUnknown() {
+    new ModuleLog(log, "dev.eoslint:eoslint-maven-plugin:1.0")
+        .countLater(result(root, List.of(finding("A.java", Severity.ERROR)), List.of()));
+
+    assertThat(log.lines())
+        .singleElement()
+        .asString()
+        .endsWith("To list all: mvn dev.eoslint:eoslint-maven-plugin:1.0:check");
+  }
+
+  @Test
   void reportThatWasNotWrittenIsNotNamed() {
     close(result(root, List.of(finding("A.java", Severity.ERROR)), List.of()), Optional.empty());
 

@@ -30,7 +30,8 @@ final class ReportTargetsTest {
             Results.result(root, List.of(Results.finding("A.java", Severity.ERROR)), List.of()),
             new Reactor(List.of(new BuildModule("shop", root, BuildModule.Role.REPORTS))),
             LintSettings.defaults(),
-            Duration.ZERO);
+            Duration.ZERO,
+            List.of());
     ReportOptions options = new ReportOptions("0.1.0", root, FailingLevel.ERROR, false);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ReportTargets targets = targets("github", " junit", "", "sarif", "gitlab=quality.json");

@@ -110,7 +110,8 @@ final class SharedAnalysesTest {
         result(root, List.of(), List.of()),
         new Reactor(List.of()),
         LintSettings.defaults(),
-        Duration.ZERO);
+        Duration.ZERO,
+        List.of());
   }
 
   private static AnalysisOptions options(Optional<Boolean> includeTests) {

@@ -1,0 +1,8 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+
+  <groupId>com.shelfwise</groupId>
+  <artifactId>relay</artifactId>
+  <version>1.0.0</version>
+</project>
