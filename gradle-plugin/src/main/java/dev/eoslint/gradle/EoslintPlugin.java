@@ -153,6 +153,7 @@ public final class EoslintPlugin implements Plugin<Project> {
             MODULE,
             DescriptionTask.class,
             task -> {
+              task.dependsOn(project.provider(description::kotlinCompilation));
               task.getLines().set(project.provider(description::module));
               task.getFile().set(description(project, MODULE));
             });

@@ -6,8 +6,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gradle.api.Project;
+import org.gradle.api.Task;
+import org.gradle.api.artifacts.ArtifactView;
 import org.gradle.api.artifacts.Configuration;
 import org.gradle.api.artifacts.component.ModuleComponentIdentifier;
 import org.gradle.api.artifacts.component.ModuleComponentSelector;
@@ -15,7 +18,9 @@ import org.gradle.api.artifacts.component.ProjectComponentIdentifier;
 import org.gradle.api.artifacts.result.DependencyResult;
 import org.gradle.api.artifacts.result.ResolutionResult;
 import org.gradle.api.artifacts.result.ResolvedDependencyResult;
+import org.gradle.api.file.DirectoryProperty;
 import org.gradle.api.file.FileCollection;
+import org.gradle.api.file.SourceDirectorySet;
 import org.gradle.api.tasks.SourceSet;
 import org.gradle.api.tasks.SourceSetContainer;
 import org.gradle.testing.base.TestingExtension;
@@ -23,6 +28,9 @@ import org.gradle.testing.base.TestingExtension;
 /** Asks Gradle for the source sets, the dependencies and the jars of a project. */
 record ProjectDescription(Project project) {
   private static final Pattern WORD_BOUNDARY = Pattern.compile("[-_.]|(?<=[a-z0-9])(?=[A-Z])");
+  private static final Pattern JAR = Pattern.compile("([\\w.+-]+\\.jar) \\(");
+  private static final Pattern COORDINATES =
+      Pattern.compile("[\\w.-]+:([\\w.-]+):\\W?([\\w.+-]*[\\w+])");
   private static final Set<String> TEST_WORDS = Set.of("it", "inttest", "test", "tests");
 
   /** Returns nothing for a project without a main source set, which is left to its script. */
@@ -35,6 +43,7 @@ record ProjectDescription(Project project) {
               lines.add(
                   "output", Lines.real(project.getLayout().getBuildDirectory().get().getAsFile()));
               lines.addAll("sourceRoots", real(main.getJava().getSrcDirs()));
+              kotlinCompilation().forEach(task -> addKotlin(main, task, lines));
               for (SourceSet each : project.getExtensions().getByType(SourceSetContainer.class)) {
                 if (holdsTests(each.getName())) {
                   lines.addAll("testRoots", real(each.getAllSource().getSrcDirs()));
@@ -54,11 +63,58 @@ record ProjectDescription(Project project) {
         lines.add("jars", file);
       }
     }
+    // No such file exists, so the analysis reports a gap with its name.
+    File nowhere =
+        project.getLayout().getBuildDirectory().dir("eoslint/unresolved").get().getAsFile();
+    externalArtifacts().stream()
+        .flatMap(view -> view.getArtifacts().getFailures().stream())
+        .map(ProjectDescription::fileNameOf)
+        .distinct()
+        .sorted()
+        .forEach(name -> lines.add("jars", new File(nowhere, name)));
     return lines.toList();
   }
 
-  /** Other projects are read as sources, so nothing has to be compiled. */
+  /** Gradle tells what it could not resolve only in words: a jar, or else coordinates. */
+  private static String fileNameOf(Throwable failure) {
+    String message = String.valueOf(failure.getMessage());
+    Matcher jar = JAR.matcher(message);
+    if (jar.find()) {
+      return jar.group(1);
+    }
+    Matcher module = COORDINATES.matcher(message);
+    return (module.find() ? module.group(1) + "-" + module.group(2) : "dependency") + ".pom";
+  }
+
+  /** Returns the task that compiles the main Kotlin sources; none without the Kotlin JVM plugin. */
+  List<Task> kotlinCompilation() {
+    return main()
+        .filter(any -> project.getPluginManager().hasPlugin("org.jetbrains.kotlin.jvm"))
+        .stream()
+        .map(main -> project.getTasks().getByName(main.getCompileTaskName("kotlin")))
+        .toList();
+  }
+
+  /** Asks by name, since the classes of the Kotlin plugin may be in another class loader. */
+  private void addKotlin(SourceSet main, Task compilation, Lines lines) {
+    if (main.getExtensions().findByName("kotlin") instanceof SourceDirectorySet sources) {
+      lines.addAll("sourceRoots", real(sources.getSrcDirs()));
+    }
+    if (compilation.property("destinationDirectory") instanceof DirectoryProperty classes) {
+      lines.add("classes", Lines.real(classes.getLocationOnly().get().getAsFile()));
+    }
+    // The option -x takes it out of the graph.
+    lines.add(
+        "compiled",
+        compilation.getEnabled() && project.getGradle().getTaskGraph().hasTask(compilation));
+  }
+
   FileCollection externalFiles() {
+    return externalArtifacts().map(ArtifactView::getFiles).orElseGet(project::files);
+  }
+
+  /** Other projects are read as sources, so their jars need not be built. */
+  private Optional<ArtifactView> externalArtifacts() {
     return main()
         .map(
             main ->
@@ -66,9 +122,9 @@ record ProjectDescription(Project project) {
                     .getIncoming()
                     .artifactView(
                         view ->
-                            view.componentFilter(id -> !(id instanceof ProjectComponentIdentifier)))
-                    .getFiles())
-        .orElseGet(project::files);
+                            view.lenient(true)
+                                .componentFilter(
+                                    id -> !(id instanceof ProjectComponentIdentifier))));
   }
 
   private Optional<SourceSet> main() {
