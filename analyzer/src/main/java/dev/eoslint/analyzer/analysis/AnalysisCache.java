@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.analysis;
 
+import dev.eoslint.analyzer.kotlin.KotlinCache;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
 import dev.eoslint.analyzer.library.Jars;
 import dev.eoslint.analyzer.source.Memo;
@@ -13,4 +14,5 @@ public final class AnalysisCache {
   final Memo<Deployments> deployments = new Memo<>();
   final UnitCache units = new UnitCache();
   final Jars.Kept jars = new Jars.Kept();
+ final KotlinCache kotlin = new KotlinCache();
 }

@@ -102,7 +102,8 @@ public final class ApplicationReader {
       Project project,
       List<SourceFile> reported,
       ReadOptions options) {
-    SourceTree sources = project.sources();
+    KotlinReading kotlin = new KotlinReading(project, options, ApplicationReader::triggerWords);
+    SourceTree sources = kotlin.sources();
     BuildFiles buildFiles = project.buildFiles();
     ConfigurationFiles files = new ConfigurationFiles(sources, buildFiles::filterOf);
     Modules graph =
@@ -135,7 +136,7 @@ public final class ApplicationReader {
             dialects,
             options.progress(),
             Map.of());
-    AnalyzedUnits analyzed = AnalyzedUnits.of(workspace, sources, reported, options);
+    AnalyzedUnits analyzed = AnalyzedUnits.of(workspace, sources, kotlin.inPlaceOf(reported), options);
     List<UnitFacts> units = analyzed.units();
 
     Map<SourceFile, ConfigFile> aboutKafka = new LinkedHashMap<>();
@@ -166,7 +167,8 @@ public final class ApplicationReader {
     units.forEach(unit -> gaps.addAll(unit.gaps()));
     Set<String> parsed =
         units.stream().flatMap(unit -> unit.parsed().stream()).collect(Collectors.toSet());
-    return new ReadApplication(
+    Set<String> parsedSources = parsed.stream().map(kotlin::sourceOf).collect(Collectors.toSet());
+ return kotlin.finish(parsed, new ReadApplication(
         application,
         List.copyOf(notices),
         List.copyOf(gaps),
@@ -176,13 +178,13 @@ public final class ApplicationReader {
             aboutKafka),
         (int)
             reported.stream()
-                .filter(file -> parsed.contains(file.path()) || Configurations.isRelevant(file))
+                .filter(file -> parsedSources.contains(file.path()) || Configurations.isRelevant(file))
                 .count(),
         !sources.mattering(FileKind.JAVA).isEmpty()
             || !aboutKafka.isEmpty()
             || !application.flows().isEmpty(),
         analyzed.withLibraries(),
-        new UnreadLibraries(sources, modules, options.classPaths()));
+        new UnreadLibraries(sources, modules, options.classPaths()), Set.of(), Set.of()));
   }
 
   /** A module on which a dialect fails stays a library, whose code its users still analyze. */

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.analysis;
 
+import java.util.Set;
 import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -19,6 +20,8 @@ import java.util.function.Predicate;
  * @param usesKafka whether anything in the tree uses Kafka
  * @param withLibraries the tree with the files that were taken from jars
  * @param lacksLibraries whether jars that were not read may cause findings in a file
+ * @param kotlin the Kotlin files whose classes were read
+ * @param outdated those whose classes are older than they are
  */
 public record ReadApplication(
     KafkaApplication application,
@@ -28,11 +31,11 @@ public record ReadApplication(
     int analyzedFiles,
     boolean usesKafka,
     SourceTree withLibraries,
-    Predicate<String> lacksLibraries) {
+    Predicate<String> lacksLibraries, Set<String> kotlin, Set<String> outdated) {
 
   public ReadApplication {
     notices = List.copyOf(notices);
     gaps = List.copyOf(gaps);
-    endpoints = List.copyOf(endpoints);
+    endpoints = List.copyOf(endpoints); kotlin = Set.copyOf(kotlin); outdated = Set.copyOf(outdated);
   }
 }

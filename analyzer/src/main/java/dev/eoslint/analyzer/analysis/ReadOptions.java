@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.analysis;
 
+import dev.eoslint.analyzer.kotlin.ClassLocations;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.source.Progress;
@@ -13,15 +14,16 @@ import java.util.Optional;
  * @param progress is told how far the analysis is
  * @param cache what earlier analyses of the project have left
  * @param classPaths where the jars of the applications are
+ * @param classes where compiled Kotlin is
  */
 public record ReadOptions(
     Optional<KafkaVersion> kafkaVersion,
     RuntimeFacts runtime,
     Progress progress,
     AnalysisCache cache,
-    ClassPaths classPaths) {
+    ClassPaths classPaths, ClassLocations classes) {
 
   ReadOptions(Optional<KafkaVersion> kafkaVersion) {
-    this(kafkaVersion, RuntimeFacts.NONE, Progress.NONE, new AnalysisCache(), ClassPaths.NONE);
+    this(kafkaVersion, RuntimeFacts.NONE, Progress.NONE, new AnalysisCache(), ClassPaths.NONE, ClassLocations.DEFAULT);
   }
 }

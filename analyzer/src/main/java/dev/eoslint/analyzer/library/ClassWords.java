@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.library;
 
+import java.util.Map;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
@@ -25,19 +26,18 @@ import org.objectweb.asm.Opcodes;
  * @param inherited the simple names of what it and its nested classes extend or implement
  * @param sourceFile the name of the file that it was compiled from, if the class file tells
  */
-record ClassWords(
-    String text, Set<String> packages, Set<String> inherited, Optional<String> sourceFile) {
+public record ClassWords( String text, Set<String> packages, Set<String> inherited, Optional<String> sourceFile) {
   private static final int UTF8 = 1;
 
   private static final Pattern TYPE_IN_DESCRIPTOR = Pattern.compile("L(?=[a-z]\\w*+/)");
   private static final Pattern PACKAGE = Pattern.compile("(?<![\\w/])(?:[a-z]\\w*+/)++(?=[A-Z])");
 
-  static ClassWords of(Archive jar, List<String> entries) throws IOException {
+  /** Reads class files, given by their paths. */
+ public static ClassWords of(Map<String, byte[]> files) throws IOException {
     StringBuilder words = new StringBuilder();
     Set<String> inherited = new HashSet<>();
     SourceName source = new SourceName();
-    for (String entry : entries) {
-      byte[] bytes = jar.read(entry).orElseThrow(() -> new NoSuchFileException(entry));
+    for (Map.Entry<String, byte[]> entry : files.entrySet()) { byte[] bytes = entry.getValue();
       try {
         ClassReader reader = new ClassReader(bytes);
         appendConstants(reader, bytes, words);
@@ -45,7 +45,7 @@ record ClassWords(
             .forEach(type -> inherited.add(type.substring(type.lastIndexOf('.') + 1)));
         reader.accept(source, ClassReader.SKIP_CODE);
       } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
-        throw new IOException("No class file: " + entry, malformed);
+        throw new IOException("No class file: " + entry.getKey(), malformed);
       }
     }
     String names = TYPE_IN_DESCRIPTOR.matcher(words).replaceAll(" ");
@@ -60,7 +60,10 @@ record ClassWords(
         source.name);
   }
 
-  /** Returns the direct supertypes of a class; none if it is absent or cannot be read. */
+  /** Returns whether Kotlin's compiler has made the class. */
+ public boolean isKotlin() { return text.contains(" kotlin.Metadata;"); }
+
+ /** Returns the direct supertypes of a class; none if it is absent or cannot be read. */
   static List<String> superTypes(Archive jar, String entry) {
     try {
       return jar.read(entry).map(ClassReader::new).stream()

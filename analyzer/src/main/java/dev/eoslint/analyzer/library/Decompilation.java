@@ -1,44 +1,98 @@
 package dev.eoslint.analyzer.library;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
+import dev.eoslint.analyzer.library.kotlin.Desugaring;
+import java.util.function.Function;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.Set;
+import dev.eoslint.analyzer.library.kotlin.Translation;
 import org.jetbrains.java.decompiler.api.Decompiler;
 import org.jetbrains.java.decompiler.main.decompiler.ConsoleFileSaver;
 import org.jetbrains.java.decompiler.main.extern.IContextSource;
 import org.jetbrains.java.decompiler.main.extern.IFernflowerLogger;
 import org.jetbrains.java.decompiler.main.extern.IFernflowerPreferences;
 import org.jetbrains.java.decompiler.main.extern.IResultSaver;
-import org.jspecify.annotations.Nullable;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 
 /** Turns the class files of one top-level class into Java, with Vineflower. */
-final class Decompilation {
+public final class Decompilation {
+
   /** The decompiler's time grows faster than a method, and can be bounded only by size. */
   private static final int MAX_BYTES = 128 << 10;
 
+  /** Most of compiled Kotlin is metadata and state machines, which the decompiler does not get. */
+  private static final int MAX_KOTLIN_BYTES = 8 * MAX_BYTES;
+
   /** The body of such a method is left empty, which would pass for code without an effect. */
   private static final String FAILED = "$VF: Couldn't be decompiled";
+
+  private static final Pattern METHOD_OR_FAILURE =
+      Pattern.compile("(?m)^ *+(?:public|protected|private) [^=(\\n]*?([\\w$]++)\\(|" + Pattern.quote(FAILED));
+
+  /** What the decompiler writes for a type that it cannot name. */
+  private static final Pattern NO_TYPE = Pattern.compile("<(unrepresentable|undefinedtype|unknown)>");
 
   private Decompilation() {}
 
   /**
    * Returns the source, or an empty text if it cannot be had, so that the class stays unknown.
    *
-   * @param context the jars with the types that it refers to; without those, loops over collections
+   * @param files the class and its nested classes, by their paths
+   * @param context gives the class files of the types that it refers to; without those, loops over collections
    *     and calls with varargs do not come out as they were written
    */
-  static String of(Archive jar, List<String> entries, List<Archive> context) throws IOException {
-    Map<String, byte[]> files = new TreeMap<>();
-    for (String entry : entries) {
-      jar.read(entry).ifPresent(bytes -> files.put(entry, bytes));
-    }
-    if (files.values().stream().mapToLong(bytes -> bytes.length).sum() > MAX_BYTES) {
+  static String ofJava(Map<String, byte[]> files, Function<String, Optional<byte[]>> context) {
+    if (sizeOf(files) > MAX_BYTES) {
       return "";
     }
+    String source = run(files, context, /* byLines= */ false).source;
+    return source.contains(FAILED) ? "" : source;
+  }
+
+  /** Like {@link #ofJava}, for Kotlin. A function that cannot be read costs only its own body. */
+  public static Translation ofKotlin(Map<String, byte[]> files, Function<String, Optional<byte[]>> context) {
+    Set<String> unreadable = new HashSet<>();
+    for (int attempt = 0; attempt < 2 && sizeOf(files) <= MAX_KOTLIN_BYTES; attempt++) {
+      Desugaring desugaring = new Desugaring(files, context);
+      Map<String, byte[]> rewritten = desugaring.classFiles(unreadable);
+      if (sizeOf(rewritten) > 2 * MAX_BYTES) {
+        break;
+      }
+      Input output = run(rewritten, context, /* byLines= */ true);
+      if (!output.source.contains(FAILED)) {
+        return desugaring.finish(NO_TYPE.matcher(output.source).replaceAll("Object"), output.lines);
+      }
+      if (System.getenv("KDEBUG") != null) System.err.println(output.source);
+      unreadable.addAll(failedMethods(output.source));
+    }
+    return Translation.NONE;
+  }
+
+  private static Set<String> failedMethods(String source) {
+    Set<String> failed = new HashSet<>();
+    String method = "";
+    for (MatchResult found : METHOD_OR_FAILURE.matcher(source).results().toList()) {
+      if (found.group(1) == null) {
+        failed.add(method);
+      } else {
+        method = found.group(1);
+      }
+    }
+    return failed;
+  }
+
+  private static long sizeOf(Map<String, byte[]> files) {
+    return files.values().stream().mapToLong(bytes -> bytes.length).sum();
+  }
+
+  /** With {@code byLines}, statements are not wrapped, and the output tells where each line number went. */
+  private static Input run(Map<String, byte[]> files, Function<String, Optional<byte[]>> context, boolean byLines) {
     Input input = new Input(files);
     Decompiler.builder()
         .inputs(input)
@@ -50,14 +104,17 @@ final class Decompilation {
         .option(IFernflowerPreferences.NEW_LINE_SEPARATOR, "1")
         .option(IFernflowerPreferences.INDENT_STRING, "  ")
         .option(IFernflowerPreferences.DUMP_BYTECODE_ON_ERROR, "0")
+        .option(IFernflowerPreferences.BYTECODE_SOURCE_MAPPING, byLines ? "1" : "0")
+        .option(IFernflowerPreferences.PREFERRED_LINE_LENGTH, byLines ? "100000" : "160")
         .build()
         .decompile();
-    return input.source.indexOf(FAILED) >= 0 ? "" : input.source.toString();
+    return input;
   }
 
   private static final class Input implements IContextSource, IContextSource.IOutputSink {
     private final Map<String, byte[]> files;
-    private final StringBuilder source = new StringBuilder();
+    private String source = "";
+    private int[] lines = {};
 
     Input(Map<String, byte[]> files) {
       this.files = files;
@@ -90,10 +147,11 @@ final class Decompilation {
 
     @Override
     public void acceptClass(
-        String name, String file, @Nullable String content, int @Nullable [] lines) {
-      // A class with a dollar sign in its name comes out on its own, after the one that is meant.
-      if (content != null && source.isEmpty()) {
-        source.append(content);
+        String name, String file, @Nullable String content, int @Nullable [] mapping) {
+      // A class with a dollar sign in its name can come out on its own, beside the one that is meant.
+ if (content != null && (source.isEmpty() || !name.contains("$"))) {
+        source = content;
+        lines = mapping == null ? lines : mapping;
       }
     }
 
@@ -110,7 +168,7 @@ final class Decompilation {
     public void close() {}
   }
 
-  private record Context(List<Archive> jars) implements IContextSource {
+  private record Context(Function<String, Optional<byte[]>> files) implements IContextSource {
     @Override
     public String getName() {
       return "context";
@@ -127,14 +185,9 @@ final class Decompilation {
     }
 
     @Override
-    public @Nullable InputStream getInputStream(String name) throws IOException {
-      for (Archive jar : jars) {
-        Optional<byte[]> bytes = jar.read(name);
-        if (bytes.isPresent()) {
-          return new ByteArrayInputStream(bytes.get());
-        }
-      }
-      return ClassLoader.getPlatformClassLoader().getResourceAsStream(name);
+    public @Nullable InputStream getInputStream(String name) {
+      Optional<byte[]> bytes = files.apply(name);
+      return bytes.isPresent() ? new ByteArrayInputStream(bytes.get()) : ClassLoader.getPlatformClassLoader().getResourceAsStream(name);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.library;
 
+import java.nio.file.NoSuchFileException;
 import dev.eoslint.analyzer.source.LibraryFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -97,7 +98,7 @@ public final class Library {
   /** A class that is declared in the file of another one comes with that file. */
   private void addClass(String name, List<String> entries, Optional<Archive> sources)
       throws IOException {
-    ClassWords words = ClassWords.of(jar.archive(), entries);
+    ClassWords words = ClassWords.of(classFiles(entries));
     usedPackages.addAll(words.packages());
     String own = name + ".java";
     String compiledFrom =
@@ -106,7 +107,7 @@ public final class Library {
             .filter(file -> file.endsWith(".java"))
             .map(file -> name.substring(0, name.lastIndexOf('/') + 1) + file)
             .orElse(own);
-    Optional<byte[]> written = sources.flatMap(archive -> sourceIn(archive, compiledFrom));
+    Optional<byte[]> written = sources.flatMap(archive -> entryOf(archive, compiledFrom));
     if (written.isEmpty()) {
       files.put(
           own,
@@ -120,8 +121,8 @@ public final class Library {
     }
   }
 
-  /** The class files say the same, so a damaged sources jar costs nothing. */
-  private static Optional<byte[]> sourceIn(Archive sources, String name) {
+  /** A class can be read without its source and without the classes that it uses, so damage there is no error. */
+  private static Optional<byte[]> entryOf(Archive sources, String name) {
     try {
       return sources.read(name);
     } catch (IOException damaged) {
@@ -140,16 +141,22 @@ public final class Library {
               Stream.concat(
                   Stream.of(name, "Java " + Runtime.version().feature()),
                   context.stream().map(Jar::checksum)),
-          () ->
-              Decompilation.of(
-                  jar.archive(), entries, context.stream().map(Jar::archive).toList()));
+          () -> words.isKotlin() ? Decompilation.ofKotlin(classFiles(entries), path -> find(path, context)).java() : Decompilation.ofJava(classFiles(entries), path -> find(path, context)));
     } catch (IOException | RuntimeException failed) {
       // Without a source the class is unknown, and a call on it is a gap.
       return "";
     }
   }
 
-  /** Returns the files by their paths in the jar, in order. */
+  private Map<String, byte[]> classFiles(List<String> entries) throws IOException {
+ Map<String, byte[]> content = new TreeMap<>();
+ for (String entry : entries) { content.put(entry, jar.archive().read(entry).orElseThrow(() -> new NoSuchFileException(entry))); }
+ return content; }
+
+ private static Optional<byte[]> find(String entry, List<Jar> jars) {
+  return jars.stream().flatMap(each -> entryOf(each.archive(), entry).stream()).findFirst(); }
+
+ /** Returns the files by their paths in the jar, in order. */
   public Map<String, LibraryFile> files() {
     return Collections.unmodifiableMap(files);
   }

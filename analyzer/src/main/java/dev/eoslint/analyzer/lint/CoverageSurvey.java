@@ -53,7 +53,7 @@ record CoverageSurvey(SourceTree sources, Predicate<String> reported) {
     List<Client> producers = reported(application.producers());
     List<Client> consumers = reported(application.consumers());
     List<Client> streams = reported(application.streams().applications());
-    List<CoverageGap> gaps = new ArrayList<>(gaps(read.gaps(), notices));
+    List<CoverageGap> gaps = new ArrayList<>(gaps(read, notices));
 
     // What is left open in a library counts only where a verdict repeats it.
     gaps.removeIf(gap -> gap.site().library().isPresent());
@@ -113,8 +113,8 @@ record CoverageSurvey(SourceTree sources, Predicate<String> reported) {
   }
 
   /** Returns the gaps of the analysis, of the notices and of unsupported code. */
-  List<CoverageGap> gaps(List<CoverageGap> analysisGaps, Collection<Notice> notices) {
-    List<CoverageGap> gaps = new ArrayList<>(analysisGaps);
+  List<CoverageGap> gaps(ReadApplication read, Collection<Notice> notices) {
+    List<CoverageGap> gaps = new ArrayList<>(read.gaps());
     gaps.removeIf(gap -> !isReported(gap.site()));
     Set<Site> recorded = gaps.stream().map(CoverageGap::site).collect(Collectors.toSet());
     notices.stream()
@@ -123,7 +123,7 @@ record CoverageSurvey(SourceTree sources, Predicate<String> reported) {
                 notice.level() == Notice.Level.INCOMPLETE && !recorded.contains(notice.site()))
         .map(CoverageSurvey::gap)
         .forEach(gaps::add);
-    gaps.addAll(UnsupportedCode.gaps(sources, reported));
+    gaps.addAll(UnsupportedCode.gaps(sources, reported.and(file -> !read.kotlin().contains(file) && !read.outdated().contains(file))));
     return gaps;
   }
 

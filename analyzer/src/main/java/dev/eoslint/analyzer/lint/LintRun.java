@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.kotlin.ClassLocations;
 import dev.eoslint.analyzer.analysis.AnalysisCache;
 import dev.eoslint.analyzer.analysis.ClassPaths;
 import dev.eoslint.analyzer.analysis.ReadApplication;
@@ -123,7 +124,7 @@ final class LintRun {
             reported,
             settings,
             new ReadOptions(
-                settings.kafkaVersion(), settings.runtime(), progress, cache, classPaths()));
+                settings.kafkaVersion(), settings.runtime(), progress, cache, classPaths(), new ClassLocations(request.modules(), settings.libraries().classes(), request.buffers())));
     progress.checkCancelled();
     redaction = new Redaction(SecretSearch.of(read.application(), sources));
     Neighborhood neighborhood = neighborhood(project, read.application());
@@ -254,7 +255,7 @@ final class LintRun {
     List<Notice> all = List.copyOf(notices);
     return new Deferred<>(
         () -> {
-          List<CoverageGap> gaps = new CoverageSurvey(sources, file -> true).gaps(read.gaps(), all);
+          List<CoverageGap> gaps = new CoverageSurvey(sources, file -> true).gaps(read, all);
           Verdicts verdicts = new Verdicts(application, gaps, redaction::of, this::fromHome);
           return new Promises(verdicts, comments, settings.guarantees(), selection.home());
         });
@@ -348,8 +349,9 @@ final class LintRun {
   }
 
   private LintSummary summary(List<SourceFile> files, ReadApplication read, Coverage coverage) {
-    int javaFiles = count(files, FileKind.JAVA);
-    int otherSources = count(files, FileKind.OTHER_JVM_SOURCE);
+    int kotlinFiles = (int) files.stream().filter(file -> read.kotlin().contains(file.path())).count();
+ int javaFiles = count(files, FileKind.JAVA) + kotlinFiles;
+ int otherSources = count(files, FileKind.OTHER_JVM_SOURCE) - kotlinFiles;
     return new LintSummary(
         javaFiles,
         files.size() - javaFiles - otherSources,

@@ -83,7 +83,7 @@ public record Site(String file, int startLine, int startColumn, int endLine, int
 
   /** Returns whether this is in source code, as opposed to a configuration or build file. */
   public boolean isInCode() {
-    return hasExtension(".java");
+    return hasExtension(".java") || hasExtension(".kt");
   }
 
   /** Returns whether the name of the file ends in {@code extension}, in any letter case. */

@@ -120,7 +120,7 @@ public final class BuildFiles {
   }
 
   /** Returns the root, the folders of projects and those with {@code src/main/java}, sorted. */
-  Set<String> moduleFolders() {
+  public Set<String> moduleFolders() {
     return Collections.unmodifiableSet(moduleFolders);
   }
 

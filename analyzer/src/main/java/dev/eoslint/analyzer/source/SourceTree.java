@@ -129,6 +129,19 @@ public final class SourceTree {
     return new SourceTree(root, all, whole.notices());
   }
 
+  /** Returns this tree without some of its files. */
+  public SourceTree without(Predicate<SourceFile> unwanted) {
+    return new SourceTree(root, revisions.stream().filter(each -> !unwanted.test(each.file())).toList(), whole.notices());
+  }
+
+  /** Returns this tree with the files of jars that {@code other} has. */
+  public SourceTree withLibrariesOf(SourceTree other) {
+    List<Revision> all = new ArrayList<>(revisions);
+    other.revisions.stream().filter(each -> each.file().isInLibrary()).forEach(all::add);
+    all.sort(Comparator.comparing(revision -> revision.file().path()));
+    return new SourceTree(root, all, whole.notices());
+  }
+
   SourceTree recordingIn(ReadSet recorder) {
     return new SourceTree(root, revisions, whole, recorder);
   }

@@ -1,0 +1,87 @@
+package dev.eoslint.analyzer.analysis;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import dev.eoslint.analyzer.kotlin.CompiledKotlin;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import java.util.List;
+import dev.eoslint.analyzer.source.Notice;
+import dev.eoslint.analyzer.project.Project;
+import java.util.Set;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceTree;
+import java.util.function.Supplier;
+import java.util.TreeSet;
+import dev.eoslint.analyzer.source.TriggerWords;
+import dev.eoslint.analyzer.coverage.UnsupportedCode;
+/** Gives the analysis the compiled Kotlin of a project as Java, and moves its results back to the Kotlin files. */
+final class KotlinReading {
+  private final SourceTree written;
+  private final CompiledKotlin kotlin;
+  private final SourceTree sources;
+
+  KotlinReading(Project project, ReadOptions options, Supplier<TriggerWords> triggerWords) {
+    this.written = project.sources();
+    this.kotlin = CompiledKotlin.find(project, options.classes(), options.cache().kotlin);
+    this.sources = kotlin.isEmpty() ? written : kotlin.asJava(triggerWords.get());
+  }
+
+  /** Returns the tree to analyze. */
+  SourceTree sources() {
+    return sources;
+  }
+
+  String sourceOf(String path) {
+    return kotlin.sourceOf(path);
+  }
+
+  /** Returns the files of the analyzed tree that stand for some of the project's. */
+  List<SourceFile> inPlaceOf(List<SourceFile> files) {
+    if (kotlin.isEmpty()) {
+      return files;
+    }
+    Set<String> paths = files.stream().map(SourceFile::path).collect(Collectors.toSet());
+    return sources.files().stream().filter(file -> paths.contains(sourceOf(file.path()))).toList();
+  }
+
+  /**
+   * Returns the result of the analysis in terms of the project's own files.
+   *
+   * @param parsed the Java files that it has read
+   */
+  ReadApplication finish(Set<String> parsed, ReadApplication read) {
+    Set<CoverageGap> gaps = new TreeSet<>(read.gaps());
+    gaps.addAll(kotlin.gaps(parsed));
+    List<Notice> notices = new ArrayList<>();
+    if (!kotlin.isEmpty()) {
+      gaps.addAll(UnsupportedCode.gaps(sources, this::isTranslated));
+    }
+    for (Notice notice : read.notices()) {
+      if (notice.isFault() || !isTranslated(notice.site().file())) {
+        notices.add(notice);
+      } else if (notice.level() == Notice.Level.INCOMPLETE) {
+        // Users cannot mend Java that they have not written, so it fails no run.
+        gaps.add(CompiledKotlin.unreadable(notice.site(), "this function"));
+      }
+    }
+    Results moved = kotlin.inKotlin(new Results(read.application(), notices, List.copyOf(gaps), read.endpoints()));
+    return new ReadApplication(
+        moved.application(),
+        List.copyOf(new TreeSet<>(moved.notices())),
+        List.copyOf(new TreeSet<>(moved.gaps())),
+        moved.endpoints(),
+        read.analyzedFiles(),
+        read.usesKafka(),
+        kotlin.isEmpty() ? read.withLibraries() : written.withLibrariesOf(read.withLibraries()),
+        read.lacksLibraries(),
+        kotlin.readFiles(),
+        kotlin.outdatedFiles());
+  }
+
+  private record Results(KafkaApplication application, List<Notice> notices, List<CoverageGap> gaps, List<dev.eoslint.analyzer.coverage.Endpoint> endpoints) {}
+
+  private boolean isTranslated(String path) {
+    return !sourceOf(path).equals(path);
+  }
+}

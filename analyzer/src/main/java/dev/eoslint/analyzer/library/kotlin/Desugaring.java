@@ -1,0 +1,151 @@
+package dev.eoslint.analyzer.library.kotlin;
+
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.ClassWriter;
+import java.util.Collections;
+import java.util.Comparator;
+import dev.eoslint.analyzer.source.DataTable;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.objectweb.asm.tree.MethodNode;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+/**
+ * Rewrites the class files that Kotlin's compiler has made of one top-level class to those that Java's would make of the same program. The decompiler then writes ordinary Java.
+ */
+public final class Desugaring {
+  private static final LibraryCalls LIBRARY = new LibraryCalls(DataTable.lines(Desugaring.class, "library-calls.txt"));
+  private static final String CLASS = ".class";
+
+  private final Function<String, Optional<byte[]>> others;
+  private final Map<String, byte[]> files;
+  private final Map<String, Optional<ClassNode>> read = new HashMap<>();
+  private final Origins origins = new Origins();
+  private final String ownFile;
+  private final Set<Integer> unreadLines = new TreeSet<>();
+
+  /**
+   * Prepares the rewrite.
+   *
+   * @param files the class and its nested classes, by their paths
+   * @param others gives any other class file by its path
+   */
+  public Desugaring(Map<String, byte[]> files, Function<String, Optional<byte[]>> others) {
+    this.files = files;
+    this.others = others;
+    ClassNode top = parse(Collections.min(files.entrySet(), Comparator.comparing(file -> file.getKey().length())).getValue());
+    this.ownFile = top.name.substring(0, top.name.lastIndexOf('/') + 1) + top.sourceFile;
+  }
+
+  private static ClassNode parse(byte[] file) {
+    ClassNode type = new ClassNode();
+    new ClassReader(file).accept(type, ClassReader.SKIP_FRAMES);
+    return type;
+  }
+
+  /** Returns a class that others may read but not change. */
+  private Optional<ClassNode> shared(String name) {
+    return read.computeIfAbsent(name, any -> bytesOf(name).map(Desugaring::parse));
+  }
+
+  private Optional<byte[]> bytesOf(String name) {
+    return Optional.ofNullable(files.get(name + CLASS)).or(() -> others.apply(name + CLASS));
+  }
+
+  private ClassNode copy(String name) {
+    ClassNode type = parse(bytesOf(name).orElseThrow());
+    if (files.containsKey(name + CLASS)) {
+      origins.takeFrom(type, ownFile);
+    } else {
+      // The lambda in a default argument of another class has the lines of that class's file.
+      new Origins().takeFrom(type, ownFile);
+    }
+    return type;
+  }
+
+  /**
+   * Returns the rewritten class files by their paths.
+   *
+   * @param unreadable the methods to leave without a body, by their names in Java
+   */
+  public Map<String, byte[]> classFiles(Set<String> unreadable) {
+    Map<String, ClassNode> types = new TreeMap<>();
+    for (String path : files.keySet()) {
+      String name = path.substring(0, path.length() - CLASS.length());
+      if (!isOnlyForRuntime(name)) {
+        ClassNode type = copy(name);
+        rewrite(type, unreadable);
+        types.put(name, type);
+      }
+    }
+    Declarations.placeLocalClasses(types);
+    Map<String, byte[]> rewritten = new TreeMap<>();
+    for (ClassNode type : types.values()) {
+      ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+      type.accept(new ClassRemapper(writer, new Names()));
+      rewritten.put(type.name + CLASS, writer.toByteArray());
+      if (System.getenv("KDUMP") != null) try { java.nio.file.Files.write(java.nio.file.Path.of("/tmp/kt/dump/" + type.name.replace('/', '.') + CLASS), writer.toByteArray()); } catch (java.io.IOException e) {}
+    }
+    return rewritten; }
+
+  private boolean isOnlyForRuntime(String name) {
+    return files.containsKey(name + CLASS) && shared(name).filter(type -> Lambdas.isLambda(type) || type.superName.endsWith("/ContinuationImpl")).isPresent();
+  }
+
+  private void rewrite(ClassNode type, Set<String> unreadable) {
+    Declarations.rewrite(type);
+    type.innerClasses.removeIf(inner -> isOnlyForRuntime(inner.name));
+    Lambdas lambdas = new Lambdas(type, name -> shared(name).filter(Lambdas::isLambda).map(any -> copy(name)), origins);
+    Helpers helpers = new Helpers(this::shared, origins);
+    // The list grows by the bodies of lambdas.
+    for (int index = 0; index < type.methods.size(); index++) {
+      MethodNode method = type.methods.get(index);
+      if (method.instructions.size() > 0) {
+        OptionalInt line = Code.of(method).stream().flatMap(each -> origins.of(each).stream()).mapToInt(Origin::callLine).min();
+        if (unreadable.contains(new Names().mapMethodName(type.name, method.name, method.desc)) || !rewrite(method, helpers, lambdas)) {
+          Declarations.removeBody(method);
+          unreadLines.add(line.orElse(1));
+        }
+        origins.number(method);
+      }
+    }
+  }
+
+  /** Returns whether the method has a known shape. */
+  private boolean rewrite(MethodNode method, Helpers helpers, Lambdas lambdas) {
+    try {
+      StateMachines.straighten(method);
+      helpers.inlineInto(method);
+      NullChecks.removeFrom(method);
+      Cleanup.decideBranches(method);
+      lambdas.createIn(method);
+      Idioms.before(method);
+      Results.separate(method, origins);
+      Results.answer(method, origins);
+      Cleanup.simplify(method);
+      Idioms.after(method); VariableArguments.keepOnStack(method); Cleanup.simplify(method); Code.requireAssignedVariables(method); lambdas.finish(method); LIBRARY.mark(method);
+ VariableArguments.spread(method, name -> bytesOf(name).isPresent()); LIBRARY.mark(method); Allocations.moveToConstructors(method);
+      method.localVariables.forEach(variable -> variable.name = Names.allowed(variable.name));
+      return true;
+    } catch (IllegalArgumentException | java.util.NoSuchElementException unknownShape) {
+      if (System.getenv("KDEBUG") != null) unknownShape.printStackTrace();
+      return false;
+    }
+  }
+
+  /**
+   * Returns the Java for the decompiler's output.
+   *
+   * @param lines pairs of a line number of the class files and a line of {@code decompiled}
+   */
+  public Translation finish(String decompiled, int[] lines) {
+    return new Translation(LIBRARY.expand(decompiled), origins.anchors(lines, LIBRARY), List.copyOf(unreadLines));
+  }
+}

@@ -1,0 +1,111 @@
+package dev.eoslint.analyzer.library.kotlin;
+
+import org.objectweb.asm.tree.AbstractInsnNode;
+import java.util.ArrayList;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import java.util.HashMap;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+/**
+ * Keeps the origin of each instruction while methods are rewritten.
+ *
+ * <p>The decompiler reports one line of Java for each line number of the class file. One line of Kotlin often becomes several of Java, so each instruction gets a number of its own.
+ */
+final class Origins {
+  private static final int MOST_LINES = 0xFFFF;
+
+  private final Map<AbstractInsnNode, Origin> origins = new HashMap<>();
+  private final List<AbstractInsnNode> numbered = new ArrayList<>();
+
+  /** Takes the line numbers out of a class. */
+  void takeFrom(ClassNode type, String ownFile) {
+    SourceMap map = new SourceMap(type.sourceDebug);
+    for (MethodNode method : type.methods) {
+      Optional<Origin> current = Optional.empty();
+      for (AbstractInsnNode each : method.instructions.toArray()) {
+        if (each instanceof LineNumberNode number) {
+          Optional<Origin> before = current;
+          current = map.originOf(number.line, ownFile).or(() -> before);
+          method.instructions.remove(each);
+        } else if (each.getOpcode() >= 0) {
+          current.ifPresent(origin -> origins.put(each, origin));
+        }
+      }
+    }
+  }
+
+  /** Gives an instruction the origin of another, and returns it. */
+  @CanIgnoreReturnValue
+  <T extends AbstractInsnNode> T like(AbstractInsnNode original, T instruction) {
+    Optional.ofNullable(origins.get(original)).ifPresent(origin -> origins.put(instruction, origin));
+    return instruction;
+  }
+
+  void number(MethodNode method) {
+    AbstractInsnNode previous = null;
+    for (AbstractInsnNode each : Code.of(method)) {
+      if (previous != null && !origins.containsKey(each)) {
+        like(previous, each);
+      }
+      previous = each;
+      if (numbered.size() < MOST_LINES) {
+        numbered.add(each);
+        LabelNode start = new LabelNode();
+        method.instructions.insertBefore(each, Code.list(start, new LineNumberNode(numbered.size(), start)));
+      }
+    }
+  }
+
+  /**
+   * Returns the anchors in the order of the instructions.
+   *
+   * @param lines pairs of a line number of the class file and a line of the Java text
+   */
+  List<Anchor> anchors(int[] lines, LibraryCalls library) {
+    Map<Integer, Integer> javaLines = new TreeMap<>();
+    for (int index = 0; index + 1 < lines.length; index += 2) {
+      javaLines.put(lines[index], lines[index + 1]);
+    }
+    Set<Anchor> anchors = new LinkedHashSet<>();
+    javaLines.forEach(
+        (number, javaLine) -> {
+          AbstractInsnNode instruction = numbered.get(number - 1);
+          Origin origin = origins.get(instruction);
+          if (origin != null) {
+            wordsOf(instruction, library).forEach((java, kotlin) -> anchors.add(new Anchor(javaLine, java, kotlin, origin)));
+          }
+        });
+    return List.copyOf(anchors);
+  }
+
+  Optional<Origin> of(AbstractInsnNode instruction) {
+    return Optional.ofNullable(origins.get(instruction));
+  }
+
+  /** Returns the words of Java that an instruction becomes, each with its word of Kotlin. */
+  private static Map<String, String> wordsOf(AbstractInsnNode instruction, LibraryCalls library) {
+    String word = "";
+    if (instruction instanceof MethodInsnNode call) {
+      if (call.owner.equals(LibraryCalls.OWNER)) {
+        return library.wordsOf(call.name);
+      }
+      word = call.name.equals("<init>") ? call.owner.replaceFirst(".*[/$]", "") : call.name;
+    } else if (instruction instanceof FieldInsnNode field) {
+      word = field.name;
+    } else if (instruction instanceof LdcInsnNode constant && constant.cst instanceof String text && text.matches("[\\w.-]++")) {
+      word = '"' + text + '"';
+    }
+    return Map.of(word, word);
+  }
+}

@@ -1,0 +1,51 @@
+package idioms.transactionalloop
+
+import java.time.Duration
+import java.util.Properties
+import org.apache.kafka.clients.consumer.ConsumerConfig
+import org.apache.kafka.clients.consumer.KafkaConsumer
+import org.apache.kafka.clients.consumer.OffsetAndMetadata
+import org.apache.kafka.clients.producer.KafkaProducer
+import org.apache.kafka.clients.producer.ProducerConfig
+import org.apache.kafka.clients.producer.ProducerRecord
+import org.apache.kafka.common.serialization.StringDeserializer
+import org.apache.kafka.common.serialization.StringSerializer
+
+private val common = mapOf(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG to "kafka:9092")
+
+object Clients {
+    fun consumer(group: String = "relay", autoCommit: Boolean = true) =
+        KafkaConsumer<String, String>(
+            common + mapOf(
+                ConsumerConfig.GROUP_ID_CONFIG to group,
+                ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG to autoCommit, // expect: auto-commit-in-transactional-loop
+                ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG to StringDeserializer::class.java,
+                ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG to StringDeserializer::class.qualifiedName,
+            ),
+        )
+
+    val producer by lazy {
+        val settings = Properties().apply {
+            putAll(common)
+            this[ProducerConfig.TRANSACTIONAL_ID_CONFIG] = "relay"
+        }
+        KafkaProducer(settings, StringSerializer(), StringSerializer())
+    }
+}
+
+fun main() {
+    val producer = Clients.producer
+    producer.initTransactions()
+    Clients.consumer().use { consumer ->
+        consumer.subscribe(listOf("orders"))
+        while (true) {
+            val records = consumer.poll(Duration.ofSeconds(1))
+            if (records.isEmpty) continue
+            producer.beginTransaction()
+            records.forEach { producer.send(ProducerRecord("invoices", it.key(), it.value())) }
+            val offsets = records.partitions().associateWith { OffsetAndMetadata(records.records(it).last().offset() + 1) }
+            producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata())
+            producer.commitTransaction()
+        }
+    }
+}
