@@ -31,7 +31,12 @@ final class BaselineCommand implements Command {
           List.of(
               new Usage.OptionSection(
                   "Options",
-                  List.of(ClassPathOption.CLASSPATH, Usage.HELP, PRUNE, RunDetails.VERBOSE)),
+                  List.of(
+                      ClassesOption.CLASSES,
+                      ClassPathOption.CLASSPATH,
+                      Usage.HELP,
+                      PRUNE,
+                      RunDetails.VERBOSE)),
               SettingsOptions.ANALYSIS_SECTION));
 
   private final Supplier<Linter> linter;

@@ -76,6 +76,7 @@ final class CheckCommand implements Command {
                   "Options",
                   List.of(
                       CHANGED_SINCE,
+                      ClassesOption.CLASSES,
                       ClassPathOption.CLASSPATH,
                       COLOR,
                       FORMAT,

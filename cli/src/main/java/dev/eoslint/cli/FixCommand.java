@@ -46,6 +46,7 @@ final class FixCommand implements Command {
               new Usage.OptionSection(
                   "Options",
                   List.of(
+                      ClassesOption.CLASSES,
                       ClassPathOption.CLASSPATH,
                       DIFF,
                       Usage.HELP,

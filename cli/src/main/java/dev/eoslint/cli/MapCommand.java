@@ -56,6 +56,7 @@ record MapCommand(Supplier<Linter> linter, Surroundings surroundings) implements
                   "Options",
                   List.of(
                       CHECK,
+                      ClassesOption.CLASSES,
                       ClassPathOption.CLASSPATH,
                       FORMAT,
                       Usage.HELP,

@@ -49,7 +49,10 @@ final class RequestReader {
     LintSettings settings =
         options.over(inFile, catalogue).withExcludes(folders.inService(options.excludes()));
     LibrarySettings libraries =
-        new ClassPathOption(arguments, surroundings).over(settings.libraries(), folders.root());
+        new ClassPathOption(arguments, surroundings)
+            .over(
+                new ClassesOption(arguments, surroundings).over(settings.libraries()),
+                folders.root());
     details.ofClassPath(libraries);
     return folders.request(inputs, settings.withLibraries(libraries), List.of());
   }

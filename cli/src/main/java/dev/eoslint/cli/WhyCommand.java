@@ -40,7 +40,12 @@ record WhyCommand(Supplier<Linter> linter, Surroundings surroundings) implements
           List.of(
               new Usage.OptionSection(
                   "Options",
-                  List.of(ClassPathOption.CLASSPATH, FORMAT, Usage.HELP, RunDetails.VERBOSE)),
+                  List.of(
+                      ClassesOption.CLASSES,
+                      ClassPathOption.CLASSPATH,
+                      FORMAT,
+                      Usage.HELP,
+                      RunDetails.VERBOSE)),
               SettingsOptions.ANALYSIS_SECTION));
 
   @Override

@@ -35,7 +35,7 @@ final class CheckCoverageTest {
   void listsGapsInEveryFormat() throws IOException {
     useKotlin();
 
-    assertThat(check("--show-gaps").err()).startsWith("Relay.kt:1:1: gap: Kotlin is not");
+    assertThat(check("--show-gaps").err()).startsWith("Relay.kt:1:1: gap: Kotlin is not checked without its compiled classes");
     assertThat(check("--format=json").out())
         .contains("\"kind\": \"unsupported-language\"", "\"usesKafka\": true");
     assertThat(check("--format=sarif").out())

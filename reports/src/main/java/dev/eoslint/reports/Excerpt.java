@@ -2,7 +2,6 @@ package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.FreeText;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.List;
@@ -44,9 +43,7 @@ record Excerpt(int firstLine, List<String> lines) {
     if (site.startLine() > text.lineCount()) {
       return new Excerpt(site.startLine(), List.of());
     }
-    return FileKind.JAVA.isOf(text.path())
-        ? ofJava(text, site, quoted)
-        : ofData(text, site, quoted);
+    return site.isInCode() ? ofJava(text, site, quoted) : ofData(text, site, quoted);
   }
 
   int lastLine() {

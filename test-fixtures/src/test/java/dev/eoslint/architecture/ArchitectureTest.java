@@ -58,6 +58,7 @@ final class ArchitectureTest {
   private static final String IR = ANALYZER + ".ir";
   private static final String SYMBOLS = ANALYZER + ".symbols";
   private static final String FRONTEND = ANALYZER + ".frontend";
+  private static final String KOTLIN = ANALYZER + ".kotlin";
   private static final String CHECKER = ANALYZER + ".checker";
   private static final String ENGINE = ANALYZER + ".engine";
   private static final String ENVIRONMENT = ANALYZER + ".environment";
@@ -116,6 +117,7 @@ final class ArchitectureTest {
         new Room(IR, KAFKA, MODEL),
         new Room(SYMBOLS, KAFKA, MODEL, SOURCE, IR),
         new Room(FRONTEND, KAFKA, MODEL, SOURCE, IR, SYMBOLS),
+        new Room(KOTLIN, MODEL, SOURCE, LIBRARY, PROJECT, IR, FRONTEND),
         new Room(CHECKER, KAFKA, MODEL),
         new Room(ENGINE, KAFKA, MODEL, SOURCE, IR, SYMBOLS, CHECKER),
         new Room(ENVIRONMENT, KAFKA, MODEL, SOURCE, CONFIG, PROJECT, INFRA, IR, SYMBOLS, ENGINE),
@@ -135,9 +137,10 @@ final class ArchitectureTest {
             LIBRARY,
             FACTS),
         new Room(LINK, KAFKA, MODEL, PROJECT, INFRA, IR, SYMBOLS, FACTS),
-        new Room(COVERAGE, KAFKA, MODEL, SOURCE, CONFIG, IR, SYMBOLS, ENGINE),
+        new Room(COVERAGE, KOTLIN, KAFKA, MODEL, SOURCE, CONFIG, IR, SYMBOLS, ENGINE),
         new Room(
             ANALYSIS,
+            KOTLIN,
             LIBRARY,
             COVERAGE,
             KAFKA,
@@ -156,11 +159,11 @@ final class ArchitectureTest {
             LINK),
         new Room(FIX, KAFKA, MODEL, RULE, SOURCE, CONFIG, IR, FRONTEND, ENGINE),
         new Room(
-            LINT, FIX, VERDICT, KAFKA, MODEL, RULE, SOURCE, CONFIG, PROJECT, IR, FRONTEND, ENGINE,
-            DIALECT, COVERAGE, ANALYSIS),
-        new Room(BASELINE, MODEL, RULE, SOURCE, CONFIG, IR, FRONTEND),
+            LINT, KOTLIN, FIX, VERDICT, KAFKA, MODEL, RULE, SOURCE, CONFIG, PROJECT, IR, FRONTEND,
+            ENGINE, DIALECT, COVERAGE, ANALYSIS),
+        new Room(BASELINE, KOTLIN, MODEL, RULE, SOURCE, CONFIG, IR, FRONTEND),
         new Room(GIT, SOURCE),
-        new Room(CHECK, KAFKA, MODEL, RULE, SOURCE, LIBRARY, PROJECT, LINT, BASELINE, GIT),
+        new Room(CHECK, KOTLIN, KAFKA, MODEL, RULE, SOURCE, LIBRARY, PROJECT, LINT, BASELINE, GIT),
         new Room(FIXER, MODEL, RULE, SOURCE, FIX, LINT, CHECK),
         new Room(RULES, KAFKA, MODEL, RULE),
         new Room(REPORTS, KAFKA, MODEL, RULE, SOURCE, FIX, LINT, FIXER),

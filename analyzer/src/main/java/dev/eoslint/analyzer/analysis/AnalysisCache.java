@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.analysis;
 
-import dev.eoslint.analyzer.kotlin.KotlinCache;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
+import dev.eoslint.analyzer.kotlin.KotlinCache;
 import dev.eoslint.analyzer.library.Jars;
 import dev.eoslint.analyzer.source.Memo;
 
@@ -14,5 +14,5 @@ public final class AnalysisCache {
   final Memo<Deployments> deployments = new Memo<>();
   final UnitCache units = new UnitCache();
   final Jars.Kept jars = new Jars.Kept();
- final KotlinCache kotlin = new KotlinCache();
+  final KotlinCache kotlin = new KotlinCache();
 }

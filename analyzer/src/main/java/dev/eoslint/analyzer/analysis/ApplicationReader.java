@@ -136,7 +136,8 @@ public final class ApplicationReader {
             dialects,
             options.progress(),
             Map.of());
-    AnalyzedUnits analyzed = AnalyzedUnits.of(workspace, sources, kotlin.inPlaceOf(reported), options);
+    AnalyzedUnits analyzed =
+        AnalyzedUnits.of(workspace, sources, kotlin.inPlaceOf(reported), options);
     List<UnitFacts> units = analyzed.units();
 
     Map<SourceFile, ConfigFile> aboutKafka = new LinkedHashMap<>();
@@ -168,23 +169,29 @@ public final class ApplicationReader {
     Set<String> parsed =
         units.stream().flatMap(unit -> unit.parsed().stream()).collect(Collectors.toSet());
     Set<String> parsedSources = parsed.stream().map(kotlin::sourceOf).collect(Collectors.toSet());
- return kotlin.finish(parsed, new ReadApplication(
-        application,
-        List.copyOf(notices),
-        List.copyOf(gaps),
-        Brokers.ofKafka(
-            units.stream().flatMap(unit -> unit.endpoints().stream()).toList(),
-            sources,
-            aboutKafka),
-        (int)
-            reported.stream()
-                .filter(file -> parsedSources.contains(file.path()) || Configurations.isRelevant(file))
-                .count(),
-        !sources.mattering(FileKind.JAVA).isEmpty()
-            || !aboutKafka.isEmpty()
-            || !application.flows().isEmpty(),
-        analyzed.withLibraries(),
-        new UnreadLibraries(sources, modules, options.classPaths()), Set.of(), Set.of()));
+    return kotlin.finish(
+        parsed,
+        new ReadApplication(
+            application,
+            List.copyOf(notices),
+            List.copyOf(gaps),
+            Brokers.ofKafka(
+                units.stream().flatMap(unit -> unit.endpoints().stream()).toList(),
+                sources,
+                aboutKafka),
+            (int)
+                reported.stream()
+                    .filter(
+                        file ->
+                            parsedSources.contains(file.path()) || Configurations.isRelevant(file))
+                    .count(),
+            !sources.mattering(FileKind.JAVA).isEmpty()
+                || !aboutKafka.isEmpty()
+                || !application.flows().isEmpty(),
+            analyzed.withLibraries(),
+            new UnreadLibraries(sources, modules, options.classPaths()),
+            Set.of(),
+            Set.of()));
   }
 
   /** A module on which a dialect fails stays a library, whose code its users still analyze. */

@@ -1,21 +1,25 @@
 package dev.eoslint.analyzer.analysis;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
+import dev.eoslint.analyzer.coverage.UnsupportedCode;
 import dev.eoslint.analyzer.kotlin.CompiledKotlin;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.KafkaApplication;
-import java.util.List;
-import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.project.Project;
-import java.util.Set;
+import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
-import java.util.function.Supplier;
-import java.util.TreeSet;
 import dev.eoslint.analyzer.source.TriggerWords;
-import dev.eoslint.analyzer.coverage.UnsupportedCode;
-/** Gives the analysis the compiled Kotlin of a project as Java, and moves its results back to the Kotlin files. */
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Gives the analysis the compiled Kotlin of a project as Java, and moves its results back to the
+ * Kotlin files.
+ */
 final class KotlinReading {
   private final SourceTree written;
   private final CompiledKotlin kotlin;
@@ -65,7 +69,9 @@ final class KotlinReading {
         gaps.add(CompiledKotlin.unreadable(notice.site(), "this function"));
       }
     }
-    Results moved = kotlin.inKotlin(new Results(read.application(), notices, List.copyOf(gaps), read.endpoints()));
+    Results moved =
+        kotlin.inKotlin(
+            new Results(read.application(), notices, List.copyOf(gaps), read.endpoints()));
     return new ReadApplication(
         moved.application(),
         List.copyOf(new TreeSet<>(moved.notices())),
@@ -79,7 +85,11 @@ final class KotlinReading {
         kotlin.outdatedFiles());
   }
 
-  private record Results(KafkaApplication application, List<Notice> notices, List<CoverageGap> gaps, List<dev.eoslint.analyzer.coverage.Endpoint> endpoints) {}
+  private record Results(
+      KafkaApplication application,
+      List<Notice> notices,
+      List<CoverageGap> gaps,
+      List<dev.eoslint.analyzer.coverage.Endpoint> endpoints) {}
 
   private boolean isTranslated(String path) {
     return !sourceOf(path).equals(path);

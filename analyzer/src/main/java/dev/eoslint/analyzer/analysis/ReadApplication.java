@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.analysis;
 
-import java.util.Set;
 import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -31,11 +31,15 @@ public record ReadApplication(
     int analyzedFiles,
     boolean usesKafka,
     SourceTree withLibraries,
-    Predicate<String> lacksLibraries, Set<String> kotlin, Set<String> outdated) {
+    Predicate<String> lacksLibraries,
+    Set<String> kotlin,
+    Set<String> outdated) {
 
   public ReadApplication {
     notices = List.copyOf(notices);
     gaps = List.copyOf(gaps);
-    endpoints = List.copyOf(endpoints); kotlin = Set.copyOf(kotlin); outdated = Set.copyOf(outdated);
+    endpoints = List.copyOf(endpoints);
+    kotlin = Set.copyOf(kotlin);
+    outdated = Set.copyOf(outdated);
   }
 }

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.analysis;
 
-import dev.eoslint.analyzer.kotlin.ClassLocations;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.kotlin.ClassLocations;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.source.Progress;
 import java.util.Optional;
@@ -21,9 +21,16 @@ public record ReadOptions(
     RuntimeFacts runtime,
     Progress progress,
     AnalysisCache cache,
-    ClassPaths classPaths, ClassLocations classes) {
+    ClassPaths classPaths,
+    ClassLocations classes) {
 
   ReadOptions(Optional<KafkaVersion> kafkaVersion) {
-    this(kafkaVersion, RuntimeFacts.NONE, Progress.NONE, new AnalysisCache(), ClassPaths.NONE, ClassLocations.DEFAULT);
+    this(
+        kafkaVersion,
+        RuntimeFacts.NONE,
+        Progress.NONE,
+        new AnalysisCache(),
+        ClassPaths.NONE,
+        ClassLocations.DEFAULT);
   }
 }

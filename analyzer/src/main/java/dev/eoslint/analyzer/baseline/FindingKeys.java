@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.frontend.java.scan.Tokens;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.kotlin.KotlinText;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.DeepStack;
@@ -69,6 +70,17 @@ public final class FindingKeys {
       List<TypeDeclaration> types =
           new JavaFileParser().parseDeclarations(text, notice -> {}).file().types();
       return site -> new Anchor(symbolIn(types, site).orElse(""), withoutComments(text, site));
+    }
+    if (KotlinText.isKotlin(file.path())) {
+      KotlinText kotlin = new KotlinText(text);
+      return site ->
+          new Anchor(
+              kotlin.around(site).stream()
+                  .map(KotlinText.Declaration::name)
+                  .collect(Collectors.joining(".")),
+              kotlin.withoutComments(
+                  text.offset(site.startLine(), site.startColumn()),
+                  text.offset(site.endLine(), site.endColumn())));
     }
     List<ConfigEntry> entries =
         ConfigReaders.read(file, text).stream()

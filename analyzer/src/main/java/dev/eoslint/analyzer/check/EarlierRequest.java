@@ -175,7 +175,8 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
         module.dependencies(),
         module.managedVersions(),
         module.classPath(),
-        inCopy(module.usedModules()));
+        inCopy(module.usedModules()),
+        module.classes());
   }
 
   private List<Path> inCopy(List<Path> paths) {

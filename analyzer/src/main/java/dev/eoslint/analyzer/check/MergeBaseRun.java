@@ -71,15 +71,23 @@ record MergeBaseRun(Linter linter, LintRequest request, LintResult current) {
           Files.createDirectories(
               FileNames.resolve(temporary.path(), FileNames.name(request.root())));
       List<String> files = base.exportTo(copy, RelevantFiles::includes);
+      KotlinChanges kotlin =
+          KotlinChanges.applyTo(copy, files, renames, request, current.sources());
       EarlierRequest earlier = new EarlierRequest(request, current, copy, files);
       Set<String> added = request.settings().runtime().peers().isEmpty() ? Set.of() : base.added();
       return match(
-          linter.lint(earlier.create(renames, added, linter.catalogue()), progress), renames, keys);
+          linter.lint(earlier.create(renames, added, linter.catalogue()), progress),
+          renames,
+          keys,
+          kotlin);
     }
   }
 
   private Outcome match(
-      LintResult earlier, Map<String, String> renames, Map<Finding, FindingKey> keys) {
+      LintResult earlier,
+      Map<String, String> renames,
+      Map<Finding, FindingKey> keys,
+      KotlinChanges kotlin) {
     Map<Finding, FindingKey> earlierKeys =
         new LinkedHashMap<>(FindingKeys.of(earlier.findings(), earlier.sources()));
     earlierKeys.replaceAll(
@@ -94,7 +102,9 @@ record MergeBaseRun(Linter linter, LintRequest request, LintResult current) {
     // The copy is deleted next.
     GuaranteeMap verdicts = earlier.guarantees().map();
     return new Outcome(
-        keys.keySet().stream().filter(isNoWorse).collect(Collectors.toUnmodifiableSet()),
+        keys.keySet().stream()
+            .filter(isNoWorse.and(Predicate.not(kotlin::touch)))
+            .collect(Collectors.toUnmodifiableSet()),
         earlier.failures().stream().map(MergeBaseRun::note).distinct().toList(),
         () -> verdicts);
   }

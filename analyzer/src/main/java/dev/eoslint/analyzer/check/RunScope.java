@@ -1,10 +1,13 @@
 package dev.eoslint.analyzer.check;
 
 import dev.eoslint.analyzer.baseline.FindingKey;
+import dev.eoslint.analyzer.kotlin.KotlinText;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.rule.RuleDescription;
+import dev.eoslint.analyzer.source.FileKind;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -28,9 +31,17 @@ final class RunScope {
       Predicate<String> reported) {
     this.result = result;
     this.complete = !result.incomplete();
+    // Kotlin that was not read may be the cause of a finding in it, or in a configuration file.
+    boolean lacksKotlin =
+        result.coverage().gaps().stream()
+            .anyMatch(
+                gap ->
+                    gap.kind() == CoverageGap.Kind.UNSUPPORTED_LANGUAGE
+                        && KotlinText.isKotlin(gap.site().file()));
     this.reported =
         entry ->
             reported.test(entry.file())
+                && !(lacksKotlin && !FileKind.JAVA.isOf(entry.file()))
                 && catalogue.reportsIn(entry.rule(), entry.file(), settings);
     this.rules =
         result.rules().stream()

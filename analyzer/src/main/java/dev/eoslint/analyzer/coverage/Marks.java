@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 /** Finds the imports and configuration keys that show an unsupported framework or language. */
 final class Marks {
+  static final String KOTLIN = "Kotlin";
 
   static final List<UnsupportedFramework> FRAMEWORKS = UnsupportedFramework.load();
 
@@ -72,7 +73,7 @@ final class Marks {
 
   private static String languageOf(SourceFile file) {
     if (file.name().endsWith(".kt")) {
-      return "Kotlin";
+      return KOTLIN;
     }
     return file.name().endsWith(".scala") ? "Scala" : "Groovy";
   }

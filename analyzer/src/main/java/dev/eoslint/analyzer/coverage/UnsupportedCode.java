@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.coverage;
 
 import dev.eoslint.analyzer.coverage.UnsupportedFramework.SettingMarker;
+import dev.eoslint.analyzer.kotlin.CompiledKotlin;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.CoverageGap.Kind;
 import dev.eoslint.analyzer.model.Site;
@@ -95,6 +96,14 @@ public final class UnsupportedCode {
     CoverageGap gap(List<Site> onePerFile) {
       String extent =
           onePerFile.size() == 1 ? "this file" : onePerFile.size() + " files of this module";
+      if (name.equals(Marks.KOTLIN)) {
+        return new CoverageGap(
+            onePerFile.get(0),
+            kind,
+            "Kotlin is not checked without its compiled classes, and none were found for %s."
+                .formatted(extent),
+            CompiledKotlin.COMPILE);
+      }
       return new CoverageGap(
           onePerFile.get(0),
           kind,

@@ -35,7 +35,7 @@ final class PropertyUses {
   private static final Pattern WORD = Pattern.compile("\\w+");
 
   private static final Set<FileKind> CONFIGURATION =
-      Set.of(FileKind.PROPERTIES, FileKind.YAML, FileKind.XML, FileKind.OTHER_JVM_SOURCE);
+      Set.of(FileKind.PROPERTIES, FileKind.YAML, FileKind.XML);
 
   private record Search(Pattern pattern, String scope, boolean inJava) {}
 
@@ -84,7 +84,10 @@ final class PropertyUses {
   private Map<String, List<Site>> run(Search search) {
     List<SourceFile> files =
         search.inJava()
-            ? sources.javaFilesContaining(search.scope())
+            ? Stream.concat(
+                    sources.javaFilesContaining(search.scope()).stream(),
+                    sources.files(FileKind.OTHER_JVM_SOURCE).stream())
+                .toList()
             : sources.files().stream()
                 .filter(file -> CONFIGURATION.contains(file.kind()))
                 .filter(file -> moduleOf(file.path()).equals(search.scope()))

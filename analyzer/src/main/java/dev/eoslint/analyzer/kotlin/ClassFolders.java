@@ -1,25 +1,30 @@
 package dev.eoslint.analyzer.kotlin;
 
 import dev.eoslint.analyzer.source.path.FileNames;
-import java.util.ArrayList;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.nio.file.attribute.FileTime;
-import java.nio.file.Files;
 import java.util.HashMap;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+
 /** The class files that a build has made of one module. */
 final class ClassFolders {
   /** Where Maven, Gradle and IntelliJ IDEA put main classes, from the module's folder. */
   private static final List<String> DEFAULTS =
-      List.of("target/classes", "build/classes/kotlin/main", "build/classes/kotlin/jvm/main", "out/production/classes");
+      List.of(
+          "target/classes",
+          "build/classes/kotlin/main",
+          "build/classes/kotlin/jvm/main",
+          "out/production/classes");
 
   private static final String CLASS = ".class";
   private static final int MAX_SIZE = 4 << 20;
@@ -45,10 +50,17 @@ final class ClassFolders {
     this.folders = folders.stream().filter(Files::isDirectory).distinct().toList();
   }
 
-  /** Returns the usual folders of a module. One whose build writes elsewhere has the same layout there. */
+  /**
+   * Returns the usual folders of a module. One whose build writes elsewhere has the same layout
+   * there.
+   */
   static List<Path> defaultsOf(Path module, Optional<Path> output) {
     return Stream.concat(
-            output.stream().flatMap(folder -> DEFAULTS.stream().map(each -> folder.resolve(each.substring(each.indexOf('/') + 1)))),
+            output.stream()
+                .flatMap(
+                    folder ->
+                        DEFAULTS.stream()
+                            .map(each -> folder.resolve(each.substring(each.indexOf('/') + 1)))),
             DEFAULTS.stream().map(module::resolve))
         .toList();
   }
@@ -57,25 +69,38 @@ final class ClassFolders {
     return folders;
   }
 
-  /** Returns each top-level class of a package as its file and those of its nested classes, folder by folder. */
+  /**
+   * Returns each top-level class of a package as its file and those of its nested classes, folder
+   * by folder.
+   */
   List<Collection<List<ClassFile>>> inPackage(String packageFolder) {
     return folders.stream()
-        .map(folder -> listings.computeIfAbsent(folder.resolve(packageFolder), absolute -> list(absolute, packageFolder)).values())
+        .map(
+            folder ->
+                listings
+                    .computeIfAbsent(
+                        folder.resolve(packageFolder), absolute -> list(absolute, packageFolder))
+                    .values())
         .toList();
   }
 
   private static Map<String, List<ClassFile>> list(Path folder, String packageFolder) {
     Map<String, List<ClassFile>> classes = new TreeMap<>();
     try {
-      List<Path> files = new ArrayList<>(Files.isDirectory(folder) ? FileNames.list(folder) : List.of());
-      files.sort(Comparator.comparing((Path file) -> FileNames.name(file).length()).thenComparing(FileNames::name));
+      List<Path> files =
+          new ArrayList<>(Files.isDirectory(folder) ? FileNames.list(folder) : List.of());
+      files.sort(
+          Comparator.comparing((Path file) -> FileNames.name(file).length())
+              .thenComparing(FileNames::name));
       for (Path file : files) {
         String name = FileNames.name(file);
         if (name.endsWith(CLASS)) {
           BasicFileAttributes state = Files.readAttributes(file, BasicFileAttributes.class);
           classes
               .computeIfAbsent(name.replaceFirst("[$.].*", ""), any -> new ArrayList<>())
-              .add(new ClassFile(packageFolder + name, file, state.size(), state.lastModifiedTime()));
+              .add(
+                  new ClassFile(
+                      packageFolder + name, file, state.size(), state.lastModifiedTime()));
         }
       }
     } catch (IOException buildIsRunning) {

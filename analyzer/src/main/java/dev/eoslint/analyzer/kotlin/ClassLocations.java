@@ -1,15 +1,16 @@
 package dev.eoslint.analyzer.kotlin;
 
-import java.nio.file.attribute.FileTime;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.nio.file.Path;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * What a run is told of compiled Kotlin.
  *
@@ -17,7 +18,8 @@ import dev.eoslint.analyzer.source.SourceText;
  * @param folders the folders that the user has named, which hold for all modules
  * @param unsaved the files whose text in an editor replaces that on disk
  */
-public record ClassLocations(List<ResolvedModule> modules, List<Path> folders, Map<Path, String> unsaved) {
+public record ClassLocations(
+    List<ResolvedModule> modules, List<Path> folders, Map<Path, String> unsaved) {
   public static final ClassLocations DEFAULT = new ClassLocations(List.of(), List.of(), Map.of());
 
   public ClassLocations {
@@ -31,14 +33,24 @@ public record ClassLocations(List<ResolvedModule> modules, List<Path> folders, M
   }
 
   List<Path> foldersOf(Path module) {
-    List<Path> told = resolved(module).map(each -> each.classes().folders()).filter(list -> !list.isEmpty()).orElse(folders);
-    return told.isEmpty() ? ClassFolders.defaultsOf(module, resolved(module).map(ResolvedModule::output)) : told;
+    List<Path> told =
+        resolved(module)
+            .map(each -> each.classes().folders())
+            .filter(list -> !list.isEmpty())
+            .orElse(folders);
+    return told.isEmpty()
+        ? ClassFolders.defaultsOf(module, resolved(module).map(ResolvedModule::output))
+        : told;
   }
 
-  /** Returns whether a class that was written at {@code compiled} can be that of the file as it is now. */
+  /**
+   * Returns whether a class that was written at {@code compiled} can be that of the file as it is
+   * now.
+   */
   boolean isCurrent(Path module, SourceFile file, SourceText text, FileTime compiled) {
     try {
-      if (unsaved.containsKey(file.location()) && !SourceText.read(file.location()).content().equals(text.content())) {
+      if (unsaved.containsKey(file.location())
+          && !SourceText.read(file.location()).content().equals(text.content())) {
         return false;
       }
       return resolved(module).filter(each -> each.classes().current()).isPresent()

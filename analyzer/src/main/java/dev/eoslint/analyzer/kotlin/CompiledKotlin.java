@@ -1,39 +1,40 @@
 package dev.eoslint.analyzer.kotlin;
 
+import dev.eoslint.analyzer.kotlin.ClassFolders.ClassFile;
+import dev.eoslint.analyzer.library.kotlin.Translation;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.project.Project;
+import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.Folders;
+import dev.eoslint.analyzer.source.LibraryFile;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.source.TriggerWords;
 import dev.eoslint.analyzer.source.path.FileNames;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.stream.Collectors;
 import java.util.Comparator;
-import dev.eoslint.analyzer.model.CoverageGap;
-import dev.eoslint.analyzer.source.FileKind;
-import java.nio.file.attribute.FileTime;
-import dev.eoslint.analyzer.source.Folders;
-import java.util.function.Function;
 import java.util.HashMap;
-import dev.eoslint.analyzer.source.LibraryFile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.nio.file.Path;
-import dev.eoslint.analyzer.project.Project;
 import java.util.Set;
-import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.source.SourceFile;
-import dev.eoslint.analyzer.source.SourceTree;
-import java.util.stream.Stream;
-import dev.eoslint.analyzer.library.kotlin.Translation;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.eoslint.analyzer.source.TriggerWords;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import dev.eoslint.analyzer.kotlin.ClassFolders.ClassFile;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The Kotlin files of a tree with their classes. The analysis gets each class as the Java file {@code Relay.kt!/com/acme/Relay.java}, and its results are then moved to the Kotlin file.
+ * The Kotlin files of a tree with their classes. The analysis gets each class as the Java file
+ * {@code Relay.kt!/com/acme/Relay.java}, and its results are then moved to the Kotlin file.
  */
 public final class CompiledKotlin {
   static final String INSIDE = "!/";
@@ -57,7 +58,9 @@ public final class CompiledKotlin {
     this.cache = cache;
   }
 
-  /** Finds the classes of the main Kotlin sources. A tree that does not mention Kafka needs none. */
+  /**
+   * Finds the classes of the main Kotlin sources. A tree that does not mention Kafka needs none.
+   */
   public static CompiledKotlin find(Project project, ClassLocations locations, KotlinCache cache) {
     SourceTree sources = project.sources();
     CompiledKotlin kotlin = new CompiledKotlin(sources, locations, cache);
@@ -65,7 +68,12 @@ public final class CompiledKotlin {
     cache.startRun();
     if (!byModule.isEmpty() && sources.files().stream().anyMatch(SourceFile::matters)) {
       Map<String, ClassFolders> folders = new TreeMap<>();
-      byModule.keySet().forEach(module -> folders.put(module, new ClassFolders(locations.foldersOf(kotlin.folderOf(module)))));
+      byModule
+          .keySet()
+          .forEach(
+              module ->
+                  folders.put(
+                      module, new ClassFolders(locations.foldersOf(kotlin.folderOf(module)))));
       byModule.forEach((module, files) -> kotlin.readModule(module, files, folders));
     }
     return kotlin;
@@ -74,12 +82,20 @@ public final class CompiledKotlin {
   /** Returns the class files that a run over a project may read, in order. */
   public static List<Path> classFiles(Project project, ClassLocations locations) {
     List<Path> all = new ArrayList<>();
-    filesByModule(project).forEach((module, files) -> {
-      ClassFolders folders = new ClassFolders(locations.foldersOf(FileNames.resolve(project.sources().root(), module)));
-      files.stream().map(file -> project.sources().derived(file, KotlinText.OF_FILE).packageFolder()).distinct()
-          .flatMap(name -> folders.inPackage(name).stream()).flatMap(Collection::stream).flatMap(List::stream)
-          .forEach(file -> all.add(file.location()));
-    });
+    filesByModule(project)
+        .forEach(
+            (module, files) -> {
+              ClassFolders folders =
+                  new ClassFolders(
+                      locations.foldersOf(FileNames.resolve(project.sources().root(), module)));
+              files.stream()
+                  .map(file -> project.sources().derived(file, KotlinText.OF_FILE).packageFolder())
+                  .distinct()
+                  .flatMap(name -> folders.inPackage(name).stream())
+                  .flatMap(Collection::stream)
+                  .flatMap(List::stream)
+                  .forEach(file -> all.add(file.location()));
+            });
     return all;
   }
 
@@ -87,7 +103,15 @@ public final class CompiledKotlin {
     Set<String> modules = project.buildFiles().moduleFolders();
     return project.sources().files(FileKind.OTHER_JVM_SOURCE).stream()
         .filter(file -> KotlinText.isKotlin(file.path()) && !file.test())
-        .collect(Collectors.groupingBy(file -> Folders.upwardsFrom(file.folder()).stream().filter(modules::contains).findFirst().orElse(""), TreeMap::new, Collectors.toList()));
+        .collect(
+            Collectors.groupingBy(
+                file ->
+                    Folders.upwardsFrom(file.folder()).stream()
+                        .filter(modules::contains)
+                        .findFirst()
+                        .orElse(""),
+                TreeMap::new,
+                Collectors.toList()));
   }
 
   private Path folderOf(String module) {
@@ -99,17 +123,26 @@ public final class CompiledKotlin {
     if (folders.folders().isEmpty()) {
       return;
     }
-    List<Path> context = Stream.concat(Stream.of(folders), all.values().stream()).flatMap(each -> each.folders().stream()).distinct().toList();
+    List<Path> context =
+        Stream.concat(Stream.of(folders), all.values().stream())
+            .flatMap(each -> each.folders().stream())
+            .distinct()
+            .toList();
     List<String> unread = new ArrayList<>();
     boolean built = false;
     for (SourceFile file : files) {
       KotlinText text = sources.derived(file, KotlinText.OF_FILE);
       Optional<Build> build = latestBuild(file, folders.inPackage(text.packageFolder()), context);
       built |= build.isPresent();
-      
-      if (build.filter(it -> locations.isCurrent(folderOf(module), file, text.text(), it.time())).isPresent()) {
+
+      if (build
+          .filter(it -> locations.isCurrent(folderOf(module), file, text.text(), it.time()))
+          .isPresent()) {
         read.add(file.path());
-        build.get().classes().forEach(type -> byJavaPath.put(file.path() + INSIDE + type.name() + ".java", type));
+        build
+            .get()
+            .classes()
+            .forEach(type -> byJavaPath.put(file.path() + INSIDE + type.name() + ".java", type));
       } else if (!text.declarations().isEmpty()) {
         unread.add(file.path());
       }
@@ -123,16 +156,30 @@ public final class CompiledKotlin {
   private record Build(List<KotlinClass> classes, FileTime time) {}
 
   /** A project that is built with two tools has two folders. */
-  private Optional<Build> latestBuild(SourceFile source, List<Collection<List<ClassFile>>> folders, List<Path> context) {
+  private Optional<Build> latestBuild(
+      SourceFile source, List<Collection<List<ClassFile>>> folders, List<Path> context) {
     List<Build> builds = new ArrayList<>();
     for (Collection<List<ClassFile>> folder : folders) {
       Map<KotlinClass, FileTime> classes = new LinkedHashMap<>();
-      folder.forEach(files -> cache.get(files, context).filter(type -> type.sourceFile().equals(Folders.name(source.path()))).ifPresent(type -> classes.put(type, files.get(0).modified())));
+      folder.forEach(
+          files ->
+              cache
+                  .get(files, context)
+                  .filter(type -> type.sourceFile().equals(Folders.name(source.path())))
+                  .ifPresent(type -> classes.put(type, files.get(0).modified())));
       if (!classes.isEmpty()) {
         FileTime latest = Collections.max(classes.values());
         // Maven keeps the class of a declaration that has been removed from the file.
-        Set<String> declared = sources.derived(source, KotlinText.OF_FILE).declarations().stream().map(KotlinText.Declaration::name).collect(Collectors.toSet());
-        classes.entrySet().removeIf(each -> !declared.contains(Folders.name(each.getKey().name())) && each.getValue().toInstant().plusSeconds(2).isBefore(latest.toInstant()));
+        Set<String> declared =
+            sources.derived(source, KotlinText.OF_FILE).declarations().stream()
+                .map(KotlinText.Declaration::name)
+                .collect(Collectors.toSet());
+        classes
+            .entrySet()
+            .removeIf(
+                each ->
+                    !declared.contains(Folders.name(each.getKey().name()))
+                        && each.getValue().toInstant().plusSeconds(2).isBefore(latest.toInstant()));
         builds.add(new Build(List.copyOf(classes.keySet()), latest));
       }
     }
@@ -143,7 +190,9 @@ public final class CompiledKotlin {
   public SourceTree asJava(TriggerWords triggerWords) {
     Map<String, LibraryFile> files = new TreeMap<>();
     byJavaPath.forEach((path, type) -> files.put(path, type.java()));
-    return files.isEmpty() ? sources : sources.without(file -> read.contains(file.path())).withLibraries(files, triggerWords);
+    return files.isEmpty()
+        ? sources
+        : sources.without(file -> read.contains(file.path())).withLibraries(files, triggerWords);
   }
 
   /** Returns whether no class was found, so that results need not be moved. */
@@ -174,8 +223,17 @@ public final class CompiledKotlin {
   public List<CoverageGap> gaps(Set<String> needed) {
     List<CoverageGap> gaps = new ArrayList<>();
     for (List<String> files : outdated.values()) {
-      String subject = files.size() == 1 ? "This file has" : "This file and %d more of its module have".formatted(files.size() - 1);
-      gaps.add(new CoverageGap(Site.startOf(files.get(0)), CoverageGap.Kind.UNSUPPORTED_LANGUAGE, subject + " changed since the last build, and Kotlin is checked from its compiled classes.", COMPILE));
+      String subject =
+          files.size() == 1
+              ? "This file has"
+              : "This file and %d more of its module have".formatted(files.size() - 1);
+      gaps.add(
+          new CoverageGap(
+              Site.startOf(files.get(0)),
+              CoverageGap.Kind.UNSUPPORTED_LANGUAGE,
+              subject
+                  + " changed since the last build, and Kotlin is checked from its compiled classes.",
+              COMPILE));
     }
     byJavaPath.forEach(
         (path, type) -> {
@@ -184,7 +242,12 @@ public final class CompiledKotlin {
             if (java.java().isEmpty()) {
               gaps.add(unreadable(Site.startOf(sourceOf(path)), "a class in this file"));
             }
-            java.unreadLines().forEach(line -> gaps.add(unreadable(new Site(sourceOf(path), line, 1, line, 1), "this function")));
+            java.unreadLines()
+                .forEach(
+                    line ->
+                        gaps.add(
+                            unreadable(
+                                new Site(sourceOf(path), line, 1, line, 1), "this function")));
           }
         });
     return gaps;
@@ -192,21 +255,39 @@ public final class CompiledKotlin {
 
   /** Returns the gap for code that was not understood, with what that code is. */
   public static CoverageGap unreadable(Site site, String code) {
-    return new CoverageGap(site, CoverageGap.Kind.UNSUPPORTED_LANGUAGE, "The compiled code of %s could not be read, so it was not checked.".formatted(code), "Review it yourself, or split it into smaller functions.");
+    return new CoverageGap(
+        site,
+        CoverageGap.Kind.UNSUPPORTED_LANGUAGE,
+        "The compiled code of %s could not be read, so it was not checked.".formatted(code),
+        "Review it yourself, or split it into smaller functions.");
   }
 
-  /** Returns a copy of a part of the model in which places and names are those of the Kotlin files. */
+  /**
+   * Returns a copy of a part of the model in which places and names are those of the Kotlin files.
+   */
   public <T> T inKotlin(T model) {
     if (isEmpty()) {
       return model;
     }
     Map<String, Positions> positions = new HashMap<>();
     Map<String, SourceFile> byPackagePath = new HashMap<>();
-    byJavaPath.forEach((path, type) -> byPackagePath.put(type.name().substring(0, type.name().lastIndexOf('/') + 1) + type.sourceFile(), sources.file(sourceOf(path)).orElseThrow()));
+    byJavaPath.forEach(
+        (path, type) ->
+            byPackagePath.put(
+                type.name().substring(0, type.name().lastIndexOf('/') + 1) + type.sourceFile(),
+                sources.file(sourceOf(path)).orElseThrow()));
     Function<SourceFile, KotlinText> outline = file -> sources.derived(file, KotlinText.OF_FILE);
     Function<String, Positions> positionsIn =
-        path -> new Positions(Objects.requireNonNull(byJavaPath.get(path)).translation(), outline.apply(sources.file(sourceOf(path)).orElseThrow()), file -> Optional.ofNullable(byPackagePath.get(file)).map(outline));
-    UnaryOperator<Site> sites = site -> byJavaPath.containsKey(site.file()) ? positions.computeIfAbsent(site.file(), positionsIn).of(site) : site;
+        path ->
+            new Positions(
+                Objects.requireNonNull(byJavaPath.get(path)).translation(),
+                outline.apply(sources.file(sourceOf(path)).orElseThrow()),
+                file -> Optional.ofNullable(byPackagePath.get(file)).map(outline));
+    UnaryOperator<Site> sites =
+        site ->
+            byJavaPath.containsKey(site.file())
+                ? positions.computeIfAbsent(site.file(), positionsIn).of(site)
+                : site;
     return new ModelCopy(sites, new KotlinNames(byJavaPath.keySet())::of).of(model);
   }
 }

@@ -1,11 +1,11 @@
 package dev.eoslint.analyzer.kotlin;
 
+import dev.eoslint.analyzer.kotlin.ClassFolders.ClassFile;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import dev.eoslint.analyzer.kotlin.ClassFolders.ClassFile;
 
 /** Keeps the classes of one run for the next, as long as their files stay the same. */
 public final class KotlinCache {
@@ -18,6 +18,10 @@ public final class KotlinCache {
   }
 
   Optional<KotlinClass> get(List<ClassFile> files, List<Path> context) {
-    return current.computeIfAbsent(List.of(files, context), key -> Optional.ofNullable(earlier.get(key)).orElseGet(() -> KotlinClass.read(files, context)));
+    return current.computeIfAbsent(
+        List.of(files, context),
+        key ->
+            Optional.ofNullable(earlier.get(key))
+                .orElseGet(() -> KotlinClass.read(files, context)));
   }
 }

@@ -1,32 +1,37 @@
 package dev.eoslint.analyzer.kotlin;
 
+import dev.eoslint.analyzer.kotlin.ClassFolders.ClassFile;
 import dev.eoslint.analyzer.library.ClassWords;
 import dev.eoslint.analyzer.library.Decompilation;
+import dev.eoslint.analyzer.library.kotlin.Translation;
 import dev.eoslint.analyzer.source.Deferred;
-import java.io.IOException;
 import dev.eoslint.analyzer.source.LibraryFile;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import dev.eoslint.analyzer.library.kotlin.Translation;
 import java.util.TreeMap;
-import dev.eoslint.analyzer.kotlin.ClassFolders.ClassFile;
 
-/** A compiled top-level class with its nested classes. It is translated when its text is first asked for. */
+/**
+ * A compiled top-level class with its nested classes. It is translated when its text is first asked
+ * for.
+ */
 final class KotlinClass {
   private final String name;
   private final String sourceFile;
   private final Deferred<Translation> translation;
   private final LibraryFile java;
-  
 
-  private KotlinClass(String name, Map<String, byte[]> files, ClassWords words, List<Path> context) {
+  private KotlinClass(
+      String name, Map<String, byte[]> files, ClassWords words, List<Path> context) {
     this.name = name;
     this.sourceFile = words.sourceFile().orElse("");
     this.translation = new Deferred<>(() -> translate(files, context));
-    this.java = LibraryFile.compiled(context.get(0), words.text(), words.inherited(), () -> translation.get().java());
+    this.java =
+        LibraryFile.compiled(
+            context.get(0), words.text(), words.inherited(), () -> translation.get().java());
   }
 
   /**
@@ -41,7 +46,10 @@ final class KotlinClass {
         files.put(file.path(), file.read());
       }
       ClassWords words = ClassWords.of(files);
-      return Optional.of(new KotlinClass(group.get(0).path().replaceFirst("\\.class$", ""), files, words, context)).filter(any -> words.isKotlin());
+      return Optional.of(
+              new KotlinClass(
+                  group.get(0).path().replaceFirst("\\.class$", ""), files, words, context))
+          .filter(any -> words.isKotlin());
     } catch (IOException damaged) {
       return Optional.empty();
     }
@@ -53,7 +61,7 @@ final class KotlinClass {
     } catch (RuntimeException | StackOverflowError unknownShape) {
       if (System.getenv("KDEBUG") != null) unknownShape.printStackTrace();
       return Translation.NONE;
-    } 
+    }
   }
 
   /** Returns its name with the folders of its package, as in {@code com/acme/Relay}. */

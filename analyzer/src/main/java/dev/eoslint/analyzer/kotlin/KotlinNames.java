@@ -1,14 +1,14 @@
 package dev.eoslint.analyzer.kotlin;
 
-import java.util.stream.Collectors;
 import dev.eoslint.analyzer.source.Folders;
-import java.util.regex.Pattern;
 import java.util.Set;
-import dev.eoslint.analyzer.model.Site;
-import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /** Rewords a text that names generated classes or the Java files that stand for Kotlin files. */
 final class KotlinNames {
-  private static final Pattern HOLDER = Pattern.compile("\\.(?:Companion|DefaultImpls)\\b|(?<=\\w)\\$suspendImpl");
+  private static final Pattern HOLDER =
+      Pattern.compile("\\.(?:Companion|DefaultImpls)\\b|(?<=\\w)\\$suspendImpl");
   private static final Pattern FILE_CLASS = Pattern.compile("\\b(\\w+)Kt\\b");
 
   private final Set<String> classes;
@@ -16,7 +16,10 @@ final class KotlinNames {
 
   KotlinNames(Set<String> javaPaths) {
     this.paths = javaPaths;
-    this.classes = javaPaths.stream().map(path -> Folders.name(path).replace(".java", "")).collect(Collectors.toSet());
+    this.classes =
+        javaPaths.stream()
+            .map(path -> Folders.name(path).replace(".java", ""))
+            .collect(Collectors.toSet());
   }
 
   /** A top-level function is named after its file, as in {@code Relay.main}. */
@@ -24,6 +27,8 @@ final class KotlinNames {
     if (paths.contains(text)) {
       return text.substring(0, text.lastIndexOf(CompiledKotlin.INSIDE));
     }
-    return FILE_CLASS.matcher(HOLDER.matcher(text).replaceAll("")).replaceAll(name -> classes.contains(name.group()) ? name.group(1) : name.group());
+    return FILE_CLASS
+        .matcher(HOLDER.matcher(text).replaceAll(""))
+        .replaceAll(name -> classes.contains(name.group()) ? name.group(1) : name.group());
   }
 }

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.kotlin;
 
-import java.util.ArrayDeque;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /** Tells the code of a Kotlin file from its comments and strings, and pairs its brackets. */
 final class KotlinScanner {
   private static final Pattern CHARACTER = Pattern.compile("'(?:\\\\u....|\\\\.|[^'\\n])'");
@@ -18,7 +19,9 @@ final class KotlinScanner {
   private final Map<Integer, Integer> comments = new LinkedHashMap<>();
   private final Map<Integer, Integer> partners = new HashMap<>();
 
-  /** The offsets of the brackets and strings that are open. A template in a string is code again. */
+  /**
+   * The offsets of the brackets and strings that are open. A template in a string is code again.
+   */
   private final Deque<Integer> open = new ArrayDeque<>();
 
   KotlinScanner(String content) {
@@ -26,7 +29,10 @@ final class KotlinScanner {
     this.code = new StringBuilder(content);
     int index = 0;
     while (index < content.length()) {
-      index = !open.isEmpty() && content.charAt(open.peek()) == '"' ? inString(index, open.peek()) : inCode(index);
+      index =
+          !open.isEmpty() && content.charAt(open.peek()) == '"'
+              ? inString(index, open.peek())
+              : inCode(index);
     }
   }
 
@@ -69,12 +75,15 @@ final class KotlinScanner {
     if (content.startsWith("${", index)) {
       open.push(index + 1);
       return index + 2;
-    } else if (raw ? isRaw(index) && !isRaw(index + 1) : content.charAt(index) == '"' || content.charAt(index) == '\n') {
+    } else if (raw
+        ? isRaw(index) && !isRaw(index + 1)
+        : content.charAt(index) == '"' || content.charAt(index) == '\n') {
       int last = raw ? index + 2 : index;
       close(last);
       return last + 1;
     }
-    return blank(index, Math.min(content.length(), index + (!raw && content.charAt(index) == '\\' ? 2 : 1)));
+    return blank(
+        index, Math.min(content.length(), index + (!raw && content.charAt(index) == '\\' ? 2 : 1)));
   }
 
   private boolean isRaw(int quote) {

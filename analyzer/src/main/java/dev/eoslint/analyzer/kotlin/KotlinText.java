@@ -1,16 +1,18 @@
 package dev.eoslint.analyzer.kotlin;
 
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.Derivation;
+import dev.eoslint.analyzer.source.SourceText;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.source.SourceText;
+
 /**
- * The outline of a Kotlin file: its comments, brackets and declarations. That is enough to place results and suppressions, while what the code does is read from its classes.
+ * The outline of a Kotlin file: its comments, brackets and declarations. That is enough to place
+ * results and suppressions, while what the code does is read from its classes.
  */
 public final class KotlinText {
   /** The outline of a file, kept until the file changes. */
@@ -21,12 +23,19 @@ public final class KotlinText {
 
   /** A function or property can have type parameters and a receiver before its name. */
   private static final Pattern DECLARATION =
-      Pattern.compile("(?<![:\\w])(?:(class|interface|object)[ \\t]++|(fun(?! interface)|val|var)\\b[ \\t]*+(?:<[^\\n(=]{1,200}?>[ \\t]++)?(?:[\\w.]++(?:<[^\\n(=]{0,200}>)?\\??\\.|\\w++\\.)*)(" + NAME + ")");
+      Pattern.compile(
+          "(?<![:\\w])(?:(class|interface|object)[ \\t]++|(fun(?! interface)|val|var)\\b[ \\t]*+(?:<[^\\n(=]{1,200}?>[ \\t]++)?(?:[\\w.]++(?:<[^\\n(=]{0,200}>)?\\??\\.|\\w++\\.)*)("
+              + NAME
+              + ")");
 
-  private static final Pattern ONLY_ANNOTATIONS = Pattern.compile("\\s*+(?:@[\\w.:]++(?:\\(\\))?\\s*+)++");
-  private static final Pattern CONTINUES = Pattern.compile("\\s*+(?:[.={]|\\?[.:]|:(?!:)|&&|\\|\\||(?:else(?! *->)|catch|finally|where|by)\\b|[gs]et\\()");
+  private static final Pattern ONLY_ANNOTATIONS =
+      Pattern.compile("\\s*+(?:@[\\w.:]++(?:\\(\\))?\\s*+)++");
+  private static final Pattern CONTINUES =
+      Pattern.compile(
+          "\\s*+(?:[.={]|\\?[.:]|:(?!:)|&&|\\|\\||(?:else(?! *->)|catch|finally|where|by)\\b|[gs]et\\()");
   private static final Pattern HAS_HEAD =
-      Pattern.compile("@|(?:[a-z]++ ++)*?(?:fun|class|object|interface|if|for|while|when|try)\\b|}");
+      Pattern.compile(
+          "@|(?:[a-z]++ ++)*?(?:fun|class|object|interface|if|for|while|when|try)\\b|}");
 
   /**
    * A class, function or property.
@@ -73,6 +82,19 @@ public final class KotlinText {
     return scanned.comments();
   }
 
+  /** Returns a part of the text, with its strings and without its comments. */
+  public String withoutComments(int start, int end) {
+    StringBuilder part = new StringBuilder(text.content().substring(start, end));
+    comments()
+        .forEach(
+            (from, to) -> {
+              if (from >= start && to <= end) {
+                part.replace(from - start, to - start, " ".repeat(to - from));
+              }
+            });
+    return part.toString();
+  }
+
   /** Returns the folders of the package, each with a slash after it. */
   String packageFolder() {
     Matcher name = PACKAGE.matcher(code);
@@ -87,12 +109,23 @@ public final class KotlinText {
   /** Returns the classes and functions around a place, from the outside in. */
   public List<Declaration> around(Site site) {
     int offset = text.offset(site.startLine(), site.startColumn());
-    return declarations().stream().filter(each -> !each.keyword().startsWith("va") && each.holds(offset)).toList();
+    return declarations().stream()
+        .filter(each -> !each.keyword().startsWith("va") && each.holds(offset))
+        .toList();
   }
 
   private List<Declaration> findDeclarations() {
-    return DECLARATION.matcher(code).results()
-        .map(found -> new Declaration(Objects.requireNonNullElse(found.group(1), found.group(2)), found.group(3).replace("`", ""), startOf(found.start()), found.start(3), endOf(found.start())))
+    return DECLARATION
+        .matcher(code)
+        .results()
+        .map(
+            found ->
+                new Declaration(
+                    Objects.requireNonNullElse(found.group(1), found.group(2)),
+                    found.group(3).replace("`", ""),
+                    startOf(found.start()),
+                    found.start(3),
+                    endOf(found.start())))
         .toList();
   }
 
@@ -102,12 +135,16 @@ public final class KotlinText {
     while (true) {
       int end = skipSpaceBefore(start);
       int word = end > 0 && code.charAt(end - 1) == ')' ? scanned.partnerOf(end - 1) : end;
-      while (word > 0 && (Character.isJavaIdentifierPart(code.charAt(word - 1)) || ".:".indexOf(code.charAt(word - 1)) >= 0)) {
+      while (word > 0
+          && (Character.isJavaIdentifierPart(code.charAt(word - 1))
+              || ".:".indexOf(code.charAt(word - 1)) >= 0)) {
         word--;
       }
       if (word > 0 && code.charAt(word - 1) == '@') {
         start = word - 1;
-      } else if (word < end && text.lineOf(word) == text.lineOf(keyword) && code.substring(word, end).matches("[a-z]++")) {
+      } else if (word < end
+          && text.lineOf(word) == text.lineOf(keyword)
+          && code.substring(word, end).matches("[a-z]++")) {
         start = word;
       } else {
         return start;
@@ -128,6 +165,15 @@ public final class KotlinText {
     return scanFrom(start, /* stopsAtBody= */ false);
   }
 
+  /** Returns the declaration or statement that begins on a line. */
+  public Site constructAt(int line) {
+    int start = text.offset(line, 1);
+    while (start < code.length() && Character.isWhitespace(code.charAt(start))) {
+      start++;
+    }
+    return text.site(start, endOf(start));
+  }
+
   /** Like {@link #endOf}, but for a declaration or a control statement only up to its body. */
   public int endOfHead(int start) {
     return scanFrom(start, HAS_HEAD.matcher(code).region(start, code.length()).lookingAt());
@@ -145,11 +191,14 @@ public final class KotlinText {
         outside.append(character);
         index = Math.max(index, scanned.partnerOf(index));
         character = code.charAt(index);
-      } else if ((index > start && ")]};".indexOf(character) >= 0) || (endsLine && isComplete(outside, index))) {
+      } else if ((index > start && ")]};".indexOf(character) >= 0)
+          || (endsLine && isComplete(outside, index))) {
         return Math.max(start, skipSpaceBefore(index));
       } else if (character == '<' || character == '>') {
         angles = Math.max(0, angles + (character == '<' ? 1 : -1));
-      } else if (character == ',' && angles == 0 && !outside.toString().matches("(?s).*\\b(class|object|interface)\\b.*")) {
+      } else if (character == ','
+          && angles == 0
+          && !outside.toString().matches("(?s).*\\b(class|object|interface)\\b.*")) {
         return index;
       }
       outside.append(character);
@@ -166,19 +215,25 @@ public final class KotlinText {
         && !CONTINUES.matcher(code).region(lineBreak, code.length()).lookingAt();
   }
 
-  /** Widens a range of names to the expression that they are in: its receiver, arguments and lambdas. */
+  /**
+   * Widens a range of names to the expression that they are in: its receiver, arguments and
+   * lambdas.
+   */
   Site expressionAround(int from, int to) {
     int start = from;
     while (start > 0 && code.charAt(start - 1) == '.') {
       int receiver = start - 1;
-      while (receiver > 0 && (Character.isJavaIdentifierPart(code.charAt(receiver - 1)) || "?!)]".indexOf(code.charAt(receiver - 1)) >= 0)) {
+      while (receiver > 0
+          && (Character.isJavaIdentifierPart(code.charAt(receiver - 1))
+              || "?!)]".indexOf(code.charAt(receiver - 1)) >= 0)) {
         receiver = Math.min(receiver - 1, scanned.partnerOf(receiver - 1));
       }
       start = receiver;
     }
     int end = to;
     Matcher arguments = Pattern.compile("(?:<[\\w<>,.?* ]{1,200}>)?(?:[(\\[]| ?\\{)").matcher(code);
-    while (arguments.region(end, code.length()).lookingAt() && scanned.partnerOf(arguments.end() - 1) >= arguments.end()) {
+    while (arguments.region(end, code.length()).lookingAt()
+        && scanned.partnerOf(arguments.end() - 1) >= arguments.end()) {
       end = scanned.partnerOf(arguments.end() - 1) + 1;
     }
     for (int index = start; index < end; index++) {

@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.kotlin;
 
+import dev.eoslint.analyzer.model.Site;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -9,13 +11,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.lang.reflect.RecordComponent;
 import java.util.Set;
-import dev.eoslint.analyzer.model.Site;
-import java.util.stream.Stream;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
 /**
- * Copies a part of the model with other sites and texts. The model consists of records and collections, so the copy needs to know none of its types, and what is added to it later is covered. A part in which nothing changes is shared.
+ * Copies a part of the model with other sites and texts. The model consists of records and
+ * collections, so the copy needs to know none of its types, and what is added to it later is
+ * covered. A part in which nothing changes is shared.
  */
 final class ModelCopy {
   private final UnaryOperator<Site> sites;
@@ -47,7 +50,9 @@ final class ModelCopy {
       return isSame(optional.stream().toList()) ? part : optional.map(this::of);
     } else if (part instanceof Collection<?> items && !isSame(items)) {
       List<Object> others = items.stream().<Object>map(this::of).toList();
-      return part instanceof Set<?> ? Collections.unmodifiableSet(new LinkedHashSet<>(others)) : others;
+      return part instanceof Set<?>
+          ? Collections.unmodifiableSet(new LinkedHashSet<>(others))
+          : others;
     } else if (part instanceof Map<?, ?> map && !(isSame(map.keySet()) && isSame(map.values()))) {
       Map<Object, Object> others = new LinkedHashMap<>();
       map.forEach((key, value) -> others.put(of(key), of(value)));
@@ -56,7 +61,8 @@ final class ModelCopy {
     return part instanceof Record record ? copyOfRecord(record) : part;
   }
 
-  @SuppressWarnings("ReferenceEquality") // Comparing contents would walk each part again at every level.
+  @SuppressWarnings(
+      "ReferenceEquality") // Comparing contents would walk each part again at every level.
   private boolean isSame(Collection<?> parts) {
     return parts.stream().allMatch(part -> part == null || of(part) == part);
   }
@@ -72,9 +78,14 @@ final class ModelCopy {
       if (isSame(parts)) {
         return record;
       }
-      java.lang.reflect.Constructor<?> constructor = record.getClass().getDeclaredConstructor(Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+      java.lang.reflect.Constructor<?> constructor =
+          record
+              .getClass()
+              .getDeclaredConstructor(
+                  Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
       constructor.setAccessible(true);
-      return constructor.newInstance(parts.stream().map(part -> part == null ? null : of(part)).toArray());
+      return constructor.newInstance(
+          parts.stream().map(part -> part == null ? null : of(part)).toArray());
     } catch (ReflectiveOperationException refused) {
       throw new IllegalStateException("Cannot copy " + record.getClass().getName(), refused);
     }

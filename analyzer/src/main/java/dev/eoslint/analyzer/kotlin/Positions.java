@@ -1,30 +1,33 @@
 package dev.eoslint.analyzer.kotlin;
 
 import dev.eoslint.analyzer.library.kotlin.Anchor;
+import dev.eoslint.analyzer.library.kotlin.Origin;
+import dev.eoslint.analyzer.library.kotlin.Translation;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.function.Function;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
-import dev.eoslint.analyzer.library.kotlin.Origin;
-import java.util.regex.Pattern;
-import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.source.SourceText;
-import java.util.stream.Stream;
-import dev.eoslint.analyzer.library.kotlin.Translation;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
- * Finds the Kotlin for each range of one translated class. Line numbers give the line of each call, and its name gives the column.
+ * Finds the Kotlin for each range of one translated class. Line numbers give the line of each call,
+ * and its name gives the column.
  */
 final class Positions {
-  private static final Pattern WORD = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"|[\\p{L}_$][\\p{L}\\p{N}_$]*+");
+  private static final Pattern WORD =
+      Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"|[\\p{L}_$][\\p{L}\\p{N}_$]*+");
   private static final Pattern ACCESSOR = Pattern.compile("[gs]et(\\p{Lu})(.*)");
 
   /** The decompiler gives the head of a block no line number of its own. */
@@ -41,21 +44,31 @@ final class Positions {
    *
    * @param project gives the other files of the project, by the paths that source maps have
    */
-  Positions(Translation translation, KotlinText own, Function<String, Optional<KotlinText>> project) {
+  Positions(
+      Translation translation, KotlinText own, Function<String, Optional<KotlinText>> project) {
     this.java = new SourceText(own.text().path(), translation.java());
     this.own = own;
     this.project = project;
-    this.anchors = translation.anchors().stream().collect(Collectors.groupingBy(Anchor::javaLine, TreeMap::new, Collectors.toList()));
+    this.anchors =
+        translation.anchors().stream()
+            .collect(Collectors.groupingBy(Anchor::javaLine, TreeMap::new, Collectors.toList()));
     this.declarations = new DeclarationPositions(java, own, this::anchorsIn);
   }
 
   Site of(Site site) {
-    Site inJava = new Site(java.path(), site.startLine(), site.startColumn(), site.endLine(), site.endColumn());
-    return declarations.of(inJava).or(() -> ofCode(inJava)).orElseGet(() -> declarations.around(inJava));
+    Site inJava =
+        new Site(
+            java.path(), site.startLine(), site.startColumn(), site.endLine(), site.endColumn());
+    return declarations
+        .of(inJava)
+        .or(() -> ofCode(inJava))
+        .orElseGet(() -> declarations.around(inJava));
   }
 
   private List<Anchor> anchorsIn(Site site) {
-    return anchors.subMap(site.startLine(), true, site.endLine(), true).values().stream().flatMap(List::stream).toList();
+    return anchors.subMap(site.startLine(), true, site.endLine(), true).values().stream()
+        .flatMap(List::stream)
+        .toList();
   }
 
   private Optional<Site> ofCode(Site site) {
@@ -70,34 +83,59 @@ final class Positions {
     }
     Lines lines = new Lines(all.get(0).origin());
     List<Anchor> visible = all.stream().filter(anchor -> lines.of(anchor).isPresent()).toList();
-    Site whole = lines.span(block ? visible : Stream.concat(visible.stream(), anchorsInside(site)).toList());
+    Site whole =
+        lines.span(block ? visible : Stream.concat(visible.stream(), anchorsInside(site)).toList());
     if (block) {
       return Optional.of(whole);
     }
     List<MatchResult> found =
         named.isEmpty()
             ? lines.find(code, whole.startLine()).stream().toList()
-            : visible.stream().flatMap(anchor -> lines.find(anchor.kotlinWord(), lines.of(anchor).orElseThrow()).stream()).toList();
+            : visible.stream()
+                .flatMap(
+                    anchor ->
+                        lines.find(anchor.kotlinWord(), lines.of(anchor).orElseThrow()).stream())
+                .toList();
     if (found.isEmpty()) {
       return Optional.of(whole);
     }
-    Site words = lines.file.expressionAround(found.stream().mapToInt(MatchResult::start).min().orElseThrow(), found.stream().mapToInt(MatchResult::end).max().orElseThrow());
-    return Optional.of(whole.endLine() > words.endLine() ? new Site(words.file(), words.startLine(), words.startColumn(), whole.endLine(), whole.endColumn()) : words);
+    Site words =
+        lines.file.expressionAround(
+            found.stream().mapToInt(MatchResult::start).min().orElseThrow(),
+            found.stream().mapToInt(MatchResult::end).max().orElseThrow());
+    return Optional.of(
+        whole.endLine() > words.endLine()
+            ? new Site(
+                words.file(),
+                words.startLine(),
+                words.startColumn(),
+                whole.endLine(),
+                whole.endColumn())
+            : words);
   }
 
   /** Returns the anchors of the lambdas in an expression of several lines. */
   private Stream<Anchor> anchorsInside(Site site) {
-    return anchorsIn(site).stream().filter(anchor -> anchor.javaLine() > site.startLine() && anchor.javaLine() < site.endLine());
+    return anchorsIn(site).stream()
+        .filter(
+            anchor -> anchor.javaLine() > site.startLine() && anchor.javaLine() < site.endLine());
   }
 
-  /** Returns the anchor of each word in a range that has one. The n-th word of a line gets the n-th anchor. */
+  /**
+   * Returns the anchor of each word in a range that has one. The n-th word of a line gets the n-th
+   * anchor.
+   */
   private List<Anchor> namedIn(int start, int end) {
     List<Anchor> named = new ArrayList<>();
     Map<List<Object>, Integer> seen = new HashMap<>();
     int lineStart = java.offset(java.lineOf(start), 1);
-    for (MatchResult word : WORD.matcher(java.content()).region(lineStart, end).results().toList()) {
+    for (MatchResult word :
+        WORD.matcher(java.content()).region(lineStart, end).results().toList()) {
       int line = java.lineOf(word.start());
-      List<Anchor> candidates = anchors.getOrDefault(line, List.of()).stream().filter(anchor -> anchor.javaWord().equals(word.group())).toList();
+      List<Anchor> candidates =
+          anchors.getOrDefault(line, List.of()).stream()
+              .filter(anchor -> anchor.javaWord().equals(word.group()))
+              .toList();
       int index = seen.merge(List.of(line, word.group()), 1, Integer::sum) - 1;
       if (word.start() >= start && !candidates.isEmpty()) {
         named.add(candidates.get(Math.min(index, candidates.size() - 1)));
@@ -107,7 +145,8 @@ final class Positions {
   }
 
   /**
-   * The lines of one Kotlin file. Code from an inline function of the project stands in that function, and code from one of a library at its call.
+   * The lines of one Kotlin file. Code from an inline function of the project stands in that
+   * function, and code from one of a library at its call.
    */
   private final class Lines {
     private final Origin first;
@@ -126,17 +165,20 @@ final class Positions {
       if (!inlined) {
         return OptionalInt.of(origin.callLine());
       }
-      return origin.file().equals(first.file()) && origin.callLine() == first.callLine() ? OptionalInt.of(origin.line()) : OptionalInt.empty();
+      return origin.file().equals(first.file()) && origin.callLine() == first.callLine()
+          ? OptionalInt.of(origin.line())
+          : OptionalInt.empty();
     }
 
     /** Returns the code on the lines of some anchors, without the space and comments around it. */
     Site span(List<Anchor> some) {
-      java.util.IntSummaryStatistics numbers = some.stream().flatMapToInt(anchor -> of(anchor).stream()).summaryStatistics();
+      java.util.IntSummaryStatistics numbers =
+          some.stream().flatMapToInt(anchor -> of(anchor).stream()).summaryStatistics();
       SourceText text = file.text();
       int start = text.offset(numbers.getMin(), 1);
       int end = text.offset(numbers.getMax(), text.line(numbers.getMax()).length() + 1);
       String code = file.code().substring(start, Math.max(start, end));
-      int indent = code.length() - code.replaceFirst("^\\s*+(} )?", "").length();
+      int indent = code.length() - code.replaceFirst("^\\s*+(}[ .]?)?", "").length();
       return text.site(start + indent, start + Math.max(indent, code.stripTrailing().length()));
     }
 
@@ -145,20 +187,38 @@ final class Positions {
       int start = text.offset(line, 1);
       int end = text.offset(line, text.line(line).length() + 1);
       return spellings(word)
-          .flatMap(spelling -> spelling.matcher(word.startsWith("\"") ? text.content() : file.code()).region(start, end).results().limit(1))
+          .flatMap(
+              spelling ->
+                  spelling
+                      .matcher(word.startsWith("\"") ? text.content() : file.code())
+                      .region(start, end)
+                      .results()
+                      .limit(1))
           .findFirst();
     }
   }
 
-  /** Kotlin writes an accessor as a property, and has the name of a constant where the class has its value. */
+  /**
+   * Kotlin writes an accessor as a property, and has the name of a constant where the class has its
+   * value.
+   */
   private static Stream<Pattern> spellings(String word) {
     if (word.isEmpty()) {
       return Stream.empty();
     } else if (word.startsWith("\"")) {
-      return Stream.of(Pattern.compile(Pattern.quote(word)), Pattern.compile("(?i)\\b" + word.replace("\"", "").replaceAll("\\W", "_") + "\\w*+"));
+      return Stream.of(
+          Pattern.compile(Pattern.quote(word)),
+          Pattern.compile("(?i)\\b" + word.replace("\"", "").replaceAll("\\W", "_") + "\\w*+"));
     }
     Matcher accessor = ACCESSOR.matcher(word);
-    return Stream.concat(Stream.of(word), accessor.matches() ? Stream.of(accessor.group(1).toLowerCase(Locale.ROOT) + accessor.group(2)) : Stream.empty())
-        .map(name -> Pattern.compile("(?<!\\w)" + Pattern.quote(name.replaceFirst("(?<=.)[-$].*", "")) + "(?!\\w)"));
+    return Stream.concat(
+            Stream.of(word),
+            accessor.matches()
+                ? Stream.of(accessor.group(1).toLowerCase(Locale.ROOT) + accessor.group(2))
+                : Stream.empty())
+        .map(
+            name ->
+                Pattern.compile(
+                    "(?<!\\w)" + Pattern.quote(name.replaceFirst("(?<=.)[-$].*", "")) + "(?!\\w)"));
   }
 }

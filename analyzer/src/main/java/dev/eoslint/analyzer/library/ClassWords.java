@@ -1,11 +1,10 @@
 package dev.eoslint.analyzer.library;
 
-import java.util.Map;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.NoSuchFileException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,18 +25,20 @@ import org.objectweb.asm.Opcodes;
  * @param inherited the simple names of what it and its nested classes extend or implement
  * @param sourceFile the name of the file that it was compiled from, if the class file tells
  */
-public record ClassWords( String text, Set<String> packages, Set<String> inherited, Optional<String> sourceFile) {
+public record ClassWords(
+    String text, Set<String> packages, Set<String> inherited, Optional<String> sourceFile) {
   private static final int UTF8 = 1;
 
   private static final Pattern TYPE_IN_DESCRIPTOR = Pattern.compile("L(?=[a-z]\\w*+/)");
   private static final Pattern PACKAGE = Pattern.compile("(?<![\\w/])(?:[a-z]\\w*+/)++(?=[A-Z])");
 
   /** Reads class files, given by their paths. */
- public static ClassWords of(Map<String, byte[]> files) throws IOException {
+  public static ClassWords of(Map<String, byte[]> files) throws IOException {
     StringBuilder words = new StringBuilder();
     Set<String> inherited = new HashSet<>();
     SourceName source = new SourceName();
-    for (Map.Entry<String, byte[]> entry : files.entrySet()) { byte[] bytes = entry.getValue();
+    for (Map.Entry<String, byte[]> entry : files.entrySet()) {
+      byte[] bytes = entry.getValue();
       try {
         ClassReader reader = new ClassReader(bytes);
         appendConstants(reader, bytes, words);
@@ -61,9 +62,11 @@ public record ClassWords( String text, Set<String> packages, Set<String> inherit
   }
 
   /** Returns whether Kotlin's compiler has made the class. */
- public boolean isKotlin() { return text.contains(" kotlin.Metadata;"); }
+  public boolean isKotlin() {
+    return text.contains(" kotlin.Metadata;");
+  }
 
- /** Returns the direct supertypes of a class; none if it is absent or cannot be read. */
+  /** Returns the direct supertypes of a class; none if it is absent or cannot be read. */
   static List<String> superTypes(Archive jar, String entry) {
     try {
       return jar.read(entry).map(ClassReader::new).stream()

@@ -1,24 +1,24 @@
 package dev.eoslint.analyzer.library;
 
 import dev.eoslint.analyzer.library.kotlin.Desugaring;
-import java.util.function.Function;
+import dev.eoslint.analyzer.library.kotlin.Translation;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.Set;
-import dev.eoslint.analyzer.library.kotlin.Translation;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.jetbrains.java.decompiler.api.Decompiler;
 import org.jetbrains.java.decompiler.main.decompiler.ConsoleFileSaver;
 import org.jetbrains.java.decompiler.main.extern.IContextSource;
 import org.jetbrains.java.decompiler.main.extern.IFernflowerLogger;
 import org.jetbrains.java.decompiler.main.extern.IFernflowerPreferences;
 import org.jetbrains.java.decompiler.main.extern.IResultSaver;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the class files of one top-level class into Java, with Vineflower. */
 public final class Decompilation {
@@ -33,10 +33,12 @@ public final class Decompilation {
   private static final String FAILED = "$VF: Couldn't be decompiled";
 
   private static final Pattern METHOD_OR_FAILURE =
-      Pattern.compile("(?m)^ *+(?:public|protected|private) [^=(\\n]*?([\\w$]++)\\(|" + Pattern.quote(FAILED));
+      Pattern.compile(
+          "(?m)^ *+(?:public|protected|private) [^=(\\n]*?([\\w$]++)\\(|" + Pattern.quote(FAILED));
 
   /** What the decompiler writes for a type that it cannot name. */
-  private static final Pattern NO_TYPE = Pattern.compile("<(unrepresentable|undefinedtype|unknown)>");
+  private static final Pattern NO_TYPE =
+      Pattern.compile("<(unrepresentable|undefinedtype|unknown)>");
 
   private Decompilation() {}
 
@@ -44,8 +46,8 @@ public final class Decompilation {
    * Returns the source, or an empty text if it cannot be had, so that the class stays unknown.
    *
    * @param files the class and its nested classes, by their paths
-   * @param context gives the class files of the types that it refers to; without those, loops over collections
-   *     and calls with varargs do not come out as they were written
+   * @param context gives the class files of the types that it refers to; without those, loops over
+   *     collections and calls with varargs do not come out as they were written
    */
   static String ofJava(Map<String, byte[]> files, Function<String, Optional<byte[]>> context) {
     if (sizeOf(files) > MAX_BYTES) {
@@ -56,7 +58,8 @@ public final class Decompilation {
   }
 
   /** Like {@link #ofJava}, for Kotlin. A function that cannot be read costs only its own body. */
-  public static Translation ofKotlin(Map<String, byte[]> files, Function<String, Optional<byte[]>> context) {
+  public static Translation ofKotlin(
+      Map<String, byte[]> files, Function<String, Optional<byte[]>> context) {
     Set<String> unreadable = new HashSet<>();
     for (int attempt = 0; attempt < 2 && sizeOf(files) <= MAX_KOTLIN_BYTES; attempt++) {
       Desugaring desugaring = new Desugaring(files, context);
@@ -91,8 +94,12 @@ public final class Decompilation {
     return files.values().stream().mapToLong(bytes -> bytes.length).sum();
   }
 
-  /** With {@code byLines}, statements are not wrapped, and the output tells where each line number went. */
-  private static Input run(Map<String, byte[]> files, Function<String, Optional<byte[]>> context, boolean byLines) {
+  /**
+   * With {@code byLines}, statements are not wrapped, and the output tells where each line number
+   * went.
+   */
+  private static Input run(
+      Map<String, byte[]> files, Function<String, Optional<byte[]>> context, boolean byLines) {
     Input input = new Input(files);
     Decompiler.builder()
         .inputs(input)
@@ -148,8 +155,9 @@ public final class Decompilation {
     @Override
     public void acceptClass(
         String name, String file, @Nullable String content, int @Nullable [] mapping) {
-      // A class with a dollar sign in its name can come out on its own, beside the one that is meant.
- if (content != null && (source.isEmpty() || !name.contains("$"))) {
+      // A class with a dollar sign in its name can come out on its own, beside the one that is
+      // meant.
+      if (content != null && (source.isEmpty() || !name.contains("$"))) {
         source = content;
         lines = mapping == null ? lines : mapping;
       }
@@ -187,7 +195,9 @@ public final class Decompilation {
     @Override
     public @Nullable InputStream getInputStream(String name) {
       Optional<byte[]> bytes = files.apply(name);
-      return bytes.isPresent() ? new ByteArrayInputStream(bytes.get()) : ClassLoader.getPlatformClassLoader().getResourceAsStream(name);
+      return bytes.isPresent()
+          ? new ByteArrayInputStream(bytes.get())
+          : ClassLoader.getPlatformClassLoader().getResourceAsStream(name);
     }
   }
 }

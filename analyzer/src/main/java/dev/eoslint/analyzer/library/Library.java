@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.library;
 
-import java.nio.file.NoSuchFileException;
 import dev.eoslint.analyzer.source.LibraryFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +121,10 @@ public final class Library {
     }
   }
 
-  /** A class can be read without its source and without the classes that it uses, so damage there is no error. */
+  /**
+   * A class can be read without its source and without the classes that it uses, so damage there is
+   * no error.
+   */
   private static Optional<byte[]> entryOf(Archive sources, String name) {
     try {
       return sources.read(name);
@@ -141,7 +144,10 @@ public final class Library {
               Stream.concat(
                   Stream.of(name, "Java " + Runtime.version().feature()),
                   context.stream().map(Jar::checksum)),
-          () -> words.isKotlin() ? Decompilation.ofKotlin(classFiles(entries), path -> find(path, context)).java() : Decompilation.ofJava(classFiles(entries), path -> find(path, context)));
+          () ->
+              words.isKotlin()
+                  ? Decompilation.ofKotlin(classFiles(entries), path -> find(path, context)).java()
+                  : Decompilation.ofJava(classFiles(entries), path -> find(path, context)));
     } catch (IOException | RuntimeException failed) {
       // Without a source the class is unknown, and a call on it is a gap.
       return "";
@@ -149,14 +155,19 @@ public final class Library {
   }
 
   private Map<String, byte[]> classFiles(List<String> entries) throws IOException {
- Map<String, byte[]> content = new TreeMap<>();
- for (String entry : entries) { content.put(entry, jar.archive().read(entry).orElseThrow(() -> new NoSuchFileException(entry))); }
- return content; }
+    Map<String, byte[]> content = new TreeMap<>();
+    for (String entry : entries) {
+      content.put(
+          entry, jar.archive().read(entry).orElseThrow(() -> new NoSuchFileException(entry)));
+    }
+    return content;
+  }
 
- private static Optional<byte[]> find(String entry, List<Jar> jars) {
-  return jars.stream().flatMap(each -> entryOf(each.archive(), entry).stream()).findFirst(); }
+  private static Optional<byte[]> find(String entry, List<Jar> jars) {
+    return jars.stream().flatMap(each -> entryOf(each.archive(), entry).stream()).findFirst();
+  }
 
- /** Returns the files by their paths in the jar, in order. */
+  /** Returns the files by their paths in the jar, in order. */
   public Map<String, LibraryFile> files() {
     return Collections.unmodifiableMap(files);
   }

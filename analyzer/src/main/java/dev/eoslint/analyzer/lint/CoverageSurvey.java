@@ -123,7 +123,11 @@ record CoverageSurvey(SourceTree sources, Predicate<String> reported) {
                 notice.level() == Notice.Level.INCOMPLETE && !recorded.contains(notice.site()))
         .map(CoverageSurvey::gap)
         .forEach(gaps::add);
-    gaps.addAll(UnsupportedCode.gaps(sources, reported.and(file -> !read.kotlin().contains(file) && !read.outdated().contains(file))));
+    gaps.addAll(
+        UnsupportedCode.gaps(
+            sources,
+            reported.and(
+                file -> !read.kotlin().contains(file) && !read.outdated().contains(file))));
     return gaps;
   }
 

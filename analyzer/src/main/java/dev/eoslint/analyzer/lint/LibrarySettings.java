@@ -15,12 +15,15 @@ import java.util.stream.Collectors;
  * @param cache the folder in which to keep what was derived from jars; it is safe to delete
  * @param moduleClassPaths the jars of single modules, by the absolute path of their folder; what a
  *     running build tool tells takes precedence
+ * @param classes absolute folders with the classes of the project's own Kotlin files, unless their
+ *     build tool tells them; empty for the default folders
  */
 public record LibrarySettings(
     boolean read,
     List<Path> classPath,
     Optional<Path> cache,
-    Map<Path, List<Path>> moduleClassPaths) {
+    Map<Path, List<Path>> moduleClassPaths,
+    List<Path> classes) {
   /** Reads the jars that a build tool names, and keeps nothing between runs. */
   public static final LibrarySettings DEFAULT =
       new LibrarySettings(true, List.of(), Optional.empty());
@@ -28,6 +31,7 @@ public record LibrarySettings(
   /** Copies the collections. */
   public LibrarySettings {
     classPath = List.copyOf(classPath);
+    classes = List.copyOf(classes);
     moduleClassPaths =
         moduleClassPaths.entrySet().stream()
             .collect(
@@ -35,28 +39,33 @@ public record LibrarySettings(
                     Map.Entry::getKey, each -> List.copyOf(each.getValue())));
   }
 
-  /** Creates settings without class paths of single modules. */
+  /** Creates settings without class paths of single modules and folders of classes. */
   public LibrarySettings(boolean read, List<Path> classPath, Optional<Path> cache) {
-    this(read, classPath, cache, Map.of());
+    this(read, classPath, cache, Map.of(), List.of());
   }
 
   /** Returns these settings with the reading of jars on or off. */
   public LibrarySettings withRead(boolean on) {
-    return new LibrarySettings(on, classPath, cache, moduleClassPaths);
+    return new LibrarySettings(on, classPath, cache, moduleClassPaths, classes);
   }
 
   /** Returns these settings with another class path. */
   public LibrarySettings withClassPath(List<Path> jars) {
-    return new LibrarySettings(read, jars, cache, moduleClassPaths);
+    return new LibrarySettings(read, jars, cache, moduleClassPaths, classes);
   }
 
   /** Returns these settings with other {@link #moduleClassPaths}. */
   public LibrarySettings withModuleClassPaths(Map<Path, List<Path>> jars) {
-    return new LibrarySettings(read, classPath, cache, jars);
+    return new LibrarySettings(read, classPath, cache, jars, classes);
   }
 
   /** Returns these settings with a cache in {@code folder}. */
   public LibrarySettings withCache(Path folder) {
-    return new LibrarySettings(read, classPath, Optional.of(folder), moduleClassPaths);
+    return new LibrarySettings(read, classPath, Optional.of(folder), moduleClassPaths, classes);
+  }
+
+  /** Returns these settings with other folders of compiled Kotlin. */
+  public LibrarySettings withClasses(List<Path> folders) {
+    return new LibrarySettings(read, classPath, cache, moduleClassPaths, folders);
   }
 }

@@ -1,12 +1,13 @@
 package dev.eoslint.analyzer.lint;
 
-import dev.eoslint.analyzer.kotlin.ClassLocations;
 import dev.eoslint.analyzer.analysis.AnalysisCache;
 import dev.eoslint.analyzer.analysis.ClassPaths;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.analysis.ReadOptions;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.fix.Fixes;
+import dev.eoslint.analyzer.kotlin.ClassLocations;
+import dev.eoslint.analyzer.kotlin.KotlinText;
 import dev.eoslint.analyzer.lint.peer.Neighborhood;
 import dev.eoslint.analyzer.lint.peer.OwnMap;
 import dev.eoslint.analyzer.lint.peer.PeerFiles;
@@ -124,7 +125,13 @@ final class LintRun {
             reported,
             settings,
             new ReadOptions(
-                settings.kafkaVersion(), settings.runtime(), progress, cache, classPaths(), new ClassLocations(request.modules(), settings.libraries().classes(), request.buffers())));
+                settings.kafkaVersion(),
+                settings.runtime(),
+                progress,
+                cache,
+                classPaths(),
+                new ClassLocations(
+                    request.modules(), settings.libraries().classes(), request.buffers())));
     progress.checkCancelled();
     redaction = new Redaction(SecretSearch.of(read.application(), sources));
     Neighborhood neighborhood = neighborhood(project, read.application());
@@ -133,7 +140,7 @@ final class LintRun {
     notices.addAll(sources.notices());
     notices.addAll(read.notices());
     notices.addAll(IneffectiveSettings.in(settings, sources));
-    List<PromiseComment> comments = PromiseComment.in(sources);
+    List<PromiseComment> comments = PromiseComment.in(sources, read.kotlin());
     Supplier<Promises> promises = promises(amongPeers, read, sources, comments);
     boolean promised = !comments.isEmpty() || !settings.guarantees().isEmpty();
     ProfileSettings profiles = new ProfileSettings(amongPeers);
@@ -313,7 +320,10 @@ final class LintRun {
             UnknownRuleInSuppression.class, UnknownRuleInSuppression.in(suppressions, catalogue)));
     if (unusedIsCertain()) {
       List<Problem> unused =
-          UnusedSuppression.in(suppressions, problems.keySet(), read.lacksLibraries());
+          UnusedSuppression.in(
+              suppressions,
+              problems.keySet(),
+              read.lacksLibraries().or(awaitsKotlin(sources, read)));
       suppressions.divide(findings(UnusedSuppression.class, unused));
     }
     return suppressions;
@@ -333,6 +343,17 @@ final class LintRun {
         .findFirst();
   }
 
+  /** Returns the files whose findings can be missing because Kotlin code has no current classes. */
+  private static Predicate<String> awaitsKotlin(SourceTree sources, ReadApplication read) {
+    boolean lacksClasses =
+        !read.outdated().isEmpty()
+            || sources.mattering(FileKind.OTHER_JVM_SOURCE).stream()
+                .anyMatch(
+                    file ->
+                        KotlinText.isKotlin(file.path()) && !read.kotlin().contains(file.path()));
+    return file -> lacksClasses && !FileKind.JAVA.isOf(file);
+  }
+
   /** What was not read could hold the other half of a problem. */
   private boolean unusedIsCertain() {
     return Stream.concat(notices.stream(), peerFiles.notices().stream())
@@ -349,9 +370,10 @@ final class LintRun {
   }
 
   private LintSummary summary(List<SourceFile> files, ReadApplication read, Coverage coverage) {
-    int kotlinFiles = (int) files.stream().filter(file -> read.kotlin().contains(file.path())).count();
- int javaFiles = count(files, FileKind.JAVA) + kotlinFiles;
- int otherSources = count(files, FileKind.OTHER_JVM_SOURCE) - kotlinFiles;
+    int kotlinFiles =
+        (int) files.stream().filter(file -> read.kotlin().contains(file.path())).count();
+    int javaFiles = count(files, FileKind.JAVA) + kotlinFiles;
+    int otherSources = count(files, FileKind.OTHER_JVM_SOURCE) - kotlinFiles;
     return new LintSummary(
         javaFiles,
         files.size() - javaFiles - otherSources,

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.frontend.java.parse.JavaFileParser;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.kotlin.KotlinText;
 import dev.eoslint.analyzer.lint.suppression.Comment;
 import dev.eoslint.analyzer.lint.suppression.Scopes;
 import dev.eoslint.analyzer.model.Flow;
@@ -18,8 +19,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A comment that begins with {@code eoslint:guarantee}.
@@ -40,8 +43,16 @@ record PromiseComment(Site site, Optional<String> word, Site scope) {
 
   private static final Derivation<List<PromiseComment>> IN_FILE = (file, text, later) -> in(text);
 
-  static List<PromiseComment> in(SourceTree sources) {
-    return sources.mattering(FileKind.JAVA).stream()
+  /**
+   * Returns the comments of a tree.
+   *
+   * @param kotlin the Kotlin files that were analyzed
+   */
+  static List<PromiseComment> in(SourceTree sources, Set<String> kotlin) {
+    return Stream.concat(
+            sources.mattering(FileKind.JAVA).stream(),
+            sources.files(FileKind.OTHER_JVM_SOURCE).stream()
+                .filter(file -> kotlin.contains(file.path())))
         .flatMap(file -> sources.derived(file, IN_FILE).stream())
         .toList();
   }
@@ -50,18 +61,30 @@ record PromiseComment(Site site, Optional<String> word, Site scope) {
     if (!text.content().contains(MARK)) {
       return List.of();
     }
-    Map<Integer, Comment> comments = Comment.inJava(text);
+    if (KotlinText.isKotlin(text.path())) {
+      KotlinText kotlin = new KotlinText(text);
+      return in(text, Comment.inKotlin(kotlin), line -> Optional.of(kotlin.constructAt(line)));
+    }
     List<Site> nodes = nodes(new JavaFileParser().parse(text).file());
+    return in(
+        text,
+        Comment.inJava(text),
+        line ->
+            nodes.stream()
+                .filter(node -> node.startLine() == line)
+                .max(Comparator.comparingInt(Site::endLine)));
+  }
+
+  private static List<PromiseComment> in(
+      SourceText text,
+      Map<Integer, Comment> comments,
+      java.util.function.IntFunction<Optional<Site>> constructAt) {
     List<PromiseComment> found = new ArrayList<>();
     for (Comment comment : comments.values()) {
       Matcher words = WORDS.matcher(comment.content());
       if (words.find()) {
         int line = comment.isTrailing() ? comment.line() : text.lineOf(comment.nextCode(comments));
-        Site scope =
-            nodes.stream()
-                .filter(node -> node.startLine() == line)
-                .max(Comparator.comparingInt(Site::endLine))
-                .orElseGet(() -> Scopes.lines(text, line, line));
+        Site scope = constructAt.apply(line).orElseGet(() -> Scopes.lines(text, line, line));
         Optional<String> word = Optional.ofNullable(words.group(1)).map(String::strip);
         found.add(new PromiseComment(text.site(comment.start(), comment.end()), word, scope));
       }

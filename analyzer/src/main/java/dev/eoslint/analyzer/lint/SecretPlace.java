@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Derivation;
-import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SecretNames;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
@@ -42,7 +41,7 @@ record SecretPlace(Kind kind, Site site, String name, String text) {
   /** The origin of an injected value is its whole annotation. */
   private static final Pattern STRING = Pattern.compile(LITERAL + "\\)?");
 
-  private static final Pattern VARIABLE = Pattern.compile("\\b(\\w++)\\s*+=\\s*+" + LITERAL);
+  private static final Pattern VARIABLE = Pattern.compile("\\b(\\w++)(?:: ?String\\??)?\\s*+=\\s*+" + LITERAL);
   private static final Pattern INJECTED =
       Pattern.compile(
           "@[\\w.]*?(?:Value|ConfigProperty)\\([^\")]*+" + LITERAL + "[^)]*+\\)([\\w\\s]++)[;,)]");
@@ -66,7 +65,7 @@ record SecretPlace(Kind kind, Site site, String name, String text) {
       return List.of();
     }
     List<SecretPlace> places = new ArrayList<>();
-    if (file.kind() == FileKind.JAVA) {
+    if (Site.startOf(file.path()).isInCode()) {
       inJava(text, places);
     } else {
       ConfigReaders.read(file, text).stream()

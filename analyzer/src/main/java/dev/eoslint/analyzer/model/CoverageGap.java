@@ -45,7 +45,10 @@ public record CoverageGap(
   public enum Kind {
     /** Kafka is used through a framework that no dialect models. */
     UNSUPPORTED_FRAMEWORK,
-    /** Kafka is used from a language other than Java. */
+    /**
+     * Kafka is used from a language that is not read, or from Kotlin whose classes are missing, old
+     * or unreadable.
+     */
     UNSUPPORTED_LANGUAGE,
     /** An entry point leads to more code than its budget covers. */
     BUDGET_EXHAUSTED,

@@ -58,7 +58,7 @@ public final class BuildFiles {
     return read(sources, List.of());
   }
 
-  static BuildFiles read(SourceTree sources, List<ResolvedModule> resolved) {
+  public static BuildFiles read(SourceTree sources, List<ResolvedModule> resolved) {
     return new BuildFiles(sources, resolved);
   }
 

@@ -25,7 +25,10 @@ public enum FileKind {
    * .versions.toml}.
    */
   GRADLE,
-  /** Kotlin, Scala and Groovy source, which is searched for Kafka imports but not analyzed. */
+  /**
+   * Kotlin, Scala and Groovy source. It is searched for Kafka imports, and Kotlin is analyzed from
+   * its classes.
+   */
   OTHER_JVM_SOURCE,
   /**
    * HOCON: {@code .conf}, {@code .hocon}. Other formats end so too, so it is parsed only when code

@@ -131,7 +131,10 @@ public final class SourceTree {
 
   /** Returns this tree without some of its files. */
   public SourceTree without(Predicate<SourceFile> unwanted) {
-    return new SourceTree(root, revisions.stream().filter(each -> !unwanted.test(each.file())).toList(), whole.notices());
+    return new SourceTree(
+        root,
+        revisions.stream().filter(each -> !unwanted.test(each.file())).toList(),
+        whole.notices());
   }
 
   /** Returns this tree with the files of jars that {@code other} has. */

@@ -123,7 +123,9 @@ public final class SampleProject {
           texts.size(),
           !texts.isEmpty(),
           sources,
-          file -> false);
+          file -> false,
+          Set.of(),
+          Set.of());
     }
 
     List<Problem> problems(String word) {

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.KeyNaming;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.StreamsApplication;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +39,7 @@ public record SettingFix(String file, Syntax syntax, String name, String value, 
     /** Returns the syntax of a new setting in {@code file}. */
     public static Syntax of(String file) {
       String name = file.toLowerCase(Locale.ROOT);
-      if (name.endsWith(".java")) {
+      if (Site.startOf(file).isInCode()) {
         return JAVA;
       }
       return name.endsWith(".yml") || name.endsWith(".yaml") ? YAML : PROPERTIES;

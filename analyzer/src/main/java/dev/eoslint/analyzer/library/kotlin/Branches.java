@@ -6,16 +6,20 @@ import static org.objectweb.asm.Opcodes.IFNE;
 import static org.objectweb.asm.Opcodes.IFNONNULL;
 import static org.objectweb.asm.Opcodes.IFNULL;
 import static org.objectweb.asm.Opcodes.NOP;
+
+import java.util.Map;
+import java.util.Optional;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.analysis.BasicValue;
-import org.objectweb.asm.tree.analysis.Frame;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
-import java.util.Map;
 import org.objectweb.asm.tree.MethodNode;
-import java.util.Optional;
-/** Decides the branches whose conditions are constant, and removes the code that is never reached. */
+import org.objectweb.asm.tree.analysis.BasicValue;
+import org.objectweb.asm.tree.analysis.Frame;
+
+/**
+ * Decides the branches whose conditions are constant, and removes the code that is never reached.
+ */
 final class Branches {
   private Branches() {}
 
@@ -31,7 +35,8 @@ final class Branches {
         Optional<Boolean> taken = Constants.onTop(frame).flatMap(value -> isTaken(test, value));
         if (taken.isPresent()) {
           method.instructions.insertBefore(test, Code.pop(1));
-          Code.replace(method, test, taken.get() ? new JumpInsnNode(GOTO, test.label) : new InsnNode(NOP));
+          Code.replace(
+              method, test, taken.get() ? new JumpInsnNode(GOTO, test.label) : new InsnNode(NOP));
           changed = true;
         }
       }

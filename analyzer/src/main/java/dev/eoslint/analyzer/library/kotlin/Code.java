@@ -1,7 +1,5 @@
 package dev.eoslint.analyzer.library.kotlin;
 
-import org.objectweb.asm.tree.analysis.BasicInterpreter;
-import org.objectweb.asm.tree.analysis.BasicValue;
 import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.ILOAD;
@@ -11,28 +9,32 @@ import static org.objectweb.asm.Opcodes.NOP;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.POP2;
 import static org.objectweb.asm.Opcodes.RETURN;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.analysis.Analyzer;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
-import java.util.stream.Collectors;
-import org.objectweb.asm.tree.analysis.Frame;
+
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
-import java.util.List;
 import org.objectweb.asm.tree.LookupSwitchInsnNode;
-import java.util.Map;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.analysis.Value;
 import org.objectweb.asm.tree.VarInsnNode;
+import org.objectweb.asm.tree.analysis.Analyzer;
+import org.objectweb.asm.tree.analysis.AnalyzerException;
+import org.objectweb.asm.tree.analysis.BasicInterpreter;
+import org.objectweb.asm.tree.analysis.BasicValue;
+import org.objectweb.asm.tree.analysis.Frame;
+import org.objectweb.asm.tree.analysis.Value;
+
 /** Small questions and edits that the rewrites of a method's instructions share. */
 final class Code {
   private Code() {}
@@ -43,10 +45,15 @@ final class Code {
   }
 
   static List<MethodInsnNode> calls(MethodNode method) {
-    return of(method).stream().filter(MethodInsnNode.class::isInstance).map(MethodInsnNode.class::cast).toList();
+    return of(method).stream()
+        .filter(MethodInsnNode.class::isInstance)
+        .map(MethodInsnNode.class::cast)
+        .toList();
   }
 
-  /** Returns the instruction after one; past the end, or for one that was removed, a {@code nop}. */
+  /**
+   * Returns the instruction after one; past the end, or for one that was removed, a {@code nop}.
+   */
   static AbstractInsnNode next(AbstractInsnNode instruction) {
     AbstractInsnNode next = instruction.getNext();
     while (next != null && next.getOpcode() < 0) {
@@ -65,7 +72,9 @@ final class Code {
   }
 
   static boolean isCall(AbstractInsnNode instruction, String owner, String name) {
-    return instruction instanceof MethodInsnNode call && call.owner.equals(owner) && call.name.equals(name);
+    return instruction instanceof MethodInsnNode call
+        && call.owner.equals(owner)
+        && call.name.equals(name);
   }
 
   static boolean isLoad(AbstractInsnNode instruction) {
@@ -150,7 +159,8 @@ final class Code {
   }
 
   /** Returns the state before each instruction; {@code null} for one that is never reached. */
-  static <V extends Value> Map<AbstractInsnNode, Frame<V>> frames(MethodNode method, Analyzer<V> analyzer) {
+  static <V extends Value> Map<AbstractInsnNode, Frame<V>> frames(
+      MethodNode method, Analyzer<V> analyzer) {
     try {
       Frame<V>[] frames = analyzer.analyzeAndComputeMaxs("java/lang/Object", method);
       Map<AbstractInsnNode, Frame<V>> reached = new HashMap<>();
@@ -170,8 +180,20 @@ final class Code {
     return frame.getStack(frame.getStackSize() - 1 - depth);
   }
 
-/** Refuses a method that reads a variable before it has a value, as a rewrite has then misread it. */
- static void requireAssignedVariables(MethodNode method) {
-  frames(method, new Analyzer<>(new BasicInterpreter())).forEach((each, frame) -> {
-   if (isLoad(each) && frame.getLocal(((VarInsnNode) each).var).equals(BasicValue.UNINITIALIZED_VALUE)) { throw new IllegalArgumentException(method.name + " reads a variable without a value"); } }); }
+  /**
+   * Refuses a method that reads a variable before it has a value, as a rewrite has then misread it.
+   */
+  static void requireAssignedVariables(MethodNode method) {
+    frames(method, new Analyzer<>(new BasicInterpreter()))
+        .forEach(
+            (each, frame) -> {
+              if (isLoad(each)
+                  && frame
+                      .getLocal(((VarInsnNode) each).var)
+                      .equals(BasicValue.UNINITIALIZED_VALUE)) {
+                throw new IllegalArgumentException(
+                    method.name + " reads a variable without a value");
+              }
+            });
+  }
 }

@@ -7,21 +7,23 @@ import static org.objectweb.asm.Opcodes.IAND;
 import static org.objectweb.asm.Opcodes.ICONST_0;
 import static org.objectweb.asm.Opcodes.ICONST_5;
 import static org.objectweb.asm.Opcodes.ICONST_M1;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.IntInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.analysis.Analyzer;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
 import org.objectweb.asm.tree.analysis.BasicInterpreter;
 import org.objectweb.asm.tree.analysis.BasicValue;
 import org.objectweb.asm.tree.analysis.Frame;
-import org.objectweb.asm.tree.IntInsnNode;
-import org.objectweb.asm.tree.LdcInsnNode;
-import java.util.List;
-import java.util.Map;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import org.objectweb.asm.Type;
+
 /** Finds the values that are the same on every path to an instruction, as far as branches ask. */
 final class Constants extends BasicInterpreter {
   static final String RESULT = "kotlin/Result";
@@ -40,7 +42,7 @@ final class Constants extends BasicInterpreter {
 
     Known(Object content) {
       // Values are compared by their types, and this one must differ from any that is not known.
- super(content instanceof Integer ? Type.SHORT_TYPE : Type.getType(Known.class));
+      super(content instanceof Integer ? Type.SHORT_TYPE : Type.getType(Known.class));
       this.content = content;
     }
 
@@ -81,19 +83,22 @@ final class Constants extends BasicInterpreter {
       return new Known(opcode - ICONST_0);
     } else if (instruction instanceof IntInsnNode number) {
       return new Known(number.operand);
-    } else if (instruction instanceof LdcInsnNode constant && constant.cst instanceof Integer number) {
+    } else if (instruction instanceof LdcInsnNode constant
+        && constant.cst instanceof Integer number) {
       return new Known(number);
     }
     return super.newOperation(instruction);
   }
 
   @Override
-  public BasicValue unaryOperation(AbstractInsnNode instruction, BasicValue value) throws AnalyzerException {
+  public BasicValue unaryOperation(AbstractInsnNode instruction, BasicValue value)
+      throws AnalyzerException {
     return instruction.getOpcode() == CHECKCAST ? value : super.unaryOperation(instruction, value);
   }
 
   @Override
-  public BasicValue binaryOperation(AbstractInsnNode instruction, BasicValue left, BasicValue right) throws AnalyzerException {
+  public BasicValue binaryOperation(AbstractInsnNode instruction, BasicValue left, BasicValue right)
+      throws AnalyzerException {
     if (instruction.getOpcode() == IAND
         && contentOf(left).orElse(null) instanceof Integer mask
         && contentOf(right).orElse(null) instanceof Integer bit) {
@@ -103,11 +108,15 @@ final class Constants extends BasicInterpreter {
   }
 
   @Override
-  public BasicValue naryOperation(AbstractInsnNode instruction, List<? extends BasicValue> values) throws AnalyzerException {
+  public BasicValue naryOperation(AbstractInsnNode instruction, List<? extends BasicValue> values)
+      throws AnalyzerException {
     if (Code.isCall(instruction, "kotlin/ResultKt", "createFailure")) {
       return new Known(Reference.FAILURE);
-    } else if (instruction instanceof MethodInsnNode call && call.owner.equals(RESULT) && values.size() == 1) {
-      Optional<Known> answer = answer(call.name, contentOf(values.get(0)).orElse(null)).map(Known::new);
+    } else if (instruction instanceof MethodInsnNode call
+        && call.owner.equals(RESULT)
+        && values.size() == 1) {
+      Optional<Known> answer =
+          answer(call.name, contentOf(values.get(0)).orElse(null)).map(Known::new);
       if (answer.isPresent()) {
         return answer.get();
       }
@@ -132,6 +141,8 @@ final class Constants extends BasicInterpreter {
 
   @Override
   public BasicValue merge(BasicValue one, BasicValue other) {
-    return one instanceof Known && one.equals(other) ? one : super.merge(newValue(one.getType()), newValue(other.getType()));
+    return one instanceof Known && one.equals(other)
+        ? one
+        : super.merge(newValue(one.getType()), newValue(other.getType()));
   }
 }

@@ -1,11 +1,5 @@
 package dev.eoslint.analyzer.library.kotlin;
 
-import static org.objectweb.asm.Opcodes.NEW;
-import org.objectweb.asm.tree.FieldInsnNode;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
-import org.objectweb.asm.tree.TypeInsnNode;
 import static org.objectweb.asm.Opcodes.ACC_BRIDGE;
 import static org.objectweb.asm.Opcodes.ACC_STATIC;
 import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
@@ -15,18 +9,26 @@ import static org.objectweb.asm.Opcodes.ICONST_M1;
 import static org.objectweb.asm.Opcodes.IFEQ;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.IRETURN;
+import static org.objectweb.asm.Opcodes.NEW;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
-import java.util.List;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import java.util.Optional;
-import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
+
 /** Gives a Kotlin class the members and annotations that it would have in Java. */
 final class Declarations {
   private static final String BOOT = "Lorg/springframework/boot/context/properties/";
@@ -36,13 +38,18 @@ final class Declarations {
   static void rewrite(ClassNode type) {
     if (type.visibleAnnotations != null) {
       type.visibleAnnotations.removeIf(Declarations::isGenerated);
-      if (type.visibleAnnotations.stream().anyMatch(each -> each.desc.equals(BOOT + "ConfigurationProperties;"))) {
+      if (type.visibleAnnotations.stream()
+          .anyMatch(each -> each.desc.equals(BOOT + "ConfigurationProperties;"))) {
         type.methods.forEach(method -> declareDefaults(method, type));
       }
     }
     type.invisibleAnnotations = null;
     type.sourceDebug = null;
-    type.methods.removeIf(method -> Helpers.isHelper(method.name, method.desc) || (method.access & ACC_BRIDGE) != 0 || method.name.endsWith("$annotations"));
+    type.methods.removeIf(
+        method ->
+            Helpers.isHelper(method.name, method.desc)
+                || (method.access & ACC_BRIDGE) != 0
+                || method.name.endsWith("$annotations"));
     for (MethodNode method : type.methods) {
       method.invisibleAnnotations = null;
       method.invisibleParameterAnnotations = null;
@@ -64,15 +71,23 @@ final class Declarations {
     }
     List<MethodInsnNode> calls = Code.calls(filler);
     String descriptor = calls.get(calls.size() - 1).desc;
-    MethodNode primary = type.methods.stream().filter(each -> each.name.equals("<init>") && each.desc.equals(descriptor)).findFirst().orElse(filler);
+    MethodNode primary =
+        type.methods.stream()
+            .filter(each -> each.name.equals("<init>") && each.desc.equals(descriptor))
+            .findFirst()
+            .orElse(filler);
     Type[] parameters = Type.getArgumentTypes(descriptor);
     for (AbstractInsnNode each : Code.of(filler)) {
       // The constant must be the whole default value, and so follow the test of the mask.
       if (Code.isStore(each) && Code.previous(Code.previous(each)).getOpcode() == IFEQ) {
-        for (int index = 0, slot = 1; index < parameters.length; slot += parameters[index++].getSize()) {
+        for (int index = 0, slot = 1;
+            index < parameters.length;
+            slot += parameters[index++].getSize()) {
           Optional<String> value = constant(Code.previous(each), parameters[index]);
           if (slot == ((VarInsnNode) each).var && value.isPresent()) {
-            primary.visitParameterAnnotation(index, BOOT + "bind/DefaultValue;", true).visit("value", value.get());
+            primary
+                .visitParameterAnnotation(index, BOOT + "bind/DefaultValue;", true)
+                .visit("value", value.get());
           }
         }
       }
@@ -86,7 +101,8 @@ final class Declarations {
       return Optional.of(String.valueOf(number.operand));
     }
     int number = push.getOpcode() - ICONST_0;
-    return Optional.of(type.equals(Type.BOOLEAN_TYPE) ? String.valueOf(number == 1) : String.valueOf(number))
+    return Optional.of(
+            type.equals(Type.BOOLEAN_TYPE) ? String.valueOf(number == 1) : String.valueOf(number))
         .filter(any -> push.getOpcode() >= ICONST_M1 && push.getOpcode() <= ICONST_5);
   }
 
@@ -104,22 +120,37 @@ final class Declarations {
     method.instructions.add(new InsnNode(Type.getReturnType(method.desc).getOpcode(IRETURN)));
   }
 
-
   /**
-   * Declares each anonymous or local class in the method that creates it now, and drops one that none creates. The class of the lambda that it stood in is gone.
+   * Declares each anonymous or local class in the method that creates it now, and drops one that
+   * none creates. The class of the lambda that it stood in is gone.
    */
   static void placeLocalClasses(Map<String, ClassNode> types) {
     Set<String> placed = new HashSet<>();
     for (ClassNode host : types.values()) {
       for (MethodNode method : host.methods) {
         for (AbstractInsnNode each : method.instructions) {
-          String name = each instanceof TypeInsnNode created && created.getOpcode() == NEW ? created.desc : each instanceof FieldInsnNode field && field.name.equals("INSTANCE") ? field.owner : "";
+          String name =
+              each instanceof TypeInsnNode created && created.getOpcode() == NEW
+                  ? created.desc
+                  : each instanceof FieldInsnNode field && field.name.equals("INSTANCE")
+                      ? field.owner
+                      : "";
           ClassNode local = types.get(name);
-          if (local != null && local.outerClass != null && !local.equals(host) && placed.add(name)) {
+          if (local != null
+              && local.outerClass != null
+              && !local.equals(host)
+              && placed.add(name)) {
             local.outerClass = host.name;
             local.outerMethod = method.name;
             local.outerMethodDesc = method.desc;
-            local.innerClasses.stream().filter(inner -> inner.name.equals(name) && host.innerClasses.stream().noneMatch(known -> known.name.equals(name))).findFirst().ifPresent(host.innerClasses::add);
+            local.innerClasses.stream()
+                .filter(
+                    inner ->
+                        inner.name.equals(name)
+                            && host.innerClasses.stream()
+                                .noneMatch(known -> known.name.equals(name)))
+                .findFirst()
+                .ifPresent(host.innerClasses::add);
           }
         }
       }

@@ -1,27 +1,30 @@
 package dev.eoslint.analyzer.library.kotlin;
 
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.ClassWriter;
+import dev.eoslint.analyzer.source.DataTable;
 import java.util.Collections;
 import java.util.Comparator;
-import dev.eoslint.analyzer.source.DataTable;
-import java.util.function.Function;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.objectweb.asm.tree.MethodNode;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
+
 /**
- * Rewrites the class files that Kotlin's compiler has made of one top-level class to those that Java's would make of the same program. The decompiler then writes ordinary Java.
+ * Rewrites the class files that Kotlin's compiler has made of one top-level class to those that
+ * Java's would make of the same program. The decompiler then writes ordinary Java.
  */
 public final class Desugaring {
-  private static final LibraryCalls LIBRARY = new LibraryCalls(DataTable.lines(Desugaring.class, "library-calls.txt"));
+  private static final LibraryCalls LIBRARY =
+      new LibraryCalls(DataTable.lines(Desugaring.class, "library-calls.txt"));
   private static final String CLASS = ".class";
 
   private final Function<String, Optional<byte[]>> others;
@@ -40,7 +43,10 @@ public final class Desugaring {
   public Desugaring(Map<String, byte[]> files, Function<String, Optional<byte[]>> others) {
     this.files = files;
     this.others = others;
-    ClassNode top = parse(Collections.min(files.entrySet(), Comparator.comparing(file -> file.getKey().length())).getValue());
+    ClassNode top =
+        parse(
+            Collections.min(files.entrySet(), Comparator.comparing(file -> file.getKey().length()))
+                .getValue());
     this.ownFile = top.name.substring(0, top.name.lastIndexOf('/') + 1) + top.sourceFile;
   }
 
@@ -91,25 +97,42 @@ public final class Desugaring {
       ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
       type.accept(new ClassRemapper(writer, new Names()));
       rewritten.put(type.name + CLASS, writer.toByteArray());
-      if (System.getenv("KDUMP") != null) try { java.nio.file.Files.write(java.nio.file.Path.of("/tmp/kt/dump/" + type.name.replace('/', '.') + CLASS), writer.toByteArray()); } catch (java.io.IOException e) {}
+      if (System.getenv("KDUMP") != null)
+        try {
+          java.nio.file.Files.write(
+              java.nio.file.Path.of("/tmp/kt/dump/" + type.name.replace('/', '.') + CLASS),
+              writer.toByteArray());
+        } catch (java.io.IOException e) {
+        }
     }
-    return rewritten; }
+    return rewritten;
+  }
 
   private boolean isOnlyForRuntime(String name) {
-    return files.containsKey(name + CLASS) && shared(name).filter(type -> Lambdas.isLambda(type) || type.superName.endsWith("/ContinuationImpl")).isPresent();
+    return files.containsKey(name + CLASS)
+        && shared(name)
+            .filter(type -> Lambdas.isLambda(type) || type.superName.endsWith("/ContinuationImpl"))
+            .isPresent();
   }
 
   private void rewrite(ClassNode type, Set<String> unreadable) {
     Declarations.rewrite(type);
     type.innerClasses.removeIf(inner -> isOnlyForRuntime(inner.name));
-    Lambdas lambdas = new Lambdas(type, name -> shared(name).filter(Lambdas::isLambda).map(any -> copy(name)), origins);
+    Lambdas lambdas =
+        new Lambdas(
+            type, name -> shared(name).filter(Lambdas::isLambda).map(any -> copy(name)), origins);
     Helpers helpers = new Helpers(this::shared, origins);
     // The list grows by the bodies of lambdas.
     for (int index = 0; index < type.methods.size(); index++) {
       MethodNode method = type.methods.get(index);
       if (method.instructions.size() > 0) {
-        OptionalInt line = Code.of(method).stream().flatMap(each -> origins.of(each).stream()).mapToInt(Origin::callLine).min();
-        if (unreadable.contains(new Names().mapMethodName(type.name, method.name, method.desc)) || !rewrite(method, helpers, lambdas)) {
+        OptionalInt line =
+            Code.of(method).stream()
+                .flatMap(each -> origins.of(each).stream())
+                .mapToInt(Origin::callLine)
+                .min();
+        if (unreadable.contains(new Names().mapMethodName(type.name, method.name, method.desc))
+            || !rewrite(method, helpers, lambdas)) {
           Declarations.removeBody(method);
           unreadLines.add(line.orElse(1));
         }
@@ -130,8 +153,15 @@ public final class Desugaring {
       Results.separate(method, origins);
       Results.answer(method, origins);
       Cleanup.simplify(method);
-      Idioms.after(method); VariableArguments.keepOnStack(method); Cleanup.simplify(method); Code.requireAssignedVariables(method); lambdas.finish(method); LIBRARY.mark(method);
- VariableArguments.spread(method, name -> bytesOf(name).isPresent()); LIBRARY.mark(method); Allocations.moveToConstructors(method);
+      Idioms.after(method);
+      VariableArguments.keepOnStack(method);
+      Cleanup.simplify(method);
+      Code.requireAssignedVariables(method);
+      lambdas.finish(method);
+      LIBRARY.mark(method);
+      VariableArguments.spread(method, name -> bytesOf(name).isPresent());
+      LIBRARY.mark(method);
+      Allocations.moveToConstructors(method);
       method.localVariables.forEach(variable -> variable.name = Names.allowed(variable.name));
       return true;
     } catch (IllegalArgumentException | java.util.NoSuchElementException unknownShape) {
@@ -146,6 +176,7 @@ public final class Desugaring {
    * @param lines pairs of a line number of the class files and a line of {@code decompiled}
    */
   public Translation finish(String decompiled, int[] lines) {
-    return new Translation(LIBRARY.expand(decompiled), origins.anchors(lines, LIBRARY), List.copyOf(unreadLines));
+    return new Translation(
+        LIBRARY.expand(decompiled), origins.anchors(lines, LIBRARY), List.copyOf(unreadLines));
   }
 }

@@ -1,23 +1,26 @@
 package dev.eoslint.analyzer.library.kotlin;
 
 import static org.objectweb.asm.Opcodes.GOTO;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
-import java.util.function.Function;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LineNumberNode;
-import java.util.Map;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import java.util.Optional;
 import org.objectweb.asm.tree.TryCatchBlockNode;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.VarInsnNode;
+
 /**
- * Inlines the methods that the compiler adds to a class: those that fill in default arguments, and those that give lambdas and companions access to private members.
+ * Inlines the methods that the compiler adds to a class: those that fill in default arguments, and
+ * those that give lambdas and companions access to private members.
  */
 record Helpers(Function<String, Optional<ClassNode>> classes, Origins origins) {
   private static final String MARKER = "Lkotlin/jvm/internal/DefaultConstructorMarker;)V";
@@ -26,7 +29,9 @@ record Helpers(Function<String, Optional<ClassNode>> classes, Origins origins) {
   private static final int MOST_ROUNDS = 4;
 
   static boolean isHelper(String name, String descriptor) {
-    return name.endsWith("$default") || name.startsWith("access$") || (name.equals("<init>") && descriptor.endsWith(MARKER));
+    return name.endsWith("$default")
+        || name.startsWith("access$")
+        || (name.equals("<init>") && descriptor.endsWith(MARKER));
   }
 
   void inlineInto(MethodNode method) {
@@ -64,7 +69,8 @@ record Helpers(Function<String, Optional<ClassNode>> classes, Origins origins) {
       if (each instanceof LineNumberNode || (constructs && Code.loads(each, 0))) {
         continue;
       }
-      AbstractInsnNode copy = Code.isReturn(each) ? new JumpInsnNode(GOTO, end) : each.clone(labels);
+      AbstractInsnNode copy =
+          Code.isReturn(each) ? new JumpInsnNode(GOTO, end) : each.clone(labels);
       if (copy instanceof VarInsnNode variable) {
         variable.var += base;
       } else if (copy instanceof IincInsnNode increment) {
@@ -73,9 +79,17 @@ record Helpers(Function<String, Optional<ClassNode>> classes, Origins origins) {
       code.add(origins.like(call, copy));
     }
     code.add(end);
-    into.tryCatchBlocks.addAll(0, helper.tryCatchBlocks.stream()
-        .map(block -> new TryCatchBlockNode(labels.get(block.start), labels.get(block.end), labels.get(block.handler), block.type))
-        .toList());
+    into.tryCatchBlocks.addAll(
+        0,
+        helper.tryCatchBlocks.stream()
+            .map(
+                block ->
+                    new TryCatchBlockNode(
+                        labels.get(block.start),
+                        labels.get(block.end),
+                        labels.get(block.handler),
+                        block.type))
+            .toList());
     into.instructions.insert(call, code);
     Code.remove(into, call);
   }

@@ -1,23 +1,27 @@
 package dev.eoslint.analyzer.library.kotlin;
 
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
+
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.stream.Collectors;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import org.objectweb.asm.Type;
+
 /**
- * Replaces calls of Kotlin's libraries by the Java of {@code library-calls.txt}, which the analysis knows. A call is marked in the class file, where its overload is known, and replaced in the decompiled text, where its arguments are expressions.
+ * Replaces calls of Kotlin's libraries by the Java of {@code library-calls.txt}, which the analysis
+ * knows. A call is marked in the class file, where its overload is known, and replaced in the
+ * decompiled text, where its arguments are expressions.
  */
 final class LibraryCalls {
   /** The class of the marked calls, each of which is named after its row. */
@@ -26,10 +30,13 @@ final class LibraryCalls {
   private static final Pattern MARK = Pattern.compile(OWNER + "\\.row(\\d+)\\(");
   private static final Pattern ARGUMENT = Pattern.compile("\\$(\\d)(\\.\\.\\.|\\(\\))?");
   private static final Pattern CALLED = Pattern.compile("\\w+(?=(<>)?\\()");
-  private static final Pattern ARRAY = Pattern.compile("(?s)(?:\\([\\w.\\[\\]]+\\))?new [\\w.]+(?:\\[0]|\\[]\\{(.*)})");
-  private static final Pattern LAMBDA = Pattern.compile("(?s)(?:\\([\\w.<>, ?]+\\))?\\([\\w$, ]*\\) (->.*)");
+  private static final Pattern ARRAY =
+      Pattern.compile("(?s)(?:\\([\\w.\\[\\]]+\\))?new [\\w.]+(?:\\[0]|\\[]\\{(.*)})");
+  private static final Pattern LAMBDA =
+      Pattern.compile("(?s)(?:\\([\\w.<>, ?]+\\))?\\([\\w$, ]*\\) (->.*)");
   private static final Pattern PRIMARY = Pattern.compile("[\\w$.]+|\"[^\"]*\"");
-  private static final Pattern LITERAL = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"|'(?:\\\\.|[^'\\\\])*+'");
+  private static final Pattern LITERAL =
+      Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"|'(?:\\\\.|[^'\\\\])*+'");
 
   private final Map<String, Integer> rowsByCall = new HashMap<>();
   private final List<Row> rows = new ArrayList<>();
@@ -40,7 +47,10 @@ final class LibraryCalls {
   LibraryCalls(List<String> lines) {
     for (String line : lines) {
       String[] sides = line.split(" = ", 2);
-      String java = sides[1].replace("{{", "((java.util.function.Supplier<Object>) () -> {").replace("}}", "}).get()");
+      String java =
+          sides[1]
+              .replace("{{", "((java.util.function.Supplier<Object>) () -> {")
+              .replace("}}", "}).get()");
       for (String call : sides[0].split(" +", -1)) {
         rowsByCall.put(call, rows.size());
         rows.add(new Row(call.replaceAll("^\\w+\\.|\\(.*", ""), java));
@@ -50,16 +60,24 @@ final class LibraryCalls {
 
   void mark(MethodNode method) {
     for (MethodInsnNode call : Code.calls(method)) {
-      String function = call.owner.replaceFirst(".*/", "") + "." + call.name.replaceFirst("[-$].*", "");
+      String function =
+          call.owner.replaceFirst(".*/", "") + "." + call.name.replaceFirst("[-$].*", "");
       Type[] parameters = Type.getArgumentTypes(call.desc);
-      String types = Stream.of(parameters).map(type -> type.getClassName().replaceFirst(".*\\.", "")).collect(Collectors.joining(",", "(", ")"));
+      String types =
+          Stream.of(parameters)
+              .map(type -> type.getClassName().replaceFirst(".*\\.", ""))
+              .collect(Collectors.joining(",", "(", ")"));
       Integer row = rowsByCall.getOrDefault(function + types, rowsByCall.get(function));
       if (row != null && call.owner.matches("kotlinx?/.*")) {
         if (call.getOpcode() != INVOKESTATIC) {
           call.desc = "(L" + call.owner + ";" + call.desc.substring(1);
         }
         // With parameters of type Object, the decompiler casts no argument.
-        call.desc = call.desc.substring(0, call.desc.indexOf(')')).replaceAll("\\[*L[^;]+;", "Ljava/lang/Object;") + call.desc.substring(call.desc.indexOf(')'));
+        call.desc =
+            call.desc
+                    .substring(0, call.desc.indexOf(')'))
+                    .replaceAll("\\[*L[^;]+;", "Ljava/lang/Object;")
+                + call.desc.substring(call.desc.indexOf(')'));
         call.setOpcode(INVOKESTATIC);
         call.owner = OWNER;
         call.name = "row" + row;
@@ -68,7 +86,10 @@ final class LibraryCalls {
     }
   }
 
-  /** Returns the methods that the Java of a marked call calls, each with the name of the Kotlin function. */
+  /**
+   * Returns the methods that the Java of a marked call calls, each with the name of the Kotlin
+   * function.
+   */
   Map<String, String> wordsOf(String mark) {
     Row row = rows.get(Integer.parseInt(mark.substring("row".length())));
     Map<String, String> words = new TreeMap<>(Map.of("", ""));
@@ -101,10 +122,14 @@ final class LibraryCalls {
     int from = start;
     for (int index = start, depth = 0; depth >= 0; index++) {
       char character = text.charAt(index);
-      // The decompiler puts spaces around operators, and none around the brackets of type arguments.
-      boolean opensTypes = character == '<' && Character.isJavaIdentifierPart(text.charAt(index - 1));
-      boolean closesTypes = character == '>' && text.charAt(index - 1) != '-' && !isOperator(text, index);
-      if ((character == '"' || character == '\'') && literal.region(index, text.length()).lookingAt()) {
+      // The decompiler puts spaces around operators, and none around the brackets of type
+      // arguments.
+      boolean opensTypes =
+          character == '<' && Character.isJavaIdentifierPart(text.charAt(index - 1));
+      boolean closesTypes =
+          character == '>' && text.charAt(index - 1) != '-' && !isOperator(text, index);
+      if ((character == '"' || character == '\'')
+          && literal.region(index, text.length()).lookingAt()) {
         index = literal.end() - 1;
       } else if ("([{".indexOf(character) >= 0 || opensTypes) {
         depth++;
@@ -128,12 +153,19 @@ final class LibraryCalls {
   }
 
   private static String fill(String template, List<String> arguments) {
-    return ARGUMENT.matcher(template).replaceAll(
-        place -> {
-          String argument = arguments.get(Integer.parseInt(place.group(1)) - 1).strip();
-          boolean standsAlone = place.end() < template.length() && ",);".indexOf(template.charAt(place.end())) >= 0;
-          return Matcher.quoteReplacement(place.group(2) != null ? converted(argument, place.group(2)) : standsAlone ? argument : enclosed(argument));
-        });
+    return ARGUMENT
+        .matcher(template)
+        .replaceAll(
+            place -> {
+              String argument = arguments.get(Integer.parseInt(place.group(1)) - 1).strip();
+              boolean standsAlone =
+                  place.end() < template.length()
+                      && ",);".indexOf(template.charAt(place.end())) >= 0;
+              return Matcher.quoteReplacement(
+                  place.group(2) != null
+                      ? converted(argument, place.group(2))
+                      : standsAlone ? argument : enclosed(argument));
+            });
   }
 
   private static String enclosed(String expression) {
@@ -147,6 +179,8 @@ final class LibraryCalls {
       return array.matches() ? Objects.requireNonNullElse(array.group(1), "") : argument;
     }
     Matcher lambda = LAMBDA.matcher(argument);
-    return lambda.matches() ? "() " + lambda.group(1) : "() -> " + enclosed(argument) + ".invoke(null, null)";
+    return lambda.matches()
+        ? "() " + lambda.group(1)
+        : "() -> " + enclosed(argument) + ".invoke(null, null)";
   }
 }

@@ -1,17 +1,22 @@
 package dev.eoslint.analyzer.library.kotlin;
 
-import org.objectweb.asm.tree.LdcInsnNode;
 import static org.objectweb.asm.Opcodes.GOTO;
 import static org.objectweb.asm.Opcodes.IFNONNULL;
 import static org.objectweb.asm.Opcodes.IFNULL;
 import static org.objectweb.asm.Opcodes.POP;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.JumpInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
+
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
-/** Removes the checks for {@code null} that the compiler adds to parameters, casts, results of Java calls and {@code lateinit} properties. */
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/**
+ * Removes the checks for {@code null} that the compiler adds to parameters, casts, results of Java
+ * calls and {@code lateinit} properties.
+ */
 final class NullChecks {
   private static final String INTRINSICS = "kotlin/jvm/internal/Intrinsics";
 
@@ -19,13 +24,19 @@ final class NullChecks {
 
   static void removeFrom(MethodNode method) {
     for (MethodInsnNode call : Code.calls(method)) {
-      if (call.name.equals("<init>") && Code.previous(call) instanceof LdcInsnNode message && message.cst.toString().startsWith("null cannot be cast to non-null type")) {
- skipBranch(method, Code.previous(Code.previous(message))); }
- if (!call.owner.equals(INTRINSICS)) { continue; }
+      if (call.name.equals("<init>")
+          && Code.previous(call) instanceof LdcInsnNode message
+          && message.cst.toString().startsWith("null cannot be cast to non-null type")) {
+        skipBranch(method, Code.previous(Code.previous(message)));
+      }
+      if (!call.owner.equals(INTRINSICS)) {
+        continue;
+      }
       if (call.name.equals("throwUninitializedPropertyAccessException")) {
         skipBranch(method, Code.previous(call));
       } else if (call.name.startsWith("check") && call.desc.endsWith(")V")) {
-        Stream.of(Type.getArgumentTypes(call.desc)).forEach(argument -> method.instructions.insert(call, Code.pop(1)));
+        Stream.of(Type.getArgumentTypes(call.desc))
+            .forEach(argument -> method.instructions.insert(call, Code.pop(1)));
         Code.remove(method, call);
       }
     }
@@ -39,7 +50,9 @@ final class NullChecks {
       return;
     }
     for (AbstractInsnNode each : Code.of(method)) {
-      if (each instanceof JumpInsnNode test && test.getOpcode() == IFNULL && Code.next(test.label).equals(start)) {
+      if (each instanceof JumpInsnNode test
+          && test.getOpcode() == IFNULL
+          && Code.next(test.label).equals(start)) {
         Code.replace(method, test, Code.pop(1));
       }
     }

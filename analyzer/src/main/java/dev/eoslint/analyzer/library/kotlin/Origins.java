@@ -1,26 +1,31 @@
 package dev.eoslint.analyzer.library.kotlin;
 
-import org.objectweb.asm.tree.AbstractInsnNode;
-import java.util.ArrayList;
+import static org.objectweb.asm.Opcodes.NEW;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.FieldInsnNode;
+import java.util.ArrayList;
 import java.util.HashMap;
-import org.objectweb.asm.tree.LabelNode;
-import org.objectweb.asm.tree.LdcInsnNode;
-import org.objectweb.asm.tree.LineNumberNode;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+
 /**
  * Keeps the origin of each instruction while methods are rewritten.
  *
- * <p>The decompiler reports one line of Java for each line number of the class file. One line of Kotlin often becomes several of Java, so each instruction gets a number of its own.
+ * <p>The decompiler reports one line of Java for each line number of the class file. One line of
+ * Kotlin often becomes several of Java, so each instruction gets a number of its own.
  */
 final class Origins {
   private static final int MOST_LINES = 0xFFFF;
@@ -48,7 +53,8 @@ final class Origins {
   /** Gives an instruction the origin of another, and returns it. */
   @CanIgnoreReturnValue
   <T extends AbstractInsnNode> T like(AbstractInsnNode original, T instruction) {
-    Optional.ofNullable(origins.get(original)).ifPresent(origin -> origins.put(instruction, origin));
+    Optional.ofNullable(origins.get(original))
+        .ifPresent(origin -> origins.put(instruction, origin));
     return instruction;
   }
 
@@ -62,7 +68,8 @@ final class Origins {
       if (numbered.size() < MOST_LINES) {
         numbered.add(each);
         LabelNode start = new LabelNode();
-        method.instructions.insertBefore(each, Code.list(start, new LineNumberNode(numbered.size(), start)));
+        method.instructions.insertBefore(
+            each, Code.list(start, new LineNumberNode(numbered.size(), start)));
       }
     }
   }
@@ -83,7 +90,8 @@ final class Origins {
           AbstractInsnNode instruction = numbered.get(number - 1);
           Origin origin = origins.get(instruction);
           if (origin != null) {
-            wordsOf(instruction, library).forEach((java, kotlin) -> anchors.add(new Anchor(javaLine, java, kotlin, origin)));
+            wordsOf(instruction, library)
+                .forEach((java, kotlin) -> anchors.add(new Anchor(javaLine, java, kotlin, origin)));
           }
         });
     return List.copyOf(anchors);
@@ -100,10 +108,14 @@ final class Origins {
       if (call.owner.equals(LibraryCalls.OWNER)) {
         return library.wordsOf(call.name);
       }
-      word = call.name.equals("<init>") ? call.owner.replaceFirst(".*[/$]", "") : call.name;
+      word = call.name.equals("<init>") ? "" : call.name;
+    } else if (instruction instanceof TypeInsnNode created && created.getOpcode() == NEW) {
+      word = created.desc.replaceFirst(".*[/$]", "");
     } else if (instruction instanceof FieldInsnNode field) {
       word = field.name;
-    } else if (instruction instanceof LdcInsnNode constant && constant.cst instanceof String text && text.matches("[\\w.-]++")) {
+    } else if (instruction instanceof LdcInsnNode constant
+        && constant.cst instanceof String text
+        && text.matches("[\\w.-]++")) {
       word = '"' + text + '"';
     }
     return Map.of(word, word);

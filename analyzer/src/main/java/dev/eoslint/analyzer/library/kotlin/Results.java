@@ -7,38 +7,45 @@ import static org.objectweb.asm.Opcodes.GOTO;
 import static org.objectweb.asm.Opcodes.ICONST_0;
 import static org.objectweb.asm.Opcodes.ICONST_1;
 import static org.objectweb.asm.Opcodes.POP;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.analysis.Analyzer;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import org.objectweb.asm.tree.analysis.BasicValue;
 import java.util.Collections;
 import java.util.Deque;
-import org.objectweb.asm.tree.analysis.Frame;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
-import java.util.List;
 import org.objectweb.asm.tree.LocalVariableNode;
-import java.util.Map;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import java.util.Optional;
-import java.util.Set;
+import org.objectweb.asm.tree.TryCatchBlockNode;
+import org.objectweb.asm.tree.analysis.Analyzer;
+import org.objectweb.asm.tree.analysis.BasicValue;
+import org.objectweb.asm.tree.analysis.Frame;
 import org.objectweb.asm.tree.analysis.SourceInterpreter;
 import org.objectweb.asm.tree.analysis.SourceValue;
-import java.util.stream.Stream;
-import org.objectweb.asm.tree.TryCatchBlockNode;
+
 /**
  * Makes {@code runCatching} a {@code try} whose {@code catch} holds what happens to the failure.
  *
- * <p>The compiled code wraps the outcome in a {@code Result}, and the inlined {@code onFailure}, {@code getOrElse} or {@code fold} ask it later. The code up to the last question is copied into the handler, so that each question has one answer in the copy and another in the original. A {@code Result} that leaves the method is its value or its exception, and {@link LibraryCalls} tests which.
+ * <p>The compiled code wraps the outcome in a {@code Result}, and the inlined {@code onFailure},
+ * {@code getOrElse} or {@code fold} ask it later. The code up to the last question is copied into
+ * the handler, so that each question has one answer in the copy and another in the original. A
+ * {@code Result} that leaves the method is its value or its exception, and {@link LibraryCalls}
+ * tests which.
  */
 final class Results {
-  private static final Set<String> QUESTIONS = Set.of("isFailure-impl", "isSuccess-impl", "exceptionOrNull-impl", "throwOnFailure");
+  private static final Set<String> QUESTIONS =
+      Set.of("isFailure-impl", "isSuccess-impl", "exceptionOrNull-impl", "throwOnFailure");
 
   /** Each copy can hold further handlers, so the method could otherwise double again and again. */
   private static final int MOST_INSTRUCTIONS = 6000;
@@ -80,20 +87,28 @@ final class Results {
         continue;
       }
       switch (call.name) {
-        case "throwOnFailure" -> Code.replace(method, call, origins.like(call, new InsnNode(failed ? ATHROW : POP)));
+        case "throwOnFailure" ->
+            Code.replace(method, call, origins.like(call, new InsnNode(failed ? ATHROW : POP)));
         case "exceptionOrNull-impl" -> {
           if (!failed) {
             method.instructions.insert(call, Code.list(Code.pop(1), new InsnNode(ACONST_NULL)));
           }
           Code.remove(method, call);
         }
-        default -> Code.replace(method, call, Code.pop(1), new InsnNode(failed == call.name.startsWith("isFailure") ? ICONST_1 : ICONST_0));
+        default ->
+            Code.replace(
+                method,
+                call,
+                Code.pop(1),
+                new InsnNode(failed == call.name.startsWith("isFailure") ? ICONST_1 : ICONST_0));
       }
     }
   }
 
   private static boolean isQuestion(AbstractInsnNode instruction) {
-    return instruction instanceof MethodInsnNode call && call.owner.startsWith(Constants.RESULT) && QUESTIONS.contains(call.name);
+    return instruction instanceof MethodInsnNode call
+        && call.owner.startsWith(Constants.RESULT)
+        && QUESTIONS.contains(call.name);
   }
 
   private void copyAfter(AbstractInsnNode failure) {
@@ -127,20 +142,36 @@ final class Results {
   }
 
   /** Gives the copies the handlers and the names of variables that their originals have. */
-  private void copyRanges(Map<AbstractInsnNode, AbstractInsnNode> copyOf, Map<LabelNode, LabelNode> labels) {
+  private void copyRanges(
+      Map<AbstractInsnNode, AbstractInsnNode> copyOf, Map<LabelNode, LabelNode> labels) {
     for (TryCatchBlockNode block : List.copyOf(method.tryCatchBlocks)) {
       copyOfRange(block.start, block.end, copyOf)
-          .ifPresent(range -> method.tryCatchBlocks.add(new TryCatchBlockNode(range.get(0), range.get(1), labels.get(block.handler), block.type)));
+          .ifPresent(
+              range ->
+                  method.tryCatchBlocks.add(
+                      new TryCatchBlockNode(
+                          range.get(0), range.get(1), labels.get(block.handler), block.type)));
     }
     for (LocalVariableNode name : List.copyOf(method.localVariables)) {
       copyOfRange(name.start, name.end, copyOf)
-          .ifPresent(range -> method.localVariables.add(new LocalVariableNode(name.name, name.desc, name.signature, range.get(0), range.get(1), name.index)));
+          .ifPresent(
+              range ->
+                  method.localVariables.add(
+                      new LocalVariableNode(
+                          name.name,
+                          name.desc,
+                          name.signature,
+                          range.get(0),
+                          range.get(1),
+                          name.index)));
     }
   }
 
-  private Optional<List<LabelNode>> copyOfRange(LabelNode from, LabelNode to, Map<AbstractInsnNode, AbstractInsnNode> copyOf) {
+  private Optional<List<LabelNode>> copyOfRange(
+      LabelNode from, LabelNode to, Map<AbstractInsnNode, AbstractInsnNode> copyOf) {
     List<AbstractInsnNode> inside =
-        Stream.<AbstractInsnNode>iterate(from, each -> each != null && !each.equals(to), AbstractInsnNode::getNext)
+        Stream.<AbstractInsnNode>iterate(
+                from, each -> each != null && !each.equals(to), AbstractInsnNode::getNext)
             .flatMap(each -> Stream.ofNullable(copyOf.get(each)))
             .toList();
     if (inside.isEmpty()) {
@@ -170,7 +201,10 @@ final class Results {
     return region;
   }
 
-  private static Set<AbstractInsnNode> reachable(Set<AbstractInsnNode> starts, Map<AbstractInsnNode, Set<AbstractInsnNode>> edges, Set<AbstractInsnNode> ends) {
+  private static Set<AbstractInsnNode> reachable(
+      Set<AbstractInsnNode> starts,
+      Map<AbstractInsnNode, Set<AbstractInsnNode>> edges,
+      Set<AbstractInsnNode> ends) {
     Set<AbstractInsnNode> seen = new HashSet<>();
     Deque<AbstractInsnNode> open = new ArrayDeque<>(starts);
     while (!open.isEmpty()) {
@@ -192,8 +226,11 @@ final class Results {
           }
 
           @Override
-          public SourceValue naryOperation(AbstractInsnNode instruction, List<? extends SourceValue> values) {
-            return isQuestion(instruction) ? values.get(0) : super.naryOperation(instruction, values);
+          public SourceValue naryOperation(
+              AbstractInsnNode instruction, List<? extends SourceValue> values) {
+            return isQuestion(instruction)
+                ? values.get(0)
+                : super.naryOperation(instruction, values);
           }
         };
     return new Analyzer<>(sources) {

@@ -3,11 +3,13 @@ package dev.eoslint.analyzer.library.kotlin;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /**
- * Tells where the lines of inlined code come from. The compiler numbers them past the end of the file, and describes them in a source map (JSR 45) with two strata.
+ * Tells where the lines of inlined code come from. The compiler numbers them past the end of the
+ * file, and describes them in a source map (JSR 45) with two strata.
  */
 final class SourceMap {
   private static final Pattern FILE = Pattern.compile("(?m)^\\+ (\\d{1,6}) (.+)\\n(.+)$");
@@ -40,9 +42,25 @@ final class SourceMap {
 
   private static List<Range> rangesIn(String stratum) {
     Map<String, String> files = new HashMap<>();
-    FILE.matcher(stratum).results().forEach(file -> files.put(file.group(1), file.group(3).substring(0, file.group(3).lastIndexOf('/') + 1) + file.group(2)));
-    return LINES.matcher(stratum).results()
-        .map(range -> new Range(files.getOrDefault(range.group(2), ""), number(range.group(1)), number(range.group(3)), number(range.group(4)), Math.max(1, number(range.group(5)))))
+    FILE.matcher(stratum)
+        .results()
+        .forEach(
+            file ->
+                files.put(
+                    file.group(1),
+                    file.group(3).substring(0, file.group(3).lastIndexOf('/') + 1)
+                        + file.group(2)));
+    return LINES
+        .matcher(stratum)
+        .results()
+        .map(
+            range ->
+                new Range(
+                    files.getOrDefault(range.group(2), ""),
+                    number(range.group(1)),
+                    number(range.group(3)),
+                    number(range.group(4)),
+                    Math.max(1, number(range.group(5)))))
         .toList();
   }
 
@@ -51,12 +69,15 @@ final class SourceMap {
   }
 
   /**
-   * Returns the origin of a line of the class file; nothing if no line of its own file stands for it.
+   * Returns the origin of a line of the class file; nothing if no line of its own file stands for
+   * it.
    *
-   * @param ownFile the path of the file of the top-level class. The class of a lambda that was inlined has that of the library
+   * @param ownFile the path of the file of the top-level class. The class of a lambda that was
+   *     inlined has that of the library
    */
   Optional<Origin> originOf(int line, String ownFile) {
-    Optional<Range> definition = definitions.stream().filter(range -> range.holds(line)).findFirst();
+    Optional<Range> definition =
+        definitions.stream().filter(range -> range.holds(line)).findFirst();
     if (definition.isEmpty()) {
       return Optional.of(new Origin("", line, line)).filter(any -> definitions.isEmpty());
     }

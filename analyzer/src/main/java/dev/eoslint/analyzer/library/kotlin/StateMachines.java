@@ -7,6 +7,9 @@ import static org.objectweb.asm.Opcodes.GOTO;
 import static org.objectweb.asm.Opcodes.IF_ACMPEQ;
 import static org.objectweb.asm.Opcodes.IF_ACMPNE;
 import static org.objectweb.asm.Opcodes.PUTFIELD;
+
+import java.util.regex.Pattern;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnNode;
@@ -14,14 +17,15 @@ import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import java.util.regex.Pattern;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.VarInsnNode;
+
 /**
  * Turns a suspending body back into straight code.
  *
- * <p>The compiler makes it a state machine: a switch jumps to the place after the last suspension, and each suspending call saves the variables and returns if the callee has suspended. A run in which nothing suspends does the same in the same order, so only that run is kept.
+ * <p>The compiler makes it a state machine: a switch jumps to the place after the last suspension,
+ * and each suspending call saves the variables and returns if the callee has suspended. A run in
+ * which nothing suspends does the same in the same order, so only that run is kept.
  */
 final class StateMachines {
   private static final String INTRINSICS = "kotlin/coroutines/intrinsics/IntrinsicsKt";
@@ -45,7 +49,8 @@ final class StateMachines {
       if (each instanceof TableSwitchInsnNode states
           && Code.previous(states) instanceof FieldInsnNode label
           && label.name.equals("label")
-          && Code.isCall(Code.previous(Code.previous(Code.previous(label))), INTRINSICS, SUSPENDED)) {
+          && Code.isCall(
+              Code.previous(Code.previous(Code.previous(label))), INTRINSICS, SUSPENDED)) {
         machine.startAtFirstState(states, label);
         break;
       }
@@ -63,8 +68,8 @@ final class StateMachines {
   private void startAtFirstState(TableSwitchInsnNode states, FieldInsnNode label) {
     AbstractInsnNode holder = Code.previous(label);
     // A body without a suspending call does not keep the marker.
- int marker = Code.previous(holder) instanceof VarInsnNode store ? store.var : -1;
- if (!(holder instanceof VarInsnNode continuation)) {
+    int marker = Code.previous(holder) instanceof VarInsnNode store ? store.var : -1;
+    if (!(holder instanceof VarInsnNode continuation)) {
       throw new IllegalArgumentException(method.name + " starts in an unknown way");
     }
     LabelNode first = states.labels.get(0);
@@ -74,12 +79,19 @@ final class StateMachines {
       Code.replace(method, Code.next(first), new InsnNode(ACONST_NULL));
     }
     // A lambda reads its parameters first, while a function only sets up its continuation.
- Code.of(method).stream().dropWhile(each -> continuation.var == 0 && !Code.isCall(each, INTRINSICS, SUSPENDED)).takeWhile(each -> !each.equals(states)).forEach(method.instructions::remove);
+    Code.of(method).stream()
+        .dropWhile(each -> continuation.var == 0 && !Code.isCall(each, INTRINSICS, SUSPENDED))
+        .takeWhile(each -> !each.equals(states))
+        .forEach(method.instructions::remove);
     Code.replace(method, states, new JumpInsnNode(GOTO, first));
     for (AbstractInsnNode each : Code.of(method)) {
-      if (each instanceof FieldInsnNode field && field.getOpcode() == PUTFIELD && field.owner.equals(label.owner) && STATE_FIELD.matcher(field.name).matches()) {
+      if (each instanceof FieldInsnNode field
+          && field.getOpcode() == PUTFIELD
+          && field.owner.equals(label.owner)
+          && STATE_FIELD.matcher(field.name).matches()) {
         Code.replace(method, field, Code.pop(Type.getType(field.desc).getSize()), Code.pop(1));
-      } else if (each instanceof MethodInsnNode call && call.name.equals("nullOutSpilledVariable")) {
+      } else if (each instanceof MethodInsnNode call
+          && call.name.equals("nullOutSpilledVariable")) {
         Code.remove(method, call);
       } else if (Code.loads(each, marker)) {
         neverSuspend(each);
@@ -89,7 +101,9 @@ final class StateMachines {
     }
   }
 
-  /** Decides the comparison of a result with the marker of suspension, which {@code marker} loads. */
+  /**
+   * Decides the comparison of a result with the marker of suspension, which {@code marker} loads.
+   */
   private void neverSuspend(AbstractInsnNode marker) {
     if (Code.next(marker) instanceof JumpInsnNode test && test.getOpcode() == IF_ACMPNE) {
       Code.replace(method, test, new JumpInsnNode(GOTO, test.label));

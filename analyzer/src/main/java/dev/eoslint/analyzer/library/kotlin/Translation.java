@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.library.kotlin;
 
 import java.util.List;
+
 /**
  * A Kotlin class as Java.
  *

@@ -8,28 +8,35 @@ import static org.objectweb.asm.Opcodes.ICONST_0;
 import static org.objectweb.asm.Opcodes.ICONST_5;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.NOP;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.AbstractInsnNode;
+
 import java.util.Arrays;
-import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.IntInsnNode;
 import java.util.List;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.IntInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
+
 /** Makes the variable arguments of a call stand in that call, as they do in the source. */
 final class VariableArguments {
   private VariableArguments() {}
 
-  /** Kotlin keeps their array in a variable while it fills it, and copies an array that is spread. */
+  /**
+   * Kotlin keeps their array in a variable while it fills it, and copies an array that is spread.
+   */
   static void keepOnStack(MethodNode method) {
     for (AbstractInsnNode each : Code.of(method)) {
-      if (each.getOpcode() == ANEWARRAY && Code.next(each) instanceof VarInsnNode store && store.getOpcode() == ASTORE) {
+      if (each.getOpcode() == ANEWARRAY
+          && Code.next(each) instanceof VarInsnNode store
+          && store.getOpcode() == ASTORE) {
         fillOnStack(store, sizeOf(each), method);
-      } else if (Code.isCall(each, "java/util/Arrays", "copyOf") && Code.previous(each).getOpcode() == Opcodes.ARRAYLENGTH) {
+      } else if (Code.isCall(each, "java/util/Arrays", "copyOf")
+          && Code.previous(each).getOpcode() == Opcodes.ARRAYLENGTH) {
         Code.replace(method, Code.previous(each), Code.pop(1));
         Code.remove(method, each);
       }
@@ -42,7 +49,9 @@ final class VariableArguments {
     if (size instanceof IntInsnNode number) {
       return number.operand;
     }
-    return size.getOpcode() >= ICONST_0 && size.getOpcode() <= ICONST_5 ? size.getOpcode() - ICONST_0 : -1;
+    return size.getOpcode() >= ICONST_0 && size.getOpcode() <= ICONST_5
+        ? size.getOpcode() - ICONST_0
+        : -1;
   }
 
   private static void fillOnStack(VarInsnNode store, int size, MethodNode method) {
@@ -64,21 +73,31 @@ final class VariableArguments {
   }
 
   /**
-   * Takes a new array at the end of a library's parameters for variable arguments. The decompiler does so only if it has the library, and the result must not depend on that.
+   * Takes a new array at the end of a library's parameters for variable arguments. The decompiler
+   * does so only if it has the library, and the result must not depend on that.
    */
   static void spread(MethodNode method, Predicate<String> isKnown) {
     for (MethodInsnNode call : Code.calls(method)) {
       Type[] parameters = Type.getArgumentTypes(call.desc);
       AbstractInsnNode last = Code.previous(call);
-      if (parameters.length == 0 || parameters[parameters.length - 1].getSort() != Type.ARRAY || call.owner.startsWith("java/") || call.owner.equals(LibraryCalls.OWNER) || isKnown.test(call.owner)) {
+      if (parameters.length == 0
+          || parameters[parameters.length - 1].getSort() != Type.ARRAY
+          || call.owner.startsWith("java/")
+          || call.owner.equals(LibraryCalls.OWNER)
+          || isKnown.test(call.owner)) {
         continue;
       }
       String array = parameters[parameters.length - 1].getDescriptor();
       if (last.getOpcode() == ANEWARRAY && sizeOf(last) == 0) {
         Code.remove(method, Code.previous(last), last);
-        call.desc = Type.getMethodDescriptor(Type.getReturnType(call.desc), Arrays.copyOf(parameters, parameters.length - 1));
+        call.desc =
+            Type.getMethodDescriptor(
+                Type.getReturnType(call.desc), Arrays.copyOf(parameters, parameters.length - 1));
       } else if (last.getOpcode() == AASTORE) {
-        method.instructions.insertBefore(call, new MethodInsnNode(INVOKESTATIC, "kotlin/VariableArguments", "spread", "(" + array + ")" + array));
+        method.instructions.insertBefore(
+            call,
+            new MethodInsnNode(
+                INVOKESTATIC, "kotlin/VariableArguments", "spread", "(" + array + ")" + array));
       }
     }
   }

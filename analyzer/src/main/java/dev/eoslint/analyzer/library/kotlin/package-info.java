@@ -1,6 +1,4 @@
-/**
- * Rewrites compiled Kotlin, so that the decompiler makes ordinary Java of it.
- */
+/** Rewrites compiled Kotlin, so that the decompiler makes ordinary Java of it. */
 @NullMarked
 package dev.eoslint.analyzer.library.kotlin;
 

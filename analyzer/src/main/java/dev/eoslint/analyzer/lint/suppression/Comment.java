@@ -1,8 +1,10 @@
 package dev.eoslint.analyzer.lint.suppression;
 
 import dev.eoslint.analyzer.frontend.java.scan.JavaScanner;
+import dev.eoslint.analyzer.kotlin.KotlinText;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceText;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -22,6 +24,27 @@ public record Comment(SourceText text, int start, int end) {
         .map(site -> at(site, text))
         .forEach(comment -> comments.put(comment.start(), comment));
     return comments;
+  }
+
+  /** Like {@link #inJava}, for Kotlin. */
+  public static Map<Integer, Comment> inKotlin(KotlinText file) {
+    Map<Integer, Comment> comments = new LinkedHashMap<>();
+    file.comments()
+        .forEach((start, end) -> comments.put(start, new Comment(file.text(), start, end)));
+    return comments;
+  }
+
+  /** Returns the words of the comment after an annotation on its line, which are its reason. */
+  static String reasonBeside(Site annotation, Collection<Comment> comments) {
+    return comments.stream()
+        .filter(
+            comment ->
+                comment.line() == annotation.endLine()
+                    && comment.text().columnOf(comment.start()) >= annotation.endColumn())
+        .filter(comment -> SuppressionComment.of(comment, annotation).isEmpty())
+        .map(comment -> comment.content().replaceAll("^/[/*]+|\\*/$", "").strip())
+        .findFirst()
+        .orElse("");
   }
 
   private static Comment at(Site site, SourceText text) {

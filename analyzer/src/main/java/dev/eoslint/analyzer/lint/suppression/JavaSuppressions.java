@@ -63,7 +63,7 @@ final class JavaSuppressions {
     return new Suppression(
         annotation.site(),
         rules,
-        reasonBeside(annotation.site()),
+        Comment.reasonBeside(annotation.site(), comments.values()),
         Suppression.Form.ANNOTATION,
         annotated.declaration());
   }
@@ -78,15 +78,5 @@ final class JavaSuppressions {
   private static RuleName ruleName(Expression.Literal literal) {
     return new RuleName(
         literal.text().substring(SuppressionComment.MARK.length()).strip(), literal.site());
-  }
-
-  private String reasonBeside(Site annotation) {
-    int end = text.offset(annotation.endLine(), annotation.endColumn());
-    return comments.values().stream()
-        .filter(comment -> comment.start() >= end && comment.line() == annotation.endLine())
-        .filter(comment -> SuppressionComment.of(comment, annotation).isEmpty())
-        .map(comment -> comment.content().replaceAll("^/[/*]+|\\*/$", "").strip())
-        .findFirst()
-        .orElse("");
   }
 }

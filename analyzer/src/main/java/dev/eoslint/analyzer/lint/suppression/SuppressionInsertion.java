@@ -68,7 +68,7 @@ public record SuppressionInsertion(int line, String beforeReason, String afterRe
 
   private static Optional<String> leader(FileKind kind, String previousLine) {
     return switch (kind) {
-      case JAVA -> Optional.of("//");
+      case JAVA, OTHER_JVM_SOURCE -> Optional.of("//");
       case XML -> Optional.of("<!--");
       case SQL -> Optional.of("--");
       case YAML, HOCON, DOTENV -> Optional.of("#");
@@ -76,7 +76,7 @@ public record SuppressionInsertion(int line, String beforeReason, String afterRe
       case PROPERTIES -> Optional.of(previousLine.startsWith("#---") ? "!" : "#");
       // A comment would end the command that the previous line continues.
       case SHELL -> previousLine.endsWith("\\") ? Optional.empty() : Optional.of("#");
-      case JSON, GRADLE, OTHER_JVM_SOURCE -> Optional.empty();
+      case JSON, GRADLE -> Optional.empty();
     };
   }
 

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.lint.suppression;
 
 import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.frontend.java.parse.JavaFileParser;
+import dev.eoslint.analyzer.kotlin.KotlinText;
 import dev.eoslint.analyzer.source.Derivation;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceText;
@@ -44,6 +45,8 @@ public record SuppressionReader(SourceTree sources) {
       case SHELL, HOCON, DOTENV -> ConfigSuppressions.inShell(text);
       case SQL -> ConfigSuppressions.inSql(text);
       case XML -> XmlSuppressions.in(text);
+      case OTHER_JVM_SOURCE ->
+          KotlinText.isKotlin(text.path()) ? KotlinSuppressions.in(text) : List.of();
       default -> List.of();
     };
   }
