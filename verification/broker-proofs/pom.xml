@@ -110,6 +110,7 @@
         <configuration>
           <systemPropertyVariables>
             <proofs.clients>${clients.libraries}</proofs.clients>
+            <proofs.jvm>${surefire.forkNumber}</proofs.jvm>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -127,6 +128,18 @@
       </activation>
       <properties>
         <excludedGroups/>
+      </properties>
+    </profile>
+    <!-- The proofs mostly wait, so two JVMs share them. An update writes shared files, and keeps to one. -->
+    <profile>
+      <id>two-jvms</id>
+      <activation>
+        <property>
+          <name>!proofs.update</name>
+        </property>
+      </activation>
+      <properties>
+        <forkCount>2</forkCount>
       </properties>
     </profile>
     <!-- Shares the broker with the proofs of frameworks. -->

@@ -119,7 +119,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- The broker brings Log4j, through which Spring would report every planned crash. -->
-          <argLine>-Dfile.encoding=UTF-8 -Dlog4j2.level=OFF -XX:TieredStopAtLevel=1</argLine>
+          <argLine>-Dfile.encoding=UTF-8 -Dlog4j2.level=OFF ${tests.jvm-options}</argLine>
         </configuration>
       </plugin>
     </plugins>

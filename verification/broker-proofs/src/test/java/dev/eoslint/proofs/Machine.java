@@ -11,12 +11,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Properties;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.metadata.storage.Formatter;
 import org.apache.kafka.server.common.MetadataVersion;
 
 /** What brokers take from the machine they run on. */
 final class Machine {
+
+  private static final int LOWEST_PORT = 20_000;
+  private static final int PORTS_PER_JVM = 3_000;
+
+  /** Starts at random, so that two builds on one machine rarely try the same port. */
+  private static final AtomicInteger NEXT_PORT =
+      new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS_PER_JVM));
 
   private Machine() {}
 
@@ -53,12 +62,26 @@ final class Machine {
     }
   }
 
-  /** Returns a port that nobody uses at this moment. */
+  /**
+   * Returns a port that nobody uses at this moment. It stays unbound until the broker starts, so it
+   * lies below the ports that the system hands out, in a range that this JVM has to itself.
+   */
   static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    int first = LOWEST_PORT + Integer.getInteger("proofs.jvm", 0) * PORTS_PER_JVM;
+    for (int attempt = 0; attempt < PORTS_PER_JVM; attempt++) {
+      int port = first + NEXT_PORT.getAndIncrement() % PORTS_PER_JVM;
+      if (isFree(port)) {
+        return port;
+      }
+    }
+    throw new IllegalStateException("No port is free from " + first + " on.");
+  }
+
+  private static boolean isFree(int port) {
+    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return socket.isBound();
+    } catch (IOException taken) {
+      return false;
     }
   }
 

@@ -6,11 +6,17 @@ import dev.eoslint.oracle.generator.Generator;
 import dev.eoslint.oracle.program.Program;
 import dev.eoslint.oracle.runner.Runner;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GoalsTest {
+
+  /** A larger batch begins with the programs of a smaller one, which are compared only once. */
+  private static final Map<Long, List<Comparison>> COMPARED_BY_SEED = new HashMap<>();
 
   @Test
   void quickBatchMeetsTheGoals() throws IOException {
@@ -23,9 +29,17 @@ class GoalsTest {
     assertGoals(Long.getLong("oracle.seed", 1), Integer.getInteger("oracle.programs", 160));
   }
 
+  private static Figures figures(long seed, int count) throws IOException {
+    List<Comparison> compared = COMPARED_BY_SEED.computeIfAbsent(seed, key -> new ArrayList<>());
+    if (compared.size() < count) {
+      List<Program> further = Generator.programs(seed, count).subList(compared.size(), count);
+      compared.addAll(Figures.of(further, Runner.observe(further)).comparisons());
+    }
+    return new Figures(List.copyOf(compared.subList(0, count)));
+  }
+
   private static void assertGoals(long seed, int count) throws IOException {
-    List<Program> programs = Generator.programs(seed, count);
-    Figures figures = Figures.of(programs, Runner.observe(programs));
+    Figures figures = figures(seed, count);
     Figures harmful = figures.harmful();
     Figures harmless = figures.harmless();
     String table = figures.table();
