@@ -13,6 +13,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -79,7 +80,7 @@ public final class ConsoleReport implements Report {
     this.listed = listed;
   }
 
-  /** Returns a report that lists each coverage gap instead of a few for each cause. */
+  /** Returns a report that lists each coverage gap instead of the three that matter most. */
   public ConsoleReport withGapList() {
     return new ConsoleReport(
         style, workingFolder, diagnostics, elapsed, gap -> true, detail, commands);
@@ -186,23 +187,19 @@ public final class ConsoleReport implements Report {
       if (gaps.isEmpty()) {
         return;
       }
-      List<CoverageGap> others = gaps.stream().filter(listed.negate()).toList();
-      for (String line : new GapLines(GapCause.of(others), this::example).digest()) {
-        rest.write(line + "\n");
-      }
-      for (GapCause cause : GapCause.of(gaps.stream().filter(listed).toList())) {
-        for (CoverageGap gap : cause.gaps()) {
-          rest.write(line(gap));
-        }
+      List<CoverageGap> shown =
+          new ArrayList<>(MainGaps.of(result).stream().filter(listed.negate()).toList());
+      GapCause.of(gaps.stream().filter(listed).toList())
+          .forEach(cause -> shown.addAll(cause.gaps()));
+      for (CoverageGap gap : shown) {
+        rest.write(line(gap));
       }
       rest.write(
           "Not checked: "
               + SummaryLine.ofGaps(gaps)
-              + (others.isEmpty() ? ".\n" : ". To list all, run with --show-gaps.\n"));
-    }
-
-    private String example(CoverageGap gap) {
-      return position(gap.site()) + ": " + Printable.oneLine(gap.reason());
+              + (shown.size() == gaps.size()
+                  ? ".\n"
+                  : ". Those above matter most. To list all, run with --show-gaps.\n"));
     }
 
     private String line(CoverageGap gap) {

@@ -1,5 +1,6 @@
 package dev.eoslint.reports;
 
+import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  */
 record MapRow(String id, String target, String system, Guarantee guarantee, String mechanism) {
 
-  /** Returns at least one row, and one more if code outside the sources may write anything else. */
+  /** Returns at least one row, and one more if the pipeline is weaker than its known writes. */
   static List<MapRow> of(PipelineVerdict pipeline) {
     List<MapRow> rows =
         Stream.concat(
@@ -43,9 +44,15 @@ record MapRow(String id, String target, String system, Guarantee guarantee, Stri
     if (rows.isEmpty()) {
       return List.of(new MapRow(pipeline.id(), "", "", whole, ""));
     }
-    boolean hidesUnknown =
-        whole == Guarantee.UNKNOWN && rows.stream().noneMatch(row -> row.guarantee == whole);
-    return hidesUnknown
+    boolean hidesWeakness =
+        whole == Guarantee.UNKNOWN
+            ? rows.stream().noneMatch(row -> row.guarantee == whole)
+            : Stream.of(Grounds.Harm.values())
+                .anyMatch(
+                    harm ->
+                        !whole.rulesOut(harm)
+                            && rows.stream().allMatch(row -> row.guarantee.rulesOut(harm)));
+    return hidesWeakness
         ? Stream.concat(
                 rows.stream(),
                 Stream.of(new MapRow(pipeline.id(), "(anything else)", "", whole, "")))

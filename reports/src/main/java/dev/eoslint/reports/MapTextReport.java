@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -150,9 +151,12 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
   private String failures(LintResult result) {
     List<String> blocks = new ArrayList<>();
     for (PipelineVerdict pipeline : result.guarantees().map().pipelines()) {
+      // One handler can lose several calls, and one run is enough to show that.
+      Set<List<Object>> told = new HashSet<>();
       Map<Counterexample, List<Grounds.Weakness>> bySteps =
           pipeline.verdict().grounds().weaknesses().stream()
               .filter(weakness -> !weakness.counterexample().isEmpty())
+              .filter(weakness -> told.add(List.of(weakness.site(), weakness.text())))
               .collect(groupingBy(Grounds.Weakness::counterexample, LinkedHashMap::new, toList()));
       bySteps.values().forEach(alike -> blocks.add(failure(alike, pipeline, result)));
       pipeline.verdict().grounds().weaknesses().stream()

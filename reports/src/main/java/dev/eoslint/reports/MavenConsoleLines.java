@@ -46,18 +46,19 @@ public final class MavenConsoleLines {
             position(gap.site()), Wording.of(gap.kind()), Printable.oneLine(Wording.of(gap)));
   }
 
-  /** Returns the advisory gaps by cause, each with a few places; empty if there are none. */
+  /**
+   * Returns those of the three main gaps that are advisory, and where to find any others. The
+   * caller logs each gap that is not advisory.
+   */
   public List<String> advisoryGaps() {
-    List<CoverageGap> gaps =
-        result.coverage().gaps().stream().filter(gap -> gap.kind().isAdvisory()).toList();
     List<String> lines =
         new ArrayList<>(
-            new GapLines(
-                    GapCause.of(gaps),
-                    gap -> position(gap.site()) + " " + Printable.oneLine(gap.reason()))
-                .digest());
-    if (!gaps.isEmpty()) {
-      lines.add("The SARIF report and the debug log (-X) list all gaps.");
+            MainGaps.of(result).stream()
+                .filter(gap -> gap.kind().isAdvisory())
+                .map(this::of)
+                .toList());
+    if (lines.size() + result.coverage().failingGaps().size() < result.coverage().gaps().size()) {
+      lines.add("The gaps above matter most. The SARIF report and the debug log (-X) list all.");
     }
     return lines;
   }

@@ -5,10 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.lint.Guarantees;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.CoverageGap.Kind;
+import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.guarantee.Guarantee;
+import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
+import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
+import dev.eoslint.analyzer.model.guarantee.Promise;
+import dev.eoslint.analyzer.model.guarantee.Verdict;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -34,7 +42,7 @@ final class CoverageReportsTest {
   }
 
   @Test
-  void consoleShowsAFewPlacesOfTheLargestCauseOfEachKind() throws IOException {
+  void consoleShowsThreeGapsOfDifferentCausesAndCountsAll() throws IOException {
     ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     new ConsoleReport(ConsoleStyle.PLAIN, root, err, Optional.empty())
@@ -43,18 +51,68 @@ final class CoverageReportsTest {
     assertThat(err.toString(UTF_8))
         .startsWith(
             """
-            Gap: unseen code, 5 gaps in 1 pipeline
-              A.java:1:1: Call 0 is unknown.
-              A.java:2:1: Call 0 is unknown.
-              A.java:5:1: Call 1 is unknown.
-              and 2 more
-              fix: Declare it.
-            Gap: undecided, 1 gap
-              B.java:1:1: Open.
-              fix: Remedy 0.
-            Not shown: 4 gaps with 4 other causes.
-            Not checked: 10 coverage gaps (unseen code: 5, undecided: 5). To list all, run with --show-gaps.
+            A.java:1:1: gap: Call 0 is unknown. Fix: Declare it. [unseen-code]
+            B.java:1:1: gap: Open. Fix: Remedy 0. [undecided]
+            B.java:1:1: gap: Open. Fix: Remedy 1. [undecided]
+            Not checked: 10 coverage gaps (unseen code: 5, undecided: 5). Those above matter most. To list all, run with --show-gaps.
             """);
+    assertThat(new MavenConsoleLines(manyGaps()).advisoryGaps())
+        .hasSize(4)
+        .last()
+        .asString()
+        .startsWith("The gaps above matter most.");
+  }
+
+  @Test
+  void gapsThatHideALanguageAPromiseOrAVerdictComeBeforeDetails() {
+    CoverageGap kotlin = gap("Z.kt", Kind.UNSUPPORTED_LANGUAGE);
+    CoverageGap promised = gap("Y.java", Kind.UNSEEN_CODE, "promised");
+    CoverageGap withholding = gap("X.java", Kind.UNDECIDED, "open");
+    Grounds.Gap duplicate =
+        new Grounds.Gap(Grounds.Doubt.DUPLICATE, Site.startOf("A.java"), "", "");
+    Grounds.Gap loss = new Grounds.Gap(Grounds.Doubt.LOSS, withholding.site(), "", "");
+    List<PipelineVerdict> pipelines =
+        List.of(
+            pipeline("open", Guarantee.UNKNOWN, List.of(duplicate, loss), List.of()),
+            pipeline(
+                "promised",
+                Guarantee.AT_LEAST_ONCE,
+                List.of(),
+                List.of(new Promise(Guarantee.EXACTLY_ONCE, promised.site()))));
+    LintResult result =
+        new ResultBuilder(root)
+            .gap(gap("A.java", Kind.UNSEEN_CODE, "open"))
+            .gap(gap("B.java", Kind.DEAD_CODE))
+            .gap(gap("C.xml", Kind.UNSUPPORTED_VERSION))
+            .gap(withholding)
+            .gap(promised)
+            .gap(kotlin)
+            .build()
+            .withGuarantees(Guarantees.of(new GuaranteeMap(pipelines, List.of())));
+
+    assertThat(MainGaps.of(result)).containsExactly(kotlin, promised, withholding);
+  }
+
+  private static CoverageGap gap(String file, Kind kind, String... pipelines) {
+    return new CoverageGap(Site.startOf(file), kind, "Open.", "Review it.", List.of(pipelines));
+  }
+
+  private static PipelineVerdict pipeline(
+      String id, Guarantee guarantee, List<Grounds.Gap> gaps, List<Promise> promises) {
+    return new PipelineVerdict(
+        id,
+        id,
+        Flow.Kind.LOOP,
+        "",
+        "",
+        Site.startOf("Shop.java"),
+        List.of(),
+        List.of(),
+        List.of(),
+        new Verdict(guarantee, new Grounds(List.of(), List.of(), List.of(), gaps)),
+        List.of(),
+        promises,
+        List.of());
   }
 
   @Test

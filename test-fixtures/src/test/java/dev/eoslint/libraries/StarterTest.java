@@ -2,9 +2,14 @@ package dev.eoslint.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.reports.MapFormat;
+import dev.eoslint.reports.ReportOptions;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -329,5 +334,89 @@ final class StarterTest {
     service.listening("", "kafka.send(\"invoices\", order).join();");
 
     assertThat(rules().contains(SKIPS)).isEqualTo(skips);
+  }
+
+  @Test
+  void theFieldDefaultsOfItsSettingsCount() throws IOException {
+    starter.put(
+        "platform/events/Settings.java",
+        """
+        package platform.events;
+        @org.springframework.boot.context.properties.ConfigurationProperties("events")
+        public class Settings {
+          private String isolation = "read_uncommitted";
+          private String prefix = "events-";
+          public String getIsolation() { return isolation; }
+          public void setIsolation(String isolation) { this.isolation = isolation; }
+          public String getPrefix() { return prefix; }
+          public void setPrefix(String prefix) { this.prefix = prefix; }
+        }
+        """);
+    setup(
+        "@AutoConfiguration(before = KafkaAutoConfiguration.class) @org.springframework.boot.context.properties.EnableConfigurationProperties(Settings.class)",
+        """
+        @Bean ProducerFactory<String, String> producers(Settings settings) {
+          var factory = new DefaultKafkaProducerFactory<String, String>(Map.of("acks", "all"));
+          factory.setTransactionIdPrefix(settings.getPrefix());
+          return factory;
+        }
+        @Bean ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory(
+            ConsumerFactory<String, String> consumers, ProducerFactory<String, String> producers) {
+          var factory = new ConcurrentKafkaListenerContainerFactory<String, String>();
+          factory.setConsumerFactory(consumers);
+          factory.getContainerProperties().setKafkaAwareTransactionManager(
+              new org.springframework.kafka.transaction.KafkaTransactionManager<>(producers));
+          return factory;
+        }
+        @Bean ConsumerFactory<String, String> consumers(Settings settings) {
+          return new DefaultKafkaConsumerFactory<>(Map.of("isolation.level", settings.getIsolation()));
+        }
+        """);
+
+    assertThat(rules()).contains("hardcoded-transactional-id", "pipeline-reads-uncommitted");
+  }
+
+  @Test
+  void aPeerThatReadsAbortedRecordsIsNotBlamedOnTheJar() throws Exception {
+    Service audit = new Service();
+    audit.listening(
+        "@KafkaListener(topics = \"invoices\", groupId = \"audit\") void read(String invoice) {}",
+        "");
+    Path peer = audit.writeTo(folder.resolve("audit"));
+    Path pom = peer.resolve("pom.xml");
+    Files.writeString(pom, Files.readString(pom).replace(">orders<", ">audit<"));
+    Path project = folder.resolve("orders");
+    try (OutputStream map = Files.newOutputStream(folder.resolve("audit.json"))) {
+      MapFormat.JSON
+          .report(new ReportOptions("1", folder, FailingLevel.WARNING, false))
+          .write(Outcome.lint(peer, Outcome.with()), map);
+    }
+    starter.put(
+        "platform/events/Events.java",
+        """
+        package platform.events;
+        public class Events {
+          public static void publish(org.springframework.kafka.core.KafkaTemplate<String, String> kafka, String invoice) {
+            kafka.send("invoices", invoice);
+          }
+        }
+        """);
+    service.listening("", "platform.events.Events.publish(kafka, order);");
+    service.setting("spring.kafka.producer.transaction-id-prefix=${HOSTNAME}-");
+    Path jar = Packaging.jar(folder.resolve("repository/events-1.0.jar"), starter, false);
+    Path settings =
+        Files.writeString(
+            service.writeTo(project).resolve(".eoslint.yml"), "peers: [../audit.json]\n");
+
+    assertThat(Outcome.lint(project, settings, Outcome.with(jar)).findings())
+        .filteredOn(finding -> finding.rule().equals("transactional-topic-read-uncommitted"))
+        .singleElement()
+        .satisfies(
+            finding -> {
+              assertThat(finding.site().file()).isEqualTo(Service.LISTENER);
+              assertThat(finding.fix()).startsWith("Ask its owners");
+              assertThat(finding.related())
+                  .anyMatch(place -> place.label().equals("the send, in events-1.0.jar"));
+            });
   }
 }

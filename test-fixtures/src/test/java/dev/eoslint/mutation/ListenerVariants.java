@@ -208,7 +208,7 @@ final class ListenerVariants {
         new Variant(
             "send on another thread",
             UNKNOWN,
-            "not in a state",
+            "no transaction was found around this send",
             replace(
                 SEND,
                 "java.util.concurrent.CompletableFuture.runAsync(() -> template.send(\"invoices\", order));")),
@@ -229,7 +229,7 @@ final class ListenerVariants {
         new Variant(
                 "port without an implementation",
                 UNKNOWN,
-                "'Audit.note' is not in the sources",
+                "'Audit.note' could not be traced to an implementation",
                 before(SEND, "audit.note(order);"),
                 member("@org.springframework.beans.factory.annotation.Autowired Audit audit;"))
             .withFile(

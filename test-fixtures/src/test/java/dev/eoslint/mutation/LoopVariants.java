@@ -161,7 +161,7 @@ final class LoopVariants {
         new Variant(
             "offset of one partition",
             UNKNOWN,
-            "not seen to come from",
+            "could not be traced to the polled records",
             replace(
                 "offsetsOf(orders),",
                 "Map.of(new TopicPartition(\"orders\", 0), new OffsetAndMetadata(orders.iterator().next().offset() + 1)),")),
@@ -226,7 +226,7 @@ final class LoopVariants {
         new Variant(
             "send on another thread",
             UNKNOWN,
-            "not in a state",
+            "a state that does not allow",
             replace(SEND + ";", "new Thread(() -> " + SEND + ").start();")),
         new Variant(
             "call without a key",
@@ -277,7 +277,7 @@ final class LoopVariants {
         new Variant(
             "isolation from the environment",
             UNKNOWN,
-            "isolation.level is not in the sources",
+            "isolation.level could not be worked out",
             replace("\"read_committed\"", "System.getenv(\"ISOLATION\")")),
         new Variant(
             "isolation with a default",
@@ -340,13 +340,13 @@ final class LoopVariants {
         new Variant(
             "unknown library in a chain",
             UNKNOWN,
-            "is not in the sources and may have an effect",
+            "is called on an object of unknown type and may have an effect",
             before(SEND, "ledger.getAccounts().debit(order.value());"),
             ledger),
         new Variant(
             "unknown library behind a getter",
             UNKNOWN,
-            "is not in the sources and may have an effect",
+            "is called on an object of unknown type and may have an effect",
             before(SEND, "ledger.getAccounts().put(order.key(), order.value());"),
             ledger),
         new Variant(
@@ -358,7 +358,7 @@ final class LoopVariants {
         new Variant(
             "unknown function",
             UNKNOWN,
-            "is not in the sources and may have an effect",
+            "could not be traced to its code and may have an effect",
             before(EACH, "orders.forEach(com.vendor.Ledger.BOOK);")),
         new Variant(
             "unknown library is only asked",
@@ -375,7 +375,7 @@ final class LoopVariants {
         new Variant(
             "effect past the call depth",
             UNKNOWN,
-            "was not followed",
+            "lies past the limit",
             before(SEND, "step0(order.key());"),
             member(chain(60))),
         new Variant(

@@ -32,7 +32,7 @@ final class TopologyVariants {
         new Variant(
             "guarantee from the environment",
             AT_LEAST_ONCE,
-            "not in the sources",
+            "could not be worked out",
             replace("\"exactly_once_v2\"", "System.getenv(\"GUARANTEE\")")),
         new Variant(
             "guarantee under a condition",
@@ -95,7 +95,7 @@ final class TopologyVariants {
         new Variant(
             "processor of a library",
             UNKNOWN,
-            "not in the sources",
+            "could not be traced to its code",
             before(MAP, "orders.process(com.vendor.Indexer::new);")),
         new Variant(
             "stream goes to a library",

@@ -140,7 +140,7 @@ public final class Unreached {
       case SEND ->
           unreached(
               endpoint,
-              "no analyzed path reaches it with a known client",
+              "no caller was found that gives it a known producer",
               "Check that the call can run and keep its client in a field, or review the send yourself.");
       case REPLY, OUTGOING ->
           unreached(

@@ -55,11 +55,15 @@ public record Event(int order, What what, Site site, Frame frame, List<Frame> st
    *
    * @param call class and method for people
    */
-  public record Unseen(String call, Risk risk, Optional<String> type) implements What {
-    public Unseen(String call, Risk risk) {
-      this(call, risk, Optional.empty());
-    }
-  }
+  public record Unseen(String call, Risk risk, Optional<String> type, Obstacle obstacle)
+      implements What {}
+
+  /**
+   * What kept a call from being followed.
+   *
+   * @param predicate what a sentence says of the call: {@code is not in the sources}
+   */
+  public record Obstacle(String predicate, String remedy) {}
 
   /** What unseen code is taken to be able to do. */
   public enum Risk {

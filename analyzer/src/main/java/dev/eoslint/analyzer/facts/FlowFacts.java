@@ -94,7 +94,7 @@ public final class FlowFacts {
         Grounds.Doubt.LOSS_AND_DUPLICATE,
         root.declaration().nameSite(),
         "The code that '%s' leads to was not followed to its end.".formatted(root.displayName()),
-        "Move the processing of records into smaller methods.");
+        "Review its failure paths yourself.");
   }
 
   /** Returns the listener whose call the current execution is. */

@@ -22,6 +22,7 @@ public final class PipelineFact implements Frame.Processing {
   private final Set<Action> actions = new LinkedHashSet<>();
   private Optional<ContainerFact> container = Optional.empty();
   private boolean presumed;
+  private boolean outsideKafka;
 
   /**
    * Creates a fact.
@@ -93,6 +94,15 @@ public final class PipelineFact implements Frame.Processing {
   /** Says that its transaction is only known to commit the offsets of some consumer. */
   public void markPresumed() {
     presumed = true;
+  }
+
+  public boolean isOutsideKafka() {
+    return outsideKafka;
+  }
+
+  /** Says that its records neither come from Kafka nor go there through its framework. */
+  public void markOutsideKafka() {
+    outsideKafka = true;
   }
 
   /** Adds something that the processing does outside of transactions, once. */

@@ -53,7 +53,7 @@ public final class Guarantees {
   }
 
   /** Returns the pipelines of the map, without the cost of its routes. */
-  List<PipelineVerdict> pipelines() {
+  public List<PipelineVerdict> pipelines() {
     return pipelines;
   }
 

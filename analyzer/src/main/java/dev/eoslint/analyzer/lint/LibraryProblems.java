@@ -98,10 +98,21 @@ record LibraryProblems(List<Flow> flows, Peers peers) {
     return place.library().isEmpty();
   }
 
+  /** What a peer does wrong with a topic is reported at the send, which itself is right. */
+  private boolean isCausedByPeer(Problem problem) {
+    return problem.related().stream().map(RelatedSite::site).anyMatch(peers::contain)
+        && flows.stream()
+            .flatMap(flow -> flow.outputs().stream())
+            .anyMatch(output -> output.site().equals(problem.site()));
+  }
+
   private Problem moved(Problem problem, RuleDescription rule, Site place, String library) {
+    boolean atPeer = isCausedByPeer(problem);
     List<RelatedSite> related =
         Stream.concat(
-                Stream.of(new RelatedSite(problem.site(), "the cause, in " + library)),
+                Stream.of(
+                    new RelatedSite(
+                        problem.site(), (atPeer ? "the send, in " : "the cause, in ") + library)),
                 problem.related().stream().filter(each -> !each.site().equals(place)))
             .toList();
     List<RelatedSite> path =
@@ -126,9 +137,11 @@ record LibraryProblems(List<Flow> flows, Peers peers) {
             : problem.severity(),
         problem.confidence(),
         doubt.map(text -> (problem.why() + " This assumes: " + text).strip()).orElse(problem.why()),
-        "The cause is in %s: change it there, or replace that part with code or settings of your own. %s"
-            .formatted(library, problem.fix())
-            .strip(),
+        atPeer
+            ? problem.fix()
+            : "The cause is in %s: change it there, or replace that part with code or settings of your own. %s"
+                .formatted(library, problem.fix())
+                .strip(),
         Optional.empty(),
         problem.counterexample(),
         problem.mitigation());

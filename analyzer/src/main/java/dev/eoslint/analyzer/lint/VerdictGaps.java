@@ -20,21 +20,24 @@ final class VerdictGaps {
       Map.of(
           Kind.UNSEEN_CODE,
           List.of(
-              "Declare what it does", "Include its sources", "Pass a lambda", "Return a lambda"),
+              "Assign that object",
+              "Declare what it does",
+              "Include its sources",
+              "Pass a lambda",
+              "Return a lambda"),
           Kind.ANALYSIS_LIMIT,
           List.of(
-              "Shorten the chain",
-              "Move the processing",
-              "Call it directly",
-              "Call what handles it",
-              "Send from the code"),
+              "Fix its syntax",
+              "Review its failure paths",
+              "Review that its work is finished",
+              "Call what handles it"),
           Kind.UNKNOWN_SETTING,
           List.of(
               "Set it in the sources",
               "Set it to a constant",
               "Set it unconditionally",
               "Set one ack mode",
-              "Create it in the sources",
+              "Include the module or library",
               "Name the profiles",
               "Select the profile"));
 

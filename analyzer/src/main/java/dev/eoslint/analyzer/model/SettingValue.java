@@ -73,8 +73,8 @@ public record SettingValue(Optional<String> text, Site site, Grounds caveats) {
     if (all.isEmpty()) {
       return unknown(
           creation,
-          "The client is created outside the sources, so %s is not known.".formatted(key),
-          "Create it in the sources that are checked.");
+          "The code that creates the client was not found, so %s is not known.".formatted(key),
+          "Include the module or library that creates it, or review its settings yourself.");
     }
     SettingValue first =
         all.stream().filter(each -> each.text.isEmpty()).findFirst().orElse(all.get(0));
@@ -86,7 +86,7 @@ public record SettingValue(Optional<String> text, Site site, Grounds caveats) {
       return unknown(
           differing.get().site,
           "The profiles differ in %s.".formatted(key),
-          "Name the profiles of production under 'activeProfiles' in the settings.");
+          "Name the profiles of production under 'activeProfiles' in .eoslint.yml.");
     }
     return first.text.isEmpty()
         ? first
@@ -151,7 +151,9 @@ public record SettingValue(Optional<String> text, Site site, Grounds caveats) {
               site, "%s keeps its default, which sets %s.".formatted(external.name(), key)));
     }
     return unknown(
-        site, "The value of %s is not in the sources.".formatted(key), "Set it to a constant.");
+        site,
+        "The value of %s could not be worked out from the sources.".formatted(key),
+        "Set it to a constant.");
   }
 
   private static SettingValue known(String text, Site site, Grounds caveats) {

@@ -87,7 +87,7 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
                         Doubt.LOSS_AND_DUPLICATE,
                         group.site(),
                         "The group id is new at each start, so no committed offset is used again.",
-                        "Use a stable group.id.")));
+                        "If a restart must go on where the last run stopped, use a stable group.id.")));
   }
 
   private Grounds transactionalInput(Consumer consumer) {
@@ -183,8 +183,8 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
           : Grounds.open(
               Doubt.DUPLICATE,
               flow.entry(),
-              "The consumer is created outside the sources, so its settings are not known.",
-              "Create it in the sources that are checked.");
+              "The code that creates the consumer was not found, so its settings are not known.",
+              "Include the module or library that creates it, or review its settings yourself.");
     }
     SettingValue isolation = assumed(flow.consumer().get(), ISOLATION, "read_uncommitted");
     if (isolation.is("read_committed")) {
@@ -215,7 +215,7 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
                         Doubt.DUPLICATE,
                         flow.entry(),
                         "The listener chooses its own partitions or positions.",
-                        "Let the group assign them, and start at the committed offsets."))
+                        "Review that no partition has two readers, and that a restart begins at the committed offsets."))
         .orElse(Grounds.NONE);
   }
 
@@ -230,7 +230,7 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
                 Doubt.LOSS_AND_DUPLICATE,
                 producer.creation(),
                 "The producer does not have a transactional id in every profile.",
-                "Set one, or name the profiles of production under 'activeProfiles' in the settings.");
+                "Set one, or name the profiles of production under 'activeProfiles' in .eoslint.yml.");
     return Grounds.all(
         Stream.of(
             id,
@@ -264,7 +264,7 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
             Doubt.DUPLICATE,
             output.site(),
             "The consumer and the producer name different servers, and a transaction cannot span clusters.",
-            "Give both the same bootstrap.servers.");
+            "If both name one cluster, give them the same bootstrap.servers; otherwise make the output safe to repeat.");
       } else if (output.value().hasPart(Value.Unknown.class)) {
         return Grounds.assumed(
             output.site(), "The consumer and the producer use the same cluster.");

@@ -90,8 +90,8 @@ final class FlowJudge {
           : Grounds.open(
               Doubt.LOSS_AND_DUPLICATE,
               flow.entry(),
-              "The sources do not show when offsets are committed.",
-              "State the commit mode in the sources.");
+              "It is not known when this pipeline commits its offsets.",
+              "Review that it commits an offset only after the work of its record.");
     }
     boolean failures = flow.claims().stream().anyMatch(claim -> claim.fact() instanceof Failure);
     return failures || stated.gaps().stream().anyMatch(gap -> gap.doubt() != Doubt.DUPLICATE)
@@ -99,8 +99,8 @@ final class FlowJudge {
         : Grounds.open(
             Doubt.LOSS,
             flow.entry(),
-            "The sources do not show what becomes of a record that fails.",
-            "State the error handling in the sources.");
+            "It is not known what becomes of a record that fails.",
+            "Review that a failed record is retried or kept.");
   }
 
   boolean isInTransaction(Flow.Output output) {
@@ -122,7 +122,7 @@ final class FlowJudge {
               Grounds.open(
                   Doubt.LOSS_AND_DUPLICATE,
                   output.site(),
-                  "The sources do not show how this send is confirmed.",
+                  "It is not known whether a failure of this send is noticed.",
                   "Wait for its result."))
           : own;
     }

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.gap.SecondaryGaps;
 import dev.eoslint.analyzer.model.guarantee.EffectVerdict;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.model.guarantee.OutputVerdict;
@@ -56,7 +57,10 @@ final class PipelineJudge {
         Stream.concat(
             sent.stream().map(OutputVerdict::verdict),
             changed.stream().map(EffectVerdict::verdict));
-    Verdict whole = Verdict.of(Grounds.all(parts.map(Verdict::grounds)).and(rest.mapTexts(mask)));
+    Verdict whole =
+        Verdict.of(
+            SecondaryGaps.foldedIn(
+                Grounds.all(parts.map(Verdict::grounds)).and(rest.mapTexts(mask))));
     Flow flow = pipeline.first();
     return new PipelineVerdict(
         pipeline.id(),
@@ -121,7 +125,8 @@ final class PipelineJudge {
   }
 
   private Verdict verdict(List<Part> parts) {
-    return Verdict.of(Grounds.all(parts.stream().map(Part::grounds)).mapTexts(mask));
+    return Verdict.of(
+        SecondaryGaps.foldedIn(Grounds.all(parts.stream().map(Part::grounds)).mapTexts(mask)));
   }
 
   private static List<Site> sites(List<Part> parts) {

@@ -108,7 +108,7 @@ final class Evaluator {
       Val exception = evaluate(thrown.exception(), at);
       if (perhaps != null && machine.strand.handlers > 0 && exception instanceof Failure) {
         // The search does not try the branches of this handler, one of which passes the failure on.
-        machine.doubt(thrown.site(), Run.Doubt.UNKNOWN_CALL);
+        machine.doubt(thrown.site(), Run.Doubt.UNKNOWN_RETHROW);
       }
       raise(exception, at);
     } else if (op instanceof Op.Try attempt) {
@@ -387,7 +387,7 @@ final class Evaluator {
         && !events.isEmpty()
         && events.get(events.size() - 1).kind() == RunEvent.Kind.HANDLED) {
       // The unknown condition may well ask for another attempt.
-      machine.doubt(loop.branch().site(), Run.Doubt.UNKNOWN_CALL);
+      machine.doubt(loop.branch().site(), Run.Doubt.UNKNOWN_RETRY);
     }
     return round < (data.is(Data.LOAD) ? MOST_TIMED_ROUNDS : 1);
   }

@@ -73,6 +73,12 @@ public final class Run {
     /** The container commits a batch up to an index, and it is not known what that covers. */
     UNKNOWN_INDEX,
     UNKNOWN_CALL,
+    /** A send has a callback whose code is not known. */
+    UNKNOWN_CALLBACK,
+    /** A handler throws in a branch that is not tried. */
+    UNKNOWN_RETHROW,
+    /** A loop with an unknown condition ends a round with a caught failure. */
+    UNKNOWN_RETRY,
     UNKNOWN_TIMING,
     /** A punctuator ends the failure of work whose records are only known to a state store. */
     STORED_WORK_FAILS,

@@ -104,7 +104,7 @@ final class Sends {
         && !callback.equals(Val.NULL)
         && (machine.host.isFunction(callback) || call.type().endsWith("Producer"))) {
       if (callback instanceof Data && call.op().callbacks().isEmpty()) {
-        machine.doubt(call.op().site(), Run.Doubt.UNKNOWN_CALL);
+        machine.doubt(call.op().site(), Run.Doubt.UNKNOWN_CALLBACK);
       }
       try {
         machine.host.apply(callback, List.of(result, outcome), call.op());

@@ -125,7 +125,7 @@ public record MicroProfileConfig(
             Collections.min(others.values()),
             CoverageGap.Kind.UNREADABLE_FILE,
             "Only the default profile was checked: %s.".formatted(limit),
-            "Name the profiles that are deployed with activeProfiles in eoslint.yml."));
+            "Name the profiles that are deployed with activeProfiles in .eoslint.yml."));
   }
 
   private static List<String> with(List<String> first, List<String> second) {

@@ -132,7 +132,7 @@ record BoundFunctions(
           for (FunctionBean function : chain) {
             AbstractValue code = function.obtain(roots, state, engine);
             if (!FunctionRoots.isVisible(code, state)) {
-              addGap(function, "its code is not in the sources");
+              addGap(function, "it could not be traced to its code");
               note(function.unseenCode());
             }
             function

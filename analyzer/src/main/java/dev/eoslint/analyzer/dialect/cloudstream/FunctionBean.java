@@ -123,7 +123,7 @@ record FunctionBean(MethodSymbol method, boolean isFactory, JavaType signature) 
     return Grounds.open(
         Grounds.Doubt.LOSS_AND_DUPLICATE,
         site(),
-        "The code of the function is not in the sources.",
+        "The function could not be traced to its code.",
         "Return a lambda, or an object that is created in the sources.");
   }
 

@@ -40,6 +40,12 @@ final class JobFacts {
   }
 
   void report() {
+    if (!job.mayUseKafka()) {
+      job.nodes().stream()
+          .flatMap(node -> node.as(Node.Runs.class).stream())
+          .flatMap(runs -> runs.processing().stream())
+          .forEach(PipelineFact::markOutsideKafka);
+    }
     List<CheckpointedJob.Sink> sinks = new ArrayList<>();
     for (Node node : job.nodes()) {
       node.as(Node.Writes.class)

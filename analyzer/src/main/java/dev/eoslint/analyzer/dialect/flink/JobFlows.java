@@ -72,7 +72,7 @@ final class JobFlows {
                     Grounds.open(
                         Grounds.Doubt.LOSS_AND_DUPLICATE,
                         unseen.site(),
-                        "The records pass a sink or function whose code is not in the sources.",
+                        "The records pass a sink or function that could not be traced to its code.",
                         "Review what it does with a record that a restart replays.")));
   }
 
@@ -225,7 +225,7 @@ final class JobFlows {
     FlowFact flow = flows.add(writer.site(), unnamed(writer.site()));
     flow.leavesOpen(
         writer.site(),
-        "No Kafka source in the sources feeds this sink, so it is not known whether a restart replays its input.",
+        "No Kafka source was found that feeds this sink, so it is not known whether a restart replays its input.",
         "Review the guarantee of the job's source.");
     return flow;
   }

@@ -18,6 +18,7 @@ final class JobGraph {
   private final Map<Node, Site> twins = new HashMap<>();
   private final Catalog catalog;
   private Optional<ConfigMap> submitted = Optional.empty();
+  private boolean hasUnknownConnector;
 
   /**
    * Starts an empty graph.
@@ -48,6 +49,20 @@ final class JobGraph {
 
   void add(Node node) {
     nodes.add(node);
+  }
+
+  /** Says that the job has a source or sink that could be one for Kafka. */
+  void addUnknownConnector() {
+    hasUnknownConnector = true;
+  }
+
+  boolean mayUseKafka() {
+    return hasUnknownConnector
+        || Node.upstreamOf(nodes).stream()
+            .anyMatch(
+                node ->
+                    node.as(Node.Reads.class).isPresent()
+                        || node.as(Node.Writes.class).isPresent());
   }
 
   /** Says that the sink at {@code twin} has the same prefix as {@code sink}. */

@@ -3,11 +3,14 @@ package dev.eoslint.analyzer.dialect.flink;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.PipelineFact;
+import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -77,6 +80,9 @@ final class Operators {
     AbstractValue argument = call.argumentOrOpaque(0);
     List<Sink> toKafka = sinks.all().in(argument, call.state());
     toKafka.forEach(sink -> job.write(sink, inputs, site, toKafka.size() == 1));
+    if (call.method().matches("addSink|sinkTo") && jdbc.in(argument, call.state()).isEmpty()) {
+      noteIfUnknown(job, call);
+    }
     List<PipelineFact> others = new ArrayList<>(code.run(call, site, inputs));
     for (Effect effect : jdbc.in(argument, call.state())) {
       PipelineFact processing = new PipelineFact(site, Optional.empty(), List.of());
@@ -109,7 +115,25 @@ final class Operators {
         sources.all().in(call.argumentOrOpaque(0), call.state()).stream()
             .map(source -> job.read(source, site))
             .toList();
+    if (call.method().matches("addSource|fromSource")) {
+      noteIfUnknown(job, call);
+    }
     Node.Role role = readers.isEmpty() ? new Node.Unseen() : new Node.Runs(List.of());
     return valueOf(job.add(site, readers, role), FlinkTypes.STREAM, call);
+  }
+
+  /**
+   * A connector that a library hands out can be one for Kafka if the code that adds it names Kafka.
+   */
+  private static void noteIfUnknown(JobBuilder job, Invocation call) {
+    AbstractValue connector = call.argumentOrOpaque(0);
+    Stream<String> names =
+        Stream.concat(
+            connector.typeIfOpaque().map(JavaType::name).stream(),
+            call.frame().type().file().imports().stream().map(JavaFile.Import::name));
+    if (connector.references().isEmpty()
+        && names.anyMatch(name -> name.toLowerCase(Locale.ROOT).contains("kafka"))) {
+      job.job().addUnknownConnector();
+    }
   }
 }

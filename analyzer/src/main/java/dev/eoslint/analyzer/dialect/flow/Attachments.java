@@ -37,6 +37,10 @@ final class Attachments implements CallObserver, FrameworkModel {
   /** These make a project's annotation the binding of an interceptor, which is judged itself. */
   private static final Set<String> BINDING = Set.of("InterceptorBinding", "Nonbinding");
 
+  /** Many libraries have annotations of these names, which only document. */
+  private static final Set<String> DOCUMENTING =
+      Set.of("Generated", "NonNull", "Nonnull", "NotNull", "Nullable", "VisibleForTesting");
+
   private final FactCollector facts;
   private final HarmlessLibraries known;
   private final HandedCode functions;
@@ -173,7 +177,7 @@ final class Attachments implements CallObserver, FrameworkModel {
         aspect.site(),
         "Calls of this pipeline may pass through '%s', which can do work of its own, skip a call or hide its failure."
             .formatted(aspect.name()),
-        "Do that in the pipeline itself, or let it only observe and pass every failure on.",
+        "Review that it only observes, and passes every failure on.",
         Event.Matters.ALWAYS);
   }
 
@@ -183,10 +187,12 @@ final class Attachments implements CallObserver, FrameworkModel {
     return new Event.Attached(
         mark.annotation().site(),
         (caches
-                ? "@%s can answer from its cache, so the check or the work behind it does not run."
+                ? "@%s can answer from its cache, so the check or the work in this method may not run."
                 : "It is not known what @%s does around a call.")
             .formatted(name),
-        "Call a method without this annotation.",
+        caches
+            ? "Review that no work or duplicate check is skipped for a cached answer."
+            : "Review that it does not skip or repeat the call, or hide its failure.",
         caches ? Event.Matters.AROUND_WORK : Event.Matters.ALWAYS);
   }
 
@@ -194,6 +200,7 @@ final class Attachments implements CallObserver, FrameworkModel {
   private Stream<Mark> unknown(Mark mark, Set<TypeSymbol> seen) {
     Optional<JavaType> type = mark.in().resolveName(mark.annotation().name());
     if (BINDING.contains(mark.annotation().simpleName())
+        || DOCUMENTING.contains(mark.annotation().simpleName())
         || namesOf(mark, type).anyMatch(known::contains)) {
       return Stream.empty();
     }

@@ -19,9 +19,6 @@ import java.util.stream.Stream;
 /** What a flow does that the analysis cannot follow. Each is a gap or a stated assumption. */
 record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPathHint hint) {
 
-  private static final String DECLARE =
-      "Declare what it does under 'effects' in the settings, or include its sources.";
-
   void addTo(FlowFact flow) {
     Set<Site> understood =
         code.events(
@@ -85,21 +82,18 @@ record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPathHint h
     if (risk == Risk.HOLDS_CLIENT || hasEffect(unseen, site)) {
       noteLack(unseen, site);
     }
+    String subject = subjectOf(call) + " " + unseen.obstacle().predicate();
+    String remedy = unseen.obstacle().remedy();
     if (risk == Risk.PAST_A_LIMIT) {
       flow.note(
           Grounds.open(
-              Doubt.LOSS_AND_DUPLICATE,
-              site,
-              "'%s' was not followed: it lies too deep, is too long or cannot be parsed."
-                  .formatted(call),
-              "Shorten the chain of calls that leads to it, or fix its syntax."));
+              Doubt.LOSS_AND_DUPLICATE, site, subject + ", so it was not checked.", remedy));
     } else if (risk == Risk.HOLDS_CLIENT) {
       flow.note(
           Grounds.open(
               Doubt.LOSS_AND_DUPLICATE,
               site,
-              "'%s' is not in the sources and can send or commit with what it is given."
-                  .formatted(call),
+              subject + " and can send or commit with what it is given.",
               "Include its sources, or make these calls in the pipeline itself."
                   + hint.forCode(unseen.type(), flow.origin().qualifiedName())));
     } else if (hasEffect(unseen, site)) {
@@ -107,15 +101,23 @@ record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPathHint h
           Grounds.open(
                   Doubt.DUPLICATE,
                   site,
-                  "'%s' is not in the sources and may have an effect.".formatted(call),
-                  DECLARE + hint.forCode(unseen.type(), flow.origin().qualifiedName()))
-              .and(Grounds.assumed(site, "'%s' has done its work when it returns.".formatted(call)))
+                  subject + " and may have an effect.",
+                  remedy + hint.forCode(unseen.type(), flow.origin().qualifiedName()))
+              .and(Grounds.assumed(site, subjectOf(call) + " has done its work when it returns."))
               .and(search.grounds().of(event)));
     } else if (risk == Risk.COMPUTES || call.contains(".")) {
       flow.noteUnseenWork(
           Grounds.assumed(
-              site, "'%s', which is not in the sources, has no effect.".formatted(call)));
+              site,
+              "'%s', which %s, has no effect.".formatted(call, unseen.obstacle().predicate())));
     }
+  }
+
+  /** The name of an anonymous class holds a line number, which no text of a verdict may. */
+  private static String subjectOf(String call) {
+    return call.startsWith("the function ")
+        ? "T" + call.substring(1)
+        : "'" + call.replaceFirst("^\\(anonymous.*\\)\\.", "") + "'";
   }
 
   private boolean hasEffect(Event.Unseen call, Site site) {

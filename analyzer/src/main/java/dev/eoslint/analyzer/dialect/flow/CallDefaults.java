@@ -5,8 +5,11 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.Unlisted;
 import dev.eoslint.analyzer.dialect.suspect.KnownCalls.OutwardCall;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.facts.Event.Risk;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +46,7 @@ final class CallDefaults {
       Pattern.compile(
           "add(All|Callback)?|put(All|IfAbsent)?|remove(If|All)?|retainAll|forEach(Remaining)?|ifPresent(OrElse)?|orElse(Throw|Get)?"
               + "|append|sort|clear|close|merge|compute.*|interrupt|whenComplete|exceptionally|then[A-Z].*|join|get"
+              + "|matcher|(any|all|none)Match|writeValueAs(String|Bytes)"
               + "|stream|filter|collect|setRollbackOnly|forward|acknowledge|ack|nack|record|stop|end|incrementAndGet|getAndIncrement|addAndGet");
 
   /** What changes a container, which may be the view of a remote one if no record holds it. */
@@ -60,6 +64,16 @@ final class CallDefaults {
               + "|Calculator|Resolver|Matcher|Decoder|Encoder|Extractor|Tracer)");
 
   private static final Set<String> BUILDERS = Set.of("builder", "newBuilder", "toBuilder");
+
+  private static final Set<String> WITHOUT_CODE =
+      Set.of("AutoCloseable", "Cloneable", "Closeable", "Comparable", "Runnable", "Serializable");
+
+  /**
+   * These count as harmless only since their direct use is followed, which a subclass can escape.
+   */
+  private static final Pattern WATCHED =
+      Pattern.compile(
+          ".*\\b(collect|collections\\d?|flink|java\\.io|java\\.util|kafka|messaging|mutiny|reactor)\\b.*");
 
   private final HarmlessLibraries harmless;
   private final Catalogue catalogue;
@@ -87,7 +101,35 @@ final class CallDefaults {
 
   /** Returns whether the call logs, counts, or goes to a library without effects. */
   boolean isHarmless(OutwardCall call) {
-    return call.type().map(JavaType::name).filter(this::isUnderstood).isPresent() || isReport(call);
+    return call.type().map(JavaType::name).filter(this::isUnderstood).isPresent()
+        || isReport(call)
+        || call.type()
+            .flatMap(JavaType::symbol)
+            .filter(own -> inheritsHarmless(own, call.method(), call.arguments()))
+            .isPresent();
+  }
+
+  /**
+   * Returns whether a class has the method from a library without effects, as a generated parser
+   * does.
+   */
+  boolean inheritsHarmless(TypeSymbol type, String method, int arguments) {
+    List<JavaType> parents = libraryParentsOf(type);
+    return type.declaration().kind() == TypeDeclaration.Kind.CLASS
+        && !parents.isEmpty()
+        && parents.stream()
+            .map(JavaType::name)
+            .allMatch(name -> isUnderstood(name) && !WATCHED.matcher(name).matches())
+        && type.methods(method, arguments).isEmpty();
+  }
+
+  /** Returns the supertypes outside the sources from which a method can be inherited. */
+  static List<JavaType> libraryParentsOf(TypeSymbol type) {
+    return type.lineage().stream()
+        .flatMap(each -> each.superTypes().stream())
+        .filter(parent -> parent.symbol().isEmpty() && !WITHOUT_CODE.contains(parent.simpleName()))
+        .distinct()
+        .toList();
   }
 
   /** Returns whether the tables of effects describe the type of the call. */

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.gap.SecondaryGaps;
 
 /** The sentences with which a verdict names the cause of a violation or of a doubt. */
 final class Causes {
@@ -82,14 +83,14 @@ final class Causes {
           Grounds.open(
               Doubt.LOSS_AND_DUPLICATE,
               site,
-              "The offsets are not seen to come from the polled records.",
+              "These offsets could not be traced to the polled records.",
               "Use records.nextOffsets(), or the offset of each partition's last record plus one.");
       case UNKNOWN_SEEK ->
           Grounds.open(
               Doubt.LOSS_AND_DUPLICATE,
               site,
-              "The sources do not show where this seek goes.",
-              "Seek each assigned partition to its committed offset.");
+              "It is not known where this seek goes.",
+              "Review that it skips no record that is unprocessed, and repeats none that is committed.");
       case UNKNOWN_INDEX ->
           Grounds.open(
               Doubt.LOSS,
@@ -100,13 +101,31 @@ final class Causes {
           Grounds.open(
               Doubt.LOSS,
               site,
-              "The sources do not show what this call waits for or does with a failure.",
-              "Wait for the result of the work with get() or join().");
+              "It is not known what this call waits for, or what it does with a failure.",
+              "Review that the work is finished, and its failure noticed, before the record counts as done.");
+      case UNKNOWN_CALLBACK ->
+          Grounds.open(
+              Doubt.LOSS,
+              site,
+              "The callback of this send could not be traced to its code, so it is not known what becomes of a failure.",
+              "Review that a failed send keeps the record from counting as done.");
+      case UNKNOWN_RETHROW ->
+          Grounds.open(
+              Doubt.LOSS,
+              site,
+              "This exception may be thrown while an earlier failure is handled, and it is not known when.",
+              "Review that the failed record is retried or kept, whether or not this is thrown.");
+      case UNKNOWN_RETRY ->
+          Grounds.open(
+              Doubt.LOSS,
+              site,
+              "It is not known whether this loop tries again after a failure that it has caught.",
+              "Review that the loop does not end while the record is neither done nor kept.");
       case UNKNOWN_TIMING ->
           Grounds.open(
               Doubt.LOSS,
               site,
-              "This call gets a function with work, and the sources do not show when it runs.",
+              "This call is given a function that does work, and it is not known when that runs.",
               "Do the work on the thread that gets the record.");
       case STORED_WORK_FAILS ->
           Grounds.open(
@@ -144,17 +163,7 @@ final class Causes {
               site,
               "This row is only written if the check before it finds one, so new records may be skipped.",
               "Skip the record if the check finds a row, and do the work otherwise.");
-      case OUT_OF_ORDER ->
-          Grounds.open(
-              Doubt.LOSS_AND_DUPLICATE,
-              site,
-              "The producer is not in a state that allows this call, so it throws.",
-              "Begin, send and commit on one path.");
+      case OUT_OF_ORDER -> SecondaryGaps.ofRejectedCall(site);
     };
-  }
-
-  /** Returns the gap that a reported suspect leaves in a verdict. */
-  static Grounds ofSuspect(Site site, String cause) {
-    return Grounds.open(Doubt.LOSS, site, cause, "Fix the finding at this place.");
   }
 }

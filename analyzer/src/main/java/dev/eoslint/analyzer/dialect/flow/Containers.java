@@ -80,7 +80,7 @@ final class Containers {
         : Grounds.open(
             Grounds.Doubt.LOSS_AND_DUPLICATE,
             part.described().program().code().roots().get(0).site(),
-            "No run of the search gets the task to commit, so it is not known which offsets it releases.",
+            "It is not known which offsets the task lets Connect commit.",
             "Review that preCommit() returns only the offsets of written records.");
   }
 

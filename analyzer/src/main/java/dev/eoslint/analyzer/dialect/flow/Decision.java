@@ -12,11 +12,13 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm.Stake;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.SettingValue;
 import dev.eoslint.analyzer.model.SideWork;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.model.Suspect.Outcome;
+import dev.eoslint.analyzer.model.gap.SecondaryGaps;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -196,7 +198,7 @@ final class Decision {
       Stake stake = stakeOf(loss);
       site = new Harms(code, search, facts).state(loss, stake);
       if (!loss.isFound() && stake != Stake.SLIGHT) {
-        code.flow().note(Causes.ofSuspect(loss.site(), text));
+        code.flow().note(SecondaryGaps.ofFinding(Grounds.Doubt.LOSS, loss.site(), text));
       }
     }
     code.flow()

@@ -140,7 +140,7 @@ final class FlowCalls implements KnownCalls {
         Role.WORK,
         call.name(),
         "Its code is not seen. By default, a call that gets record data is work and can fail. To"
-            + " have its repetition judged, declare it under 'effects' in the settings.",
+            + " have its repetition judged, declare it under 'effects' in .eoslint.yml.",
         Outages.known(type + " " + call.name()).orElseGet(List::of),
         Keeping.stores(call.name()));
   }

@@ -40,6 +40,11 @@ record FlowSemantics(FactCollector facts, CallRoles roles, ClientCalls clients, 
     }
   }
 
+  @Override
+  public boolean knowsType(String qualifiedName) {
+    return HarmlessLibraries.isImportedOnDemand(qualifiedName);
+  }
+
   private static Optional<Event.What> plain(Invocation call) {
     if (StateStores.isStore(call.typeName())) {
       return Optional.of(Event.Plain.USES_STATE_STORE);

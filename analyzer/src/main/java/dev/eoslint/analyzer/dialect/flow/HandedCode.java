@@ -51,7 +51,7 @@ final class HandedCode {
               code,
               "This code is given to '%s' and may do work, but it is not known when it runs."
                   .formatted(call.method()),
-              "Call it from the pipeline itself.",
+              "If a record depends on its work, call it directly or wait for it.",
               Event.Matters.UNLESS_RUN));
     }
   }

@@ -2,11 +2,20 @@ package dev.eoslint.analyzer.dialect.flow;
 
 import dev.eoslint.analyzer.source.DataTable;
 import java.util.List;
+import java.util.Set;
 
 /** The libraries whose calls have no effect outside the process that a verdict is about. */
 public record HarmlessLibraries(List<String> harmless, List<String> exceptions) {
 
   private static final String RESOURCE = "without-effects.txt";
+
+  private static final Set<String> ON_DEMAND =
+      Set.copyOf(DataTable.lines(HarmlessLibraries.class, "harmless-types.txt"));
+
+  /** Returns whether this is a harmless type that an import of its whole package can mean. */
+  static boolean isImportedOnDemand(String type) {
+    return ON_DEMAND.contains(type);
+  }
 
   public static HarmlessLibraries load() {
     return read(RESOURCE);

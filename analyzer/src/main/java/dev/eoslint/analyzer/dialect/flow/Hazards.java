@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.gap.SecondaryGaps;
 import java.util.List;
 
 /** What the {@link DeliveryHazard}s of a unit say against the flows that they stand in. */
@@ -136,6 +137,6 @@ record Hazards(List<DeliveryHazard> all) {
   }
 
   private static Grounds neverWorks(Site site, String reason) {
-    return Grounds.open(Doubt.LOSS_AND_DUPLICATE, site, reason, "Fix the finding at this place.");
+    return SecondaryGaps.ofFinding(Doubt.LOSS_AND_DUPLICATE, site, reason);
   }
 }

@@ -66,7 +66,7 @@ record LoopEvidence(FlowCode code, PollLoop loop, Search search, FactCollector f
                   Doubt.LOSS_AND_DUPLICATE,
                   poll,
                   "The loop commits no offsets, so auto.offset.reset or a seek decides where a restart begins.",
-                  "Commit after the records are processed."));
+                  "If a restart must go on where the loop stopped, commit after the records are processed."));
     }
   }
 
@@ -76,7 +76,7 @@ record LoopEvidence(FlowCode code, PollLoop loop, Search search, FactCollector f
       return Grounds.open(
           Doubt.LOSS,
           poll,
-          "No loop in the sources repeats this poll, so what follows a failure is not known.",
+          "No loop was found that repeats this poll, so what follows a failure is not known.",
           "Poll, process and commit in one loop.");
     } else if (code.has(
         event -> event.calls("poll") && !loop.isOfConsumer(event) && !isApart(event))) {

@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.model.gap.SecondaryGaps;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -82,7 +83,7 @@ record Outputs(FlowCode code, Search search) {
     if (transactional) {
       return Outcome.unknown(
           send.site(),
-          "The producer is transactional, but no transaction is certainly open at this send.",
+          "The producer is transactional, but this send may run outside a transaction.",
           "Begin, send and commit on one path, without a flag between them.");
     }
     return plain(send);
@@ -99,10 +100,8 @@ record Outputs(FlowCode code, Search search) {
     if (ignored.isPresent()) {
       return Outcome.of(Confirmation.IGNORED, site, Causes.describe(ignored.get()));
     } else if (!search.reaches(send)) {
-      return Outcome.unknown(
-          site,
-          "No run of the search reaches this send.",
-          "Send from the code that gets the record, and wait for the result.");
+      return new Outcome(
+          Optional.empty(), SecondaryGaps.ofUnreachedCall(Grounds.Doubt.LOSS_AND_DUPLICATE, site));
     }
     Outcome awaited =
         Outcome.of(Confirmation.AWAITED, site, "The code waits for the result of the send.");
@@ -116,7 +115,7 @@ record Outputs(FlowCode code, Search search) {
     if (!open.stream().allMatch(scope -> has("commitTransaction", scope))) {
       return Outcome.unknown(
           begin,
-          "No commit of this transaction is in the sources.",
+          "No commit of this transaction was found.",
           "Commit it in the code that begins it.");
     }
     boolean withOffsets =
@@ -197,7 +196,7 @@ record Outputs(FlowCode code, Search search) {
         ? ownTransaction(synchronizedWith.get().site())
         : Outcome.unknown(
             send.site(),
-            "The producer is transactional, but no transaction is seen around this send.",
+            "The producer is transactional, but no transaction was found around this send.",
             "Give the listener's container the transaction manager of this producer.");
   }
 
@@ -215,7 +214,7 @@ record Outputs(FlowCode code, Search search) {
     }
     return Outcome.unknown(
         send.site(),
-        "The sources do not show that this send uses the producer of the container's transaction.",
+        "It is not known whether this send uses the producer of the container's transaction.",
         "Build the template and the transaction manager on one producer factory, and inject the template by name.");
   }
 }

@@ -60,7 +60,7 @@ final class Ownership {
         .listener()
         .ifPresent(flow -> others.put(flow, new FlowCode(flow, trace, Optional.empty(), this)));
     List<Event> unowned = new ArrayList<>();
-    for (Event event : trace.events()) {
+    for (Event event : concerningKafka(trace)) {
       if (!assign(event, loops, codeOf)) {
         trace
             .listener()
@@ -71,6 +71,23 @@ final class Ownership {
     return Stream.of(loops.stream(), others.values().stream(), producer(unowned, trace).stream())
         .flatMap(Function.identity())
         .toList();
+  }
+
+  /** The functions of a job without Kafka are no pipelines, unless one has a client of its own. */
+  private static List<Event> concerningKafka(Trace trace) {
+    boolean usesClient =
+        trace.events().stream()
+            .anyMatch(
+                event ->
+                    (event.isSend() || event.what() instanceof Event.ClientCall)
+                        && isOutsideKafka(event));
+    return trace.events().stream().filter(event -> usesClient || !isOutsideKafka(event)).toList();
+  }
+
+  private static boolean isOutsideKafka(Event event) {
+    return Stream.concat(Stream.of(event.frame()), event.starters().stream())
+        .flatMap(frame -> frame.innermost(PipelineFact.class).stream())
+        .anyMatch(PipelineFact::isOutsideKafka);
   }
 
   /** Code on another thread belongs where the code that started it does. */

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.gap.SecondaryGaps;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -38,12 +39,7 @@ record SearchGrounds(FlowCode code, Search search, Hazards hazards) {
             && !code.isStated(event.site())
             && !search.reaches(event)
             && search.pipeline().isPresent()
-        ? found.and(
-            Grounds.open(
-                Doubt.LOSS,
-                event.site(),
-                "No run of the search reaches this call, so its place among the commits is not known.",
-                "Call it directly from the code that gets the record."))
+        ? found.and(SecondaryGaps.ofUnreachedCall(Doubt.LOSS, event.site()))
         : found;
   }
 
@@ -104,8 +100,8 @@ record SearchGrounds(FlowCode code, Search search, Hazards hazards) {
                     Grounds.open(
                         Doubt.LOSS_AND_DUPLICATE,
                         code.flow().entry(),
-                        "The search for failures did not get through this pipeline within its bounds.",
-                        "Move the processing of records into smaller methods."));
+                        "This pipeline has more paths than eoslint tries, so some failures were not checked.",
+                        "Review its failure paths yourself."));
     return Grounds.all(
         Stream.of(ofSteps, doubts, bounds, malformed, callbacks, checkpoints)
             .flatMap(each -> each));
@@ -171,11 +167,13 @@ record SearchGrounds(FlowCode code, Search search, Hazards hazards) {
         .doubt()
         .map(
             condition ->
-                Grounds.open(
+                SecondaryGaps.ofCondition(
                     loses ? Doubt.LOSS : Doubt.DUPLICATE,
                     condition,
-                    "Depending on what happens here: " + text,
-                    "Make the order of work and commit the same on every path."))
+                    "Work may be %s, depending on what this code does at run time: %s"
+                        .formatted(
+                            loses ? "lost" : "repeated",
+                            Character.toLowerCase(text.charAt(0)) + text.substring(1))))
         .orElseGet(
             () ->
                 Grounds.broken(

@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.Event.Risk;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,7 +32,8 @@ record UnseenCalls(CallDefaults defaults) {
                 new Event.Unseen(
                     name,
                     risk,
-                    call.type().filter(type -> type.symbol().isEmpty()).map(JavaType::name)));
+                    call.type().filter(type -> type.symbol().isEmpty()).map(JavaType::name),
+                    Obstacles.of(call)));
   }
 
   /** Returns the event for a function of unknown code that a library runs on records. */
@@ -44,12 +46,16 @@ record UnseenCalls(CallDefaults defaults) {
     if (call.typeName().startsWith("java.util.function.")
         && call.receiver().filter(function -> function.references().isEmpty()).isPresent()
         && call.arguments().stream().anyMatch(each -> isClient(each, call.state()))) {
-      return Optional.of(new Event.Unseen("the function called here", Risk.HOLDS_CLIENT));
+      return Optional.of(unknownFunction("the function called here", Risk.HOLDS_CLIENT));
     }
     return call.argument(0)
         .filter(
             function -> ofJdk && runsForEffect(call.method()) && function.references().isEmpty())
-        .map(function -> new Event.Unseen("the function given to " + call.method(), Risk.EFFECT));
+        .map(function -> unknownFunction("the function given to " + call.method(), Risk.EFFECT));
+  }
+
+  private static Event.Unseen unknownFunction(String name, Risk risk) {
+    return new Event.Unseen(name, risk, Optional.empty(), Obstacles.UNKNOWN_FUNCTION);
   }
 
   private static boolean runsForEffect(String method) {
@@ -61,7 +67,7 @@ record UnseenCalls(CallDefaults defaults) {
   private Optional<Risk> risk(UnfollowedCall call) {
     if (call.reason() == UnfollowedCall.Reason.PAST_A_LIMIT) {
       return Optional.of(Risk.PAST_A_LIMIT);
-    } else if (defaults.isHarmless(outward(call, false, false))) {
+    } else if (defaults.isHarmless(outward(call, false, false)) || isInheritedAndHarmless(call)) {
       return Optional.empty();
     }
     State state = call.state();
@@ -77,6 +83,17 @@ record UnseenCalls(CallDefaults defaults) {
       return Optional.of(Risk.HOLDS_CLIENT);
     }
     return defaults.of(outward).filter(risk -> call.type().isPresent() || !isInBuilderChain(call));
+  }
+
+  /** A call without a receiver could also mean a method of an outer class, or a static import. */
+  private boolean isInheritedAndHarmless(UnfollowedCall call) {
+    TypeSymbol caller = call.frame().type();
+    return call.type().isEmpty()
+        && call.receiver().isEmpty()
+        && caller.outer().isEmpty()
+        && caller.file().imports().stream().noneMatch(each -> each.isStatic() && each.onDemand())
+        && Syntax.receiverAt(call.site(), call.frame()).isEmpty()
+        && defaults.inheritsHarmless(caller, call.method(), call.arguments().size());
   }
 
   private static boolean isOnField(UnfollowedCall call) {

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.StreamsHandler;
+import dev.eoslint.analyzer.model.gap.SecondaryGaps;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -89,12 +90,11 @@ final class StreamsSettings {
                         .isPresent())
             .map(
                 setting ->
-                    Grounds.open(
+                    SecondaryGaps.ofFinding(
                         Doubt.LOSS_AND_DUPLICATE,
                         setting.site(),
                         "Kafka Streams does not start with this value of %s."
-                            .formatted(setting.key()),
-                        "Fix the finding at this place.")));
+                            .formatted(setting.key()))));
   }
 
   private static boolean isRejected(String key, String value, Optional<KafkaVersion> version) {
@@ -151,7 +151,7 @@ final class StreamsSettings {
                 Grounds.open(
                     Doubt.LOSS,
                     site,
-                    "The sources do not show whether the handler in %s drops records."
+                    "It is not known whether the handler in %s drops records."
                         .formatted(handler.setting().key()),
                     "Use a handler of Kafka Streams, with a dead-letter topic if it continues."));
       }

@@ -195,7 +195,7 @@ final class TopologyFlows {
     return Grounds.open(
         Doubt.DUPLICATE,
         call.site(),
-        "The code that is given to %s() is not in the sources and may have an effect."
+        "The function given to %s() could not be traced to its code and may have an effect."
             .formatted(call.method()),
         "Pass a lambda, or an object that is created in the sources.");
   }

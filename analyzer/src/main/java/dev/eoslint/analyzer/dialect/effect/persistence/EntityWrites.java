@@ -45,6 +45,9 @@ public final class EntityWrites implements LibrarySemantics {
     "find", "get", "read", "query", "search", "select", "stream", "list", "count", "exists"
   };
 
+  /** These manage the persistence context. What a flush writes is judged where it is saved. */
+  private static final Set<String> INERT = Set.of("flush", "isPersistent", "lockById");
+
   private static final String MONO = "reactor.core.publisher.Mono";
   private static final String UNI = "io.smallrye.mutiny.Uni";
 
@@ -161,6 +164,7 @@ public final class EntityWrites implements LibrarySemantics {
       case "delete", "deleteById", "deleteAll" ->
           Optional.of(delete(target, Optional.of(type), invocation));
       case "update" -> update(target, type.simpleName(), invocation);
+      case "flush", "isPersistent" -> Optional.of(invocation.derivedResult());
       default ->
           startsWith(invocation.method(), ASKING)
               ? Optional.of(find(target, Optional.of(type), Optional.empty(), invocation))
@@ -288,6 +292,8 @@ public final class EntityWrites implements LibrarySemantics {
       return Optional.of(delete(targetOf(repository), repository.entity(), invocation));
     } else if (startsWith(method, ASKING)) {
       return Optional.of(queries.ask(repository, invocation));
+    } else if (INERT.contains(method) && repository.kind() == EffectKind.ENTITY) {
+      return Optional.of(invocation.derivedResult());
     }
     boolean panache = repository.base().name().contains(".panache.");
     if (panache && method.equals("getEntityManager")) {

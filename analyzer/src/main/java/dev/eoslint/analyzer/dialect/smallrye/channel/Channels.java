@@ -172,7 +172,7 @@ public final class Channels {
     return new CoverageGap(
         annotation,
         CoverageGap.Kind.UNRESOLVED_FACTORY,
-        "The code of this channel was not checked: its name is not in the sources.",
+        "The code of this channel was not checked: its name could not be worked out from the sources.",
         "Include the module that defines the constant.");
   }
 

@@ -150,8 +150,8 @@ record FailurePaths(Optional<KafkaVersion> version) {
           Grounds.open(
               container.transactional() ? Doubt.LOSS_AND_DUPLICATE : Doubt.LOSS,
               entry,
-              "The sources do not show what the listener's error handler does with a failed record.",
-              "Use one DefaultErrorHandler or DefaultAfterRollbackProcessor with a recoverer."));
+              "It is not known what the listener's error handler does with a failed record.",
+              "Review that it retries or keeps the record, as a DefaultErrorHandler with a dead-letter recoverer does."));
     } else if (isBefore(2, 5) && !container.transactional()) {
       flow.state(
           Claim.Failure.SKIPPED,

@@ -164,7 +164,7 @@ public final class ListenerFlows implements CallObserver {
           Grounds.open(
               Doubt.LOSS_AND_DUPLICATE,
               entry,
-              "The container waits for an acknowledgment, but none is in the sources.",
+              "The container waits for an acknowledgment, but none was found in the listener.",
               "Call acknowledge() after the record is processed."));
     } else {
       stateAcknowledged(flow, delivery, acknowledgments.get(0), trace);
