@@ -27,7 +27,7 @@ final class CheckCoverageTest {
 
     assertThat(outcome.exitCode()).isZero();
     assertThat(outcome.err())
-        .contains("1 coverage gap (unsupported language: 1)", "Relay.kt:1:1: ", "--show-gaps")
+        .contains("1 coverage gap (unsupported language: 1)", "Relay.kt:1:1: gap: ")
         .doesNotContain("Nothing here uses Kafka", "No findings.");
   }
 
@@ -35,7 +35,8 @@ final class CheckCoverageTest {
   void listsGapsInEveryFormat() throws IOException {
     useKotlin();
 
-    assertThat(check("--show-gaps").err()).startsWith("Relay.kt:1:1: gap: Kotlin is not checked without its compiled classes");
+    assertThat(check("--show-gaps").err())
+        .startsWith("Relay.kt:1:1: gap: Kotlin is not checked without its compiled classes");
     assertThat(check("--format=json").out())
         .contains("\"kind\": \"unsupported-language\"", "\"usesKafka\": true");
     assertThat(check("--format=sarif").out())

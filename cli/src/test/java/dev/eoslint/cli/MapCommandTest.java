@@ -196,7 +196,10 @@ final class MapCommandTest {
     String gaps = "Not checked: 5 coverage gaps (unseen code: 5).";
 
     assertThat(project.run("check", "--fail-on-gaps").exitCode()).isZero();
-    assertThat(project.run("check").err()).contains(gaps, "1 pipeline (1 unknown)", "and 2 more");
+    assertThat(project.run("check").err()).contains(gaps, "1 pipeline (1 unknown)", "--show-gaps");
+    assertThat(project.run("check").err().lines())
+        .filteredOn(line -> line.endsWith("[unseen-code]"))
+        .hasSize(3);
     assertThat(project.run("check", "--show-gaps").err().lines())
         .filteredOn(line -> line.endsWith("[unseen-code]"))
         .hasSize(5);

@@ -72,7 +72,7 @@ final class ModuleLogTest {
   }
 
   @Test
-  void advisoryGapsAreNoWarningsAndCloseTheRunByCause() {
+  void advisoryGapsAreNoWarningsAndTheMainOnesCloseTheRun() {
     LintResult result = Results.withAdvisoryGapIn("A.java", result(root, List.of(), List.of()));
 
     new ModuleLog(log).write(result);
@@ -82,9 +82,7 @@ final class ModuleLogTest {
     assertThat(log.lines())
         .startsWith(
             "[DEBUG] " + place + " coverage gap (unseen-code): It is not seen. Fix: Include it.",
-            "[INFO] Gap: unseen code, 1 gap",
-            "[INFO]   " + place + " It is not seen.",
-            "[INFO]   fix: Include it.");
+            "[INFO] " + place + " coverage gap (unseen-code): It is not seen. Fix: Include it.");
   }
 
   @Test

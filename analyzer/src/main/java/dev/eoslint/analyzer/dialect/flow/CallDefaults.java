@@ -73,7 +73,7 @@ final class CallDefaults {
    */
   private static final Pattern WATCHED =
       Pattern.compile(
-          ".*\\b(collect|collections\\d?|flink|java\\.io|java\\.util|kafka|messaging|mutiny|reactor)\\b.*");
+          ".*\\b(collect|collections\\d?|flink|java\\.io|java\\.util|kafka|kotlin|messaging|mutiny|reactor)\\b.*");
 
   private final HarmlessLibraries harmless;
   private final Catalogue catalogue;
