@@ -108,9 +108,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <argLine>-Dfile.encoding=UTF-8 -Dproofs.jvm=${surefire.forkNumber} ${tests.jvm-options}</argLine>
           <systemPropertyVariables>
             <proofs.clients>${clients.libraries}</proofs.clients>
-            <proofs.jvm>${surefire.forkNumber}</proofs.jvm>
           </systemPropertyVariables>
         </configuration>
       </plugin>
