@@ -228,6 +228,15 @@ final class Attachments implements CallObserver, FrameworkModel {
             .toList();
     return CACHING.contains(written)
         ? Stream.empty()
-        : Stream.concat(Stream.of(written), candidates.stream());
+        : Stream.concat(
+            Stream.of(written), candidates.isEmpty() ? inherited(mark) : candidates.stream());
+  }
+
+  /** A type inherits the member annotations of a library's supertype, which need no import. */
+  private static Stream<String> inherited(Mark mark) {
+    return CallDefaults.libraryParentsOf(mark.in()).stream()
+        .map(JavaType::name)
+        .filter(parent -> !parent.startsWith("java."))
+        .map(parent -> parent + "." + mark.annotation().name());
   }
 }
