@@ -16,8 +16,13 @@ import java.util.stream.Stream;
  */
 final class BuildOutput {
 
+  /** Where Maven, Gradle and IntelliJ IDEA put main classes. */
   private static final List<String> CLASS_FOLDERS =
-      List.of("target/classes", "build/classes/kotlin/main");
+      List.of(
+          "target/classes",
+          "build/classes/kotlin/main",
+          "build/classes/kotlin/jvm/main",
+          "out/production/classes");
 
   /** A Gradle project needs no script of its own. */
   private static final List<String> MODULE_ENTRIES =

@@ -79,7 +79,8 @@ final class IdeMarkersTest {
     assertThat(finding.message())
         .contains("'prices'", " Fix: ")
         .endsWith("[hardcoded-transactional-id]");
-    assertThat(ide.markers().get(1).message()).startsWith("Kotlin is not supported");
+    assertThat(ide.markers().get(1).message())
+        .startsWith("Kotlin is not checked without its compiled classes");
   }
 
   @Test
