@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.facts;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Site;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -23,6 +24,7 @@ public final class PipelineFact implements Frame.Processing {
   private Optional<ContainerFact> container = Optional.empty();
   private boolean presumed;
   private boolean outsideKafka;
+  private Optional<Framework> runner = Optional.empty();
 
   /**
    * Creates a fact.
@@ -94,6 +96,16 @@ public final class PipelineFact implements Frame.Processing {
   /** Says that its transaction is only known to commit the offsets of some consumer. */
   public void markPresumed() {
     presumed = true;
+  }
+
+  /** Returns the framework of its consumer, or else the one that is said to run it. */
+  public Optional<Framework> framework() {
+    return consumer.map(ClientFact::framework).or(() -> runner);
+  }
+
+  /** Says which framework runs it, where no consumer tells. */
+  public void runBy(Framework framework) {
+    runner = Optional.of(framework);
   }
 
   public boolean isOutsideKafka() {

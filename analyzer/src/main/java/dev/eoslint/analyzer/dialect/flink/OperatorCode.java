@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -72,6 +73,7 @@ final class OperatorCode {
           || state.object(id, Instance.class).isPresent()) {
         for (Frame frame : framesIn(Node.flowsOf(inputs), site, operator)) {
           PipelineFact processing = new PipelineFact(site, Optional.empty(), frame.path());
+          processing.runBy(Framework.FLINK);
           all.add(processing);
           run(
               new AbstractValue.Reference(id),

@@ -118,17 +118,22 @@ final class Ownership {
     }
     for (Frame.EnclosingScope scope : frame.scopes()) {
       if (scope instanceof PipelineFact pipeline) {
-        return flowAt(pipeline.entry(), pipeline.consumer(), frame);
+        return flowAt(
+            pipeline.entry(),
+            pipeline.consumer(),
+            pipeline.framework().orElse(Framework.KAFKA_CLIENTS),
+            frame);
       } else if (scope instanceof ScopeFact transaction
           && transaction.kind() == TransactionScope.Kind.LISTENER_CONTAINER) {
-        return flowAt(transaction.begin(), Optional.empty(), frame);
+        return flowAt(transaction.begin(), Optional.empty(), Framework.KAFKA_CLIENTS, frame);
       }
     }
     return Optional.empty();
   }
 
   /** Several handlers of a class share one entry, so the listener of the execution comes first. */
-  private Optional<FlowFact> flowAt(Site entry, Optional<ClientFact> consumer, Frame frame) {
+  private Optional<FlowFact> flowAt(
+      Site entry, Optional<ClientFact> consumer, Framework framework, Frame frame) {
     FlowFact known = stated.get(entry);
     if (known != null) {
       return Optional.of(known).filter(flow -> !facts.flows().ownsExecution(flow));
@@ -139,7 +144,7 @@ final class Ownership {
             method ->
                 add(
                     entry,
-                    FlowFacts.origin(Flow.Kind.LISTENER, frameworkOf(consumer), method),
+                    FlowFacts.origin(Flow.Kind.LISTENER, framework.displayName(), method),
                     consumer));
   }
 
