@@ -110,7 +110,9 @@ public final class MapMojo extends AnalysisMojo {
     if (!stale.isEmpty()) {
       throw new MojoFailureException(
           String.join("\n", stale)
-              + "\nTo refresh it: mvn eoslint:map -Deoslint.checkMap=false -Deoslint.mapFormats=markdown[=FILE]");
+              + "\nTo refresh it: mvn "
+              + build.goalPrefix()
+              + ":map -Deoslint.checkMap=false -Deoslint.mapFormats=markdown[=FILE]");
     }
   }
 
