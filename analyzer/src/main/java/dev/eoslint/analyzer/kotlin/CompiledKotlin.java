@@ -248,9 +248,21 @@ public final class CompiledKotlin {
                         gaps.add(
                             unreadable(
                                 new Site(sourceOf(path), line, 1, line, 1), "this function")));
+            if (sources.file(sourceOf(path)).filter(SourceFile::matters).isPresent()) {
+              java.flowLines()
+                  .forEach(line -> gaps.add(flowAt(new Site(sourceOf(path), line, 1, line, 1))));
+            }
           }
         });
     return gaps;
+  }
+
+  private static CoverageGap flowAt(Site site) {
+    return new CoverageGap(
+        site,
+        CoverageGap.Kind.UNSUPPORTED_LANGUAGE,
+        "What this Flow emits is not followed to its collector, which can run on another thread.",
+        "Check that offsets are committed only after the collector's work, with no buffer() or flowOn() in between.");
   }
 
   /** Returns the gap for code that was not understood, with what that code is. */

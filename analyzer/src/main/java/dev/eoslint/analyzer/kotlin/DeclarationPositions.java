@@ -103,7 +103,7 @@ final class DeclarationPositions {
     String property = method.name().replaceFirst("^[gs]et(?=\\p{Lu})", "");
     Declaration found =
         Stream.concat(
-                named(method.name().replaceFirst("\\$.*", ""), owner),
+                named(method.name(), owner),
                 kotlin.declarations().stream()
                     .filter(
                         each ->

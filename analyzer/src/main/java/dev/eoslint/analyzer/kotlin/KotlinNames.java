@@ -7,8 +7,7 @@ import java.util.stream.Collectors;
 
 /** Rewords a text that names generated classes or the Java files that stand for Kotlin files. */
 final class KotlinNames {
-  private static final Pattern HOLDER =
-      Pattern.compile("\\.(?:Companion|DefaultImpls)\\b|(?<=\\w)\\$suspendImpl");
+  private static final Pattern HOLDER = Pattern.compile("\\.(?:Companion|DefaultImpls)\\b");
   private static final Pattern FILE_CLASS = Pattern.compile("\\b(\\w+)Kt\\b");
 
   private final Set<String> classes;

@@ -32,7 +32,7 @@ public record ClassWords(
   private static final Pattern TYPE_IN_DESCRIPTOR = Pattern.compile("L(?=[a-z]\\w*+/)");
   private static final Pattern PACKAGE = Pattern.compile("(?<![\\w/])(?:[a-z]\\w*+/)++(?=[A-Z])");
 
-  /** Reads class files, given by their paths. */
+  /** Reads class files, given by their paths with the top-level class first. */
   public static ClassWords of(Map<String, byte[]> files) throws IOException {
     StringBuilder words = new StringBuilder();
     Set<String> inherited = new HashSet<>();
@@ -109,7 +109,8 @@ public record ClassWords(
 
     @Override
     public void visitSource(@Nullable String source, @Nullable String debug) {
-      name = Optional.ofNullable(source);
+      // A nested class that was inlined has the name of the file that it came from.
+      name = name.or(() -> Optional.ofNullable(source));
     }
   }
 }

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,7 +156,9 @@ public final class Library {
   }
 
   private Map<String, byte[]> classFiles(List<String> entries) throws IOException {
-    Map<String, byte[]> content = new TreeMap<>();
+    Map<String, byte[]> content =
+        new TreeMap<>(
+            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
     for (String entry : entries) {
       content.put(
           entry, jar.archive().read(entry).orElseThrow(() -> new NoSuchFileException(entry)));

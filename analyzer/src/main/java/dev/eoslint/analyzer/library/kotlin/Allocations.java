@@ -1,12 +1,14 @@
 package dev.eoslint.analyzer.library.kotlin;
 
-import static org.objectweb.asm.Opcodes.ASM9;
 import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.NEW;
 import static org.objectweb.asm.Opcodes.NOP;
 import static org.objectweb.asm.Opcodes.POP;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -14,29 +16,45 @@ import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.analysis.Analyzer;
+import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.analysis.Frame;
-import org.objectweb.asm.tree.analysis.SourceInterpreter;
 import org.objectweb.asm.tree.analysis.SourceValue;
 
-/**
- * Moves each {@code new} next to its constructor call if statements lie between them, as for an
- * argument with {@code ?:} or a default. Java has no such order, so the decompiler could not write
- * it.
- */
+/** Rewrites the creation of objects. */
 final class Allocations {
   private Allocations() {}
 
+  /**
+   * Removes the {@code new} of some classes, and has their constructor calls replaced by what makes
+   * a value of the same arguments.
+   */
+  static void replaceConstructors(
+      MethodNode method,
+      Predicate<String> classes,
+      java.util.function.Consumer<MethodInsnNode> replace) {
+    Deque<AbstractInsnNode> allocations = new ArrayDeque<>();
+    for (AbstractInsnNode each : Code.of(method)) {
+      if (each instanceof TypeInsnNode created
+          && created.getOpcode() == NEW
+          && classes.test(created.desc)) {
+        allocations.push(created);
+      } else if (each instanceof MethodInsnNode call
+          && call.name.equals("<init>")
+          && classes.test(call.owner)) {
+        AbstractInsnNode allocation = allocations.pop();
+        Code.remove(method, Code.next(allocation), allocation);
+        replace.accept(call);
+      }
+    }
+  }
+
+  /**
+   * Moves each {@code new} next to its constructor call if statements lie between them, as for an
+   * argument with {@code ?:} or a default. Java has no such order, so the decompiler could not
+   * write it.
+   */
   static void moveToConstructors(MethodNode method) {
-    SourceInterpreter throughCopies =
-        new SourceInterpreter(ASM9) {
-          @Override
-          public SourceValue copyOperation(AbstractInsnNode instruction, SourceValue value) {
-            return value;
-          }
-        };
-    Map<AbstractInsnNode, Frame<SourceValue>> frames =
-        Code.frames(method, new Analyzer<>(throughCopies));
+    Map<AbstractInsnNode, Frame<SourceValue>> frames = Code.creations(method);
     for (MethodInsnNode call : Code.calls(method)) {
       Frame<SourceValue> frame = frames.get(call);
       if (frame == null || !call.name.equals("<init>")) {
@@ -52,7 +70,7 @@ final class Allocations {
     }
   }
 
-  private static boolean hasStatements(AbstractInsnNode from, AbstractInsnNode to) {
+  static boolean hasStatements(AbstractInsnNode from, AbstractInsnNode to) {
     return Stream.iterate(from, each -> !each.equals(to) && each.getOpcode() != NOP, Code::next)
         .anyMatch(
             each ->

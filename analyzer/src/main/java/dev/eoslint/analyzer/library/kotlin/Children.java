@@ -29,7 +29,6 @@ import org.objectweb.asm.tree.analysis.SourceValue;
  * coroutines that it has started in its own scope have ended, and fails if one of them does.
  */
 final class Children {
-  static final String SCOPE = "kotlinx/coroutines/CoroutineScope";
 
   private static final String JOB = "kotlinx/coroutines/Job";
   private static final String LIST = "java/util/ArrayList";

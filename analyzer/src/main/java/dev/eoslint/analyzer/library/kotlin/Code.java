@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.library.kotlin;
 
 import static org.objectweb.asm.Opcodes.ALOAD;
+import static org.objectweb.asm.Opcodes.ASM9;
 import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.ILOAD;
 import static org.objectweb.asm.Opcodes.IRETURN;
@@ -33,6 +34,8 @@ import org.objectweb.asm.tree.analysis.AnalyzerException;
 import org.objectweb.asm.tree.analysis.BasicInterpreter;
 import org.objectweb.asm.tree.analysis.BasicValue;
 import org.objectweb.asm.tree.analysis.Frame;
+import org.objectweb.asm.tree.analysis.SourceInterpreter;
+import org.objectweb.asm.tree.analysis.SourceValue;
 import org.objectweb.asm.tree.analysis.Value;
 
 /** Small questions and edits that the rewrites of a method's instructions share. */
@@ -195,5 +198,21 @@ final class Code {
                     method.name + " reads a variable without a value");
               }
             });
+  }
+
+  /**
+   * Like {@link #frames}, with the instructions that have made each value, however it was copied
+   * since.
+   */
+  static Map<AbstractInsnNode, Frame<SourceValue>> creations(MethodNode method) {
+    return frames(
+        method,
+        new Analyzer<>(
+            new SourceInterpreter(ASM9) {
+              @Override
+              public SourceValue copyOperation(AbstractInsnNode instruction, SourceValue value) {
+                return value;
+              }
+            }));
   }
 }

@@ -1,21 +1,29 @@
 package dev.eoslint.analyzer.library.kotlin;
 
 import static org.objectweb.asm.Opcodes.ACC_BRIDGE;
+import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
 import static org.objectweb.asm.Opcodes.ACC_STATIC;
 import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
+import static org.objectweb.asm.Opcodes.ACONST_NULL;
+import static org.objectweb.asm.Opcodes.ALOAD;
+import static org.objectweb.asm.Opcodes.ARETURN;
 import static org.objectweb.asm.Opcodes.ICONST_0;
 import static org.objectweb.asm.Opcodes.ICONST_5;
 import static org.objectweb.asm.Opcodes.ICONST_M1;
 import static org.objectweb.asm.Opcodes.IFEQ;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
+import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
 import static org.objectweb.asm.Opcodes.IRETURN;
 import static org.objectweb.asm.Opcodes.NEW;
 
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.AnnotationNode;
@@ -33,6 +41,10 @@ import org.objectweb.asm.tree.VarInsnNode;
 final class Declarations {
   private static final String BOOT = "Lorg/springframework/boot/context/properties/";
 
+  private static final Pattern LISTENER =
+      Pattern.compile(
+          "Lorg/springframework/kafka/annotation/(KafkaListener|KafkaHandler|DltHandler);");
+
   private Declarations() {}
 
   static void rewrite(ClassNode type) {
@@ -41,8 +53,20 @@ final class Declarations {
       if (type.visibleAnnotations.stream()
           .anyMatch(each -> each.desc.equals(BOOT + "ConfigurationProperties;"))) {
         type.methods.forEach(method -> declareDefaults(method, type));
+        // Beside a constructor whose parameters all have defaults, the compiler adds one without
+        // any.
+        type.methods.removeIf(
+            method ->
+                method.name.equals("<init>")
+                    && method.desc.equals("()V")
+                    && Code.calls(method).stream()
+                        .anyMatch(
+                            call ->
+                                call.owner.equals(type.name)
+                                    && Helpers.isHelper(call.name, call.desc)));
       }
     }
+    List.copyOf(type.methods).forEach(method -> takeBody(method, type));
     type.invisibleAnnotations = null;
     type.sourceDebug = null;
     type.methods.removeIf(
@@ -50,6 +74,11 @@ final class Declarations {
             Helpers.isHelper(method.name, method.desc)
                 || (method.access & ACC_BRIDGE) != 0
                 || method.name.endsWith("$annotations"));
+    type.methods.addAll(
+        type.methods.stream()
+            .filter(Declarations::isSuspendingListener)
+            .map(method -> asyncListener(method, type))
+            .toList());
     for (MethodNode method : type.methods) {
       method.invisibleAnnotations = null;
       method.invisibleParameterAnnotations = null;
@@ -62,6 +91,76 @@ final class Declarations {
 
   private static boolean isGenerated(AnnotationNode annotation) {
     return annotation.desc.startsWith("Lkotlin/");
+  }
+
+  /**
+   * The body of an open suspending function is in a static method, whose first parameter is the
+   * object.
+   */
+  private static void takeBody(MethodNode method, ClassNode type) {
+    String descriptor = "(L" + type.name + ";" + method.desc.substring(1);
+    for (MethodNode body : List.copyOf(type.methods)) {
+      if (body.name.equals(method.name + "$suspendImpl") && body.desc.equals(descriptor)) {
+        method.instructions = body.instructions;
+        method.tryCatchBlocks = body.tryCatchBlocks;
+        method.localVariables = body.localVariables;
+        method.maxLocals = body.maxLocals;
+        type.methods.remove(body);
+      }
+    }
+  }
+
+  private static boolean isSuspendingListener(MethodNode method) {
+    return method.desc.endsWith("Lkotlin/coroutines/Continuation;)Ljava/lang/Object;")
+        && (method.access & ACC_STATIC) == 0
+        && method.visibleAnnotations != null
+        && method.visibleAnnotations.stream()
+            .anyMatch(each -> LISTENER.matcher(each.desc).matches());
+  }
+
+  /**
+   * Spring treats a suspending listener as one that returns a future. So such a method takes its
+   * place, and calls it.
+   */
+  private static MethodNode asyncListener(MethodNode suspending, ClassNode type) {
+    Type[] all = Type.getArgumentTypes(suspending.desc);
+    Type[] parameters = Arrays.copyOf(all, all.length - 1);
+    String future = "Ljava/util/concurrent/CompletableFuture;";
+    MethodNode listener =
+        new MethodNode(
+            ACC_PUBLIC,
+            suspending.name,
+            Type.getMethodDescriptor(Type.getType(future), parameters),
+            null,
+            null);
+    if (suspending.signature != null) {
+      listener.signature =
+          suspending.signature.substring(
+                  0, suspending.signature.lastIndexOf("Lkotlin/coroutines/Continuation"))
+              + ")"
+              + future;
+    }
+    listener.visibleAnnotations = suspending.visibleAnnotations;
+    if (suspending.visibleParameterAnnotations != null) {
+      listener.visibleParameterAnnotations =
+          Arrays.copyOf(suspending.visibleParameterAnnotations, parameters.length);
+    }
+    suspending.visibleAnnotations = null;
+    suspending.visibleParameterAnnotations = null;
+    listener.instructions.add(new VarInsnNode(ALOAD, 0));
+    listener.maxLocals = 1;
+    Stream.of(parameters)
+        .forEach(
+            parameter ->
+                listener.instructions.add(Code.load(parameter, Code.newSlot(listener, parameter))));
+    listener.instructions.add(
+        Code.list(
+            new InsnNode(ACONST_NULL),
+            new MethodInsnNode(INVOKEVIRTUAL, type.name, suspending.name, suspending.desc),
+            new MethodInsnNode(
+                INVOKESTATIC, "kotlin/Listener", "async", "(Ljava/lang/Object;)" + future),
+            new InsnNode(ARETURN)));
+    return listener;
   }
 
   /** Spring Boot takes a default argument of the constructor for the default of its property. */

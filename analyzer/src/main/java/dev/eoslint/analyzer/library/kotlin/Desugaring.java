@@ -15,7 +15,9 @@ import java.util.function.Function;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
@@ -33,6 +35,7 @@ public final class Desugaring {
   private final Origins origins = new Origins();
   private final String ownFile;
   private final Set<Integer> unreadLines = new TreeSet<>();
+  private final Set<Integer> flowLines = new TreeSet<>();
 
   /**
    * Prepares the rewrite.
@@ -136,9 +139,18 @@ public final class Desugaring {
           Declarations.removeBody(method);
           unreadLines.add(line.orElse(1));
         }
+        Code.calls(method).stream()
+            .filter(Desugaring::emits)
+            .flatMap(call -> origins.of(call).stream())
+            .forEach(origin -> flowLines.add(origin.callLine()));
         origins.number(method);
       }
     }
+  }
+
+  private static boolean emits(MethodInsnNode call) {
+    return call.owner.matches("kotlinx/coroutines/(flow|channels)/.*")
+        && call.name.matches("(emit|send|trySend).*");
   }
 
   /** Returns whether the method has a known shape. */
@@ -156,6 +168,7 @@ public final class Desugaring {
       Idioms.after(method);
       VariableArguments.keepOnStack(method);
       Cleanup.simplify(method);
+      VariableArguments.fillAtOnce(method);
       Code.requireAssignedVariables(method);
       lambdas.finish(method);
       LIBRARY.mark(method);
@@ -165,7 +178,22 @@ public final class Desugaring {
       method.localVariables.forEach(variable -> variable.name = Names.allowed(variable.name));
       return true;
     } catch (IllegalArgumentException | java.util.NoSuchElementException unknownShape) {
-      if (System.getenv("KDEBUG") != null) unknownShape.printStackTrace();
+      if (System.getenv("KDEBUG") != null) {
+        unknownShape.printStackTrace();
+        int i = 0;
+        if (System.getenv("KINS") != null)
+          for (AbstractInsnNode n : method.instructions)
+            System.err.println(
+                i++
+                    + " "
+                    + n.getOpcode()
+                    + " "
+                    + (n instanceof MethodInsnNode c
+                        ? c.name + c.desc
+                        : n instanceof org.objectweb.asm.tree.JumpInsnNode j
+                            ? "->" + method.instructions.indexOf(j.label)
+                            : ""));
+      }
       return false;
     }
   }
@@ -177,6 +205,9 @@ public final class Desugaring {
    */
   public Translation finish(String decompiled, int[] lines) {
     return new Translation(
-        LIBRARY.expand(decompiled), origins.anchors(lines, LIBRARY), List.copyOf(unreadLines));
+        LIBRARY.expand(decompiled),
+        origins.anchors(lines, LIBRARY),
+        List.copyOf(unreadLines),
+        List.copyOf(flowLines));
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.library.kotlin;
 
 import static org.objectweb.asm.Opcodes.GOTO;
+import static org.objectweb.asm.Opcodes.RETURN;
 
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
+import org.objectweb.asm.tree.analysis.BasicValue;
+import org.objectweb.asm.tree.analysis.Frame;
 
 /**
  * Inlines the methods that the compiler adds to a class: those that fill in default arguments, and
@@ -65,9 +68,19 @@ record Helpers(Function<String, Optional<ClassNode>> classes, Origins origins) {
     }
     Map<LabelNode, LabelNode> labels = Code.newLabels(helper);
     LabelNode end = new LabelNode();
+    Map<AbstractInsnNode, Frame<BasicValue>> frames = Constants.in(helper);
     for (AbstractInsnNode each : helper.instructions) {
       if (each instanceof LineNumberNode || (constructs && Code.loads(each, 0))) {
         continue;
+      }
+      if (Code.isReturn(each)
+          && each.getOpcode() != RETURN
+          && frames.containsKey(each)
+          && frames.get(each).getStackSize() == 2) {
+        // Kotlin before 1.5 leaves the receiver of a static property below its value.
+        Type result = Type.getReturnType(helper.desc);
+        int kept = Code.newSlot(into, result);
+        code.add(Code.list(Code.store(result, kept), Code.pop(1), Code.load(result, kept)));
       }
       AbstractInsnNode copy =
           Code.isReturn(each) ? new JumpInsnNode(GOTO, end) : each.clone(labels);

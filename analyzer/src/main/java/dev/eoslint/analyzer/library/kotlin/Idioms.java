@@ -6,6 +6,7 @@ import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.ATHROW;
 import static org.objectweb.asm.Opcodes.CHECKCAST;
 import static org.objectweb.asm.Opcodes.GETFIELD;
+import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
 
 import java.util.List;
@@ -37,6 +38,21 @@ final class Idioms {
   /** Rewrites what the other rewrites must not see. */
   static void before(MethodNode method) {
     method.tryCatchBlocks.removeIf(Idioms::onlyRecordsCause);
+    // A function stands for the wrapper that makes it an object of a Java interface.
+    Allocations.replaceConstructors(
+        method, name -> name.contains("$sam$"), call -> Code.remove(method, call));
+    Allocations.replaceConstructors(
+        method,
+        "kotlin/Pair"::equals,
+        call ->
+            Code.replace(
+                method,
+                call,
+                new MethodInsnNode(
+                    INVOKESTATIC,
+                    "kotlin/TuplesKt",
+                    "to",
+                    call.desc.replace(")V", ")Lkotlin/Pair;"))));
     for (AbstractInsnNode each : Code.of(method)) {
       if (each instanceof FieldInsnNode field) {
         rewrite(field, method);

@@ -1,21 +1,10 @@
 package dev.eoslint.analyzer.library.kotlin;
 
-import static org.objectweb.asm.Opcodes.ACC_BRIDGE;
-import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
-import static org.objectweb.asm.Opcodes.ACC_STATIC;
 import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
-import static org.objectweb.asm.Opcodes.CHECKCAST;
 import static org.objectweb.asm.Opcodes.GETFIELD;
 import static org.objectweb.asm.Opcodes.H_INVOKESTATIC;
-import static org.objectweb.asm.Opcodes.NEW;
-import static org.objectweb.asm.Opcodes.PUTFIELD;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +18,14 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
+import org.objectweb.asm.tree.analysis.Analyzer;
+import org.objectweb.asm.tree.analysis.Frame;
+import org.objectweb.asm.tree.analysis.SourceInterpreter;
+import org.objectweb.asm.tree.analysis.SourceValue;
 
 /**
  * Gives each lambda and function reference the form that Java's compiler gives a lambda: a
@@ -59,6 +49,7 @@ final class Lambdas {
   private final Function<String, Optional<ClassNode>> classes;
   private final Origins origins;
   private final Map<String, Handle> moved = new HashMap<>();
+  private final Map<MethodNode, LambdaClass> classOf = new HashMap<>();
 
   /**
    * Prepares the rewrite of one class.
@@ -77,18 +68,16 @@ final class Lambdas {
 
   /** Rewrites the places that create a lambda, and adds their bodies to the methods of the host. */
   void createIn(MethodNode method) {
-    Deque<AbstractInsnNode> allocations = new ArrayDeque<>();
+    Allocations.replaceConstructors(
+        method,
+        name -> lambda(name).isPresent(),
+        call -> create(lambda(call.owner).orElseThrow(), call, method));
     for (AbstractInsnNode each : Code.of(method)) {
-      if (each instanceof TypeInsnNode created
-          && created.getOpcode() == NEW
-          && lambda(created.desc).isPresent()) {
-        allocations.push(created);
-      } else if (each instanceof MethodInsnNode call
-          && call.name.equals("<init>")
-          && lambda(call.owner).isPresent()) {
-        AbstractInsnNode allocation = allocations.pop();
-        Code.remove(method, Code.next(allocation), allocation);
-        create(lambda(call.owner).orElseThrow(), call, method);
+      if (each instanceof FieldInsnNode field
+          && field.getOpcode() == GETFIELD
+          && lambda(field.owner).isPresent()) {
+        throw new IllegalArgumentException(
+            method.name + " reads a variable of the lambda around it");
       } else if (each instanceof FieldInsnNode field && field.name.equals("INSTANCE")) {
         lambda(field.owner).ifPresent(type -> create(type, field, method));
       }
@@ -101,24 +90,17 @@ final class Lambdas {
         : Optional.empty();
   }
 
-  private void create(ClassNode lambda, AbstractInsnNode creation, MethodNode method) {
-    List<Type> captured =
-        new ArrayList<>(List.of(Type.getArgumentTypes(named(lambda, "<init>").orElseThrow().desc)));
-    if (lambda.superName.contains("FunctionReference") && captured.size() == 1) {
-      captured.set(0, receiverOf(lambda));
-    } else if (suspends(lambda)) {
-      captured.remove(captured.size() - 1);
-      method.instructions.insertBefore(creation, Code.pop(1));
-    }
-    Handle body = moved.computeIfAbsent(lambda.name, any -> move(lambda, captured));
-    Type[] all = Type.getArgumentTypes(body.getDesc());
-    Type[] own = Arrays.copyOfRange(all, captured.size(), all.length);
+  private void create(ClassNode type, AbstractInsnNode creation, MethodNode method) {
+    LambdaClass lambda = new LambdaClass(type, Optional.ofNullable(classOf.get(method)));
+    method.instructions.insertBefore(creation, lambda.adjustArguments());
+    Handle body = moved.computeIfAbsent(type.name, any -> move(lambda));
+    Type[] own = lambda.parameters().toArray(Type[]::new);
     Type erased =
         Type.getMethodType(OBJECT, Collections.nCopies(own.length, OBJECT).toArray(Type[]::new));
     String factory =
         Type.getMethodDescriptor(
             Type.getObjectType("kotlin/jvm/functions/Function" + own.length),
-            captured.toArray(Type[]::new));
+            lambda.captured().toArray(Type[]::new));
     Code.replace(
         method,
         creation,
@@ -133,106 +115,11 @@ final class Lambdas {
                 Type.getMethodType(Type.getReturnType(body.getDesc()), own))));
   }
 
-  private static Type receiverOf(ClassNode reference) {
-    return Code.of(named(reference, "invoke").orElseThrow()).stream()
-        .filter(
-            each ->
-                each.getOpcode() == CHECKCAST
-                    && Code.previous(each) instanceof FieldInsnNode field
-                    && field.name.equals("receiver"))
-        .map(cast -> Type.getObjectType(((TypeInsnNode) cast).desc))
-        .findFirst()
-        .orElse(OBJECT);
-  }
-
-  private static boolean suspends(ClassNode lambda) {
-    return lambda.superName.endsWith("SuspendLambda");
-  }
-
-  private static Optional<MethodNode> named(ClassNode type, String name) {
-    return type.methods.stream()
-        .filter(method -> method.name.equals(name))
-        .min(Comparator.comparing(method -> (method.access & ACC_BRIDGE) != 0));
-  }
-
-  /** The fields of the class become the parameters of the method. */
-  private Handle move(ClassNode lambda, List<Type> captured) {
-    MethodNode invoke = named(lambda, "invoke").orElseThrow();
-    MethodNode body = named(lambda, "invokeSuspend").orElse(invoke);
-    List<Type> own = List.of(Type.getArgumentTypes(invoke.desc));
-    int firstOwn = captured.stream().mapToInt(Type::getSize).sum();
-    Map<String, Integer> slots = fieldsSetBy(named(lambda, "<init>").orElseThrow(), 0);
-    slots.put("receiver", 0);
-    int shift = firstOwn - 1;
-    if (suspends(lambda)) {
-      StateMachines.straighten(body);
-      Cleanup.decideBranches(body);
-      slots.putAll(fieldsSetBy(named(lambda, "create").orElse(invoke), firstOwn));
-      shift = firstOwn + own.stream().mapToInt(Type::getSize).sum();
-    }
-    useSlots(body, lambda.name, slots, shift);
-    body.desc =
-        Type.getMethodDescriptor(
-            Type.getReturnType(body.desc),
-            Stream.concat(captured.stream(), own.stream()).toArray(Type[]::new));
-    body.name = "lambda$" + host.methods.size();
-    body.access = ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC;
-    body.signature = null;
-    body.parameters = null;
-    body.visibleParameterAnnotations = null;
-    body.maxLocals += shift + 1;
-    if (suspends(lambda) && own.get(0).getInternalName().equals(Children.SCOPE)) {
-      Cleanup.simplify(body);
-      Children.awaitIn(body, firstOwn);
-    }
+  private Handle move(LambdaClass lambda) {
+    MethodNode body = lambda.asMethod("lambda$" + host.methods.size(), origins);
     host.methods.add(body);
+    classOf.put(body, lambda);
     return new Handle(H_INVOKESTATIC, host.name, body.name, body.desc, false);
-  }
-
-  /**
-   * Returns the slot of the parameter that each field is set from, if the first has {@code first}.
-   */
-  private static Map<String, Integer> fieldsSetBy(MethodNode method, int first) {
-    Map<String, Integer> slots = new HashMap<>();
-    int parameter = 0;
-    for (AbstractInsnNode each : Code.of(method)) {
-      if (each instanceof VarInsnNode variable) {
-        parameter = variable.var;
-      } else if (each instanceof FieldInsnNode field && field.getOpcode() == PUTFIELD) {
-        slots.put(field.name, first + parameter - 1);
-      }
-    }
-    return slots;
-  }
-
-  private void useSlots(MethodNode body, String lambda, Map<String, Integer> slots, int shift) {
-    for (AbstractInsnNode each : Code.of(body)) {
-      if (Code.loads(each, 0)) {
-        if (!(Code.next(each) instanceof FieldInsnNode field
-            && field.getOpcode() == GETFIELD
-            && slots.containsKey(field.name))) {
-          throw new IllegalArgumentException(lambda + " uses itself");
-        }
-        if (field.name.equals("receiver") && Code.next(field).getOpcode() == CHECKCAST) {
-          // A cast would hide that a bean calls itself, past its proxy.
-          Code.remove(body, Code.next(field));
-        }
-        Code.replace(
-            body,
-            field,
-            origins.like(
-                field,
-                Code.load(
-                    Type.getType(field.desc), Objects.requireNonNull(slots.get(field.name)))));
-        Code.remove(body, each);
-      } else if (each instanceof VarInsnNode variable) {
-        variable.var += shift;
-      } else if (each instanceof IincInsnNode increment) {
-        increment.var += shift;
-      }
-    }
-    body.localVariables.removeIf(variable -> variable.index == 0);
-    body.localVariables.forEach(variable -> variable.index += shift);
   }
 
   /**
@@ -261,10 +148,17 @@ final class Lambdas {
         .allMatch(Code::isLoad)) {
       return;
     }
+    Frame<SourceValue> frame =
+        Objects.requireNonNull(
+            Code.frames(method, new Analyzer<>(new SourceInterpreter())).get(creation));
     InsnList code = new InsnList();
-    for (Type type : captured) {
-      int slot = Code.newSlot(method, type);
-      code.insert(Code.store(type, slot));
+    for (int index = 0; index < captured.length; index++) {
+      Type type = captured[index];
+      List<AbstractInsnNode> sources =
+          List.copyOf(Code.operand(frame, captured.length - 1 - index).insns);
+      boolean isVariable = sources.size() == 1 && Code.isLoad(sources.get(0));
+      int slot = isVariable ? ((VarInsnNode) sources.get(0)).var : Code.newSlot(method, type);
+      code.insert(isVariable ? Code.pop(type.getSize()) : Code.store(type, slot));
       code.add(Code.load(type, slot));
     }
     method.instructions.insertBefore(creation, code);

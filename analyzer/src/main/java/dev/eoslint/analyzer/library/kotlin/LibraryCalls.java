@@ -33,7 +33,7 @@ final class LibraryCalls {
   private static final Pattern ARRAY =
       Pattern.compile("(?s)(?:\\([\\w.\\[\\]]+\\))?new [\\w.]+(?:\\[0]|\\[]\\{(.*)})");
   private static final Pattern LAMBDA =
-      Pattern.compile("(?s)(?:\\([\\w.<>, ?]+\\))?\\([\\w$, ]*\\) (->.*)");
+      Pattern.compile("(?s)(?:\\([\\w.<>, ?]+\\))?\\(([\\w$, ]*)\\) (->.*)");
   private static final Pattern PRIMARY = Pattern.compile("[\\w$.]+|\"[^\"]*\"");
   private static final Pattern LITERAL =
       Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"|'(?:\\\\.|[^'\\\\])*+'");
@@ -179,8 +179,14 @@ final class LibraryCalls {
       return array.matches() ? Objects.requireNonNullElse(array.group(1), "") : argument;
     }
     Matcher lambda = LAMBDA.matcher(argument);
-    return lambda.matches()
-        ? "() " + lambda.group(1)
-        : "() -> " + enclosed(argument) + ".invoke(null, null)";
+    if (!lambda.matches()) {
+      return "() -> " + enclosed(argument) + ".invoke(null, null)";
+    }
+    // The parameters are the scope and the continuation.
+    String parameters = lambda.group(1).replace("$", "\\$").replace(", ", "|");
+    return "() "
+        + (parameters.isEmpty()
+            ? lambda.group(2)
+            : lambda.group(2).replaceAll("(?<![\\w$.])(?:" + parameters + ")(?![\\w$(])", "null"));
   }
 }

@@ -12,10 +12,12 @@ import org.objectweb.asm.commons.Remapper;
  */
 final class Names extends Remapper {
   private static final String FUTURE = "java/util/concurrent/CompletableFuture";
+  private static final String QUEUE = "java/util/concurrent/BlockingQueue";
   private static final String ATOMIC = "java/util/concurrent/atomic/Atomic";
   private static final Map<String, String> TYPES =
       Map.ofEntries(
           Map.entry("kotlin/Pair", "java/util/Map$Entry"),
+          Map.entry("kotlin/NoWhenBranchMatchedException", "java/lang/IllegalStateException"),
           Map.entry("kotlin/Lazy", "java/lang/Object"),
           Map.entry("kotlin/sequences/Sequence", "java/util/stream/Stream"),
           Map.entry("kotlin/jvm/internal/Ref$ObjectRef", ATOMIC + "Reference"),
@@ -24,6 +26,11 @@ final class Names extends Remapper {
           Map.entry("kotlin/jvm/internal/Ref$LongRef", ATOMIC + "Long"),
           Map.entry("kotlin/coroutines/SafeContinuation", FUTURE),
           Map.entry("kotlinx/coroutines/CancellableContinuationImpl", FUTURE),
+          Map.entry("kotlinx/coroutines/channels/Channel", QUEUE),
+          Map.entry("kotlinx/coroutines/channels/SendChannel", QUEUE),
+          Map.entry("kotlinx/coroutines/channels/ReceiveChannel", QUEUE),
+          Map.entry("kotlinx/coroutines/channels/ChannelIterator", QUEUE),
+          Map.entry("kotlinx/coroutines/flow/MutableSharedFlow", QUEUE),
           Map.entry("kotlinx/coroutines/Job", FUTURE),
           Map.entry("kotlinx/coroutines/Deferred", FUTURE),
           Map.entry("kotlinx/coroutines/CompletableDeferred", FUTURE),
@@ -53,7 +60,7 @@ final class Names extends Remapper {
         name.startsWith("<")
             || name.startsWith("$")
             || name.contains("lambda")
-            || name.matches(".*\\$(\\d+|default|suspendImpl|annotations)");
+            || name.matches(".*\\$(\\d+|default|annotations)");
     return generated ? name.replace('-', '$') : allowed(name.replaceFirst("[-$].*", ""));
   }
 

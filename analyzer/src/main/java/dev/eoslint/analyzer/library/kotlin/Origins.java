@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -80,9 +81,16 @@ final class Origins {
    * @param lines pairs of a line number of the class file and a line of the Java text
    */
   List<Anchor> anchors(int[] lines, LibraryCalls library) {
-    Map<Integer, Integer> javaLines = new TreeMap<>();
+    NavigableMap<Integer, Integer> javaLines = new TreeMap<>();
     for (int index = 0; index + 1 < lines.length; index += 2) {
       javaLines.put(lines[index], lines[index + 1]);
+    }
+    for (int number = 1; number <= numbered.size(); number++) {
+      // The decompiler reports no line for a 'new', which stands with what follows it.
+      Map.Entry<Integer, Integer> next = javaLines.ceilingEntry(number);
+      if (numbered.get(number - 1).getOpcode() == NEW && next != null) {
+        javaLines.put(number, next.getValue());
+      }
     }
     Set<Anchor> anchors = new LinkedHashSet<>();
     javaLines.forEach(

@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.library.kotlin;
 
 import static org.objectweb.asm.Opcodes.AASTORE;
+import static org.objectweb.asm.Opcodes.ACONST_NULL;
+import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.ANEWARRAY;
 import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.DUP;
@@ -8,19 +10,27 @@ import static org.objectweb.asm.Opcodes.ICONST_0;
 import static org.objectweb.asm.Opcodes.ICONST_5;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.NOP;
+import static org.objectweb.asm.Opcodes.SIPUSH;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
+import org.objectweb.asm.tree.analysis.Frame;
+import org.objectweb.asm.tree.analysis.SourceValue;
 
 /** Makes the variable arguments of a call stand in that call, as they do in the source. */
 final class VariableArguments {
@@ -70,6 +80,59 @@ final class VariableArguments {
       Code.replace(method, loads.get(size), new InsnNode(DUP), new VarInsnNode(ASTORE, store.var));
       Code.remove(method, store);
     }
+  }
+
+  /**
+   * Works out the elements of an array first if one of them takes statements, as {@code ?:} does.
+   * Java can then write the array in one expression.
+   */
+  static void fillAtOnce(MethodNode method) {
+    Map<AbstractInsnNode, Frame<SourceValue>> frames = Code.creations(method);
+    Map<AbstractInsnNode, List<AbstractInsnNode>> storesByArray = new LinkedHashMap<>();
+    for (AbstractInsnNode each : Code.of(method)) {
+      Frame<SourceValue> frame = frames.get(each);
+      if (each.getOpcode() == AASTORE
+          && frame != null
+          && frame.getStackSize() > 3
+          && Code.operand(frame, 2).equals(Code.operand(frame, 3))) {
+        Code.operand(frame, 2)
+            .insns
+            .forEach(
+                array -> storesByArray.computeIfAbsent(array, any -> new ArrayList<>()).add(each));
+      }
+    }
+    storesByArray.forEach(
+        (array, stores) -> {
+          if (array instanceof TypeInsnNode creation
+              && creation.getOpcode() == ANEWARRAY
+              && sizeOf(array) == stores.size()
+              && Allocations.hasStatements(array, stores.get(stores.size() - 1))) {
+            fillAfter(creation, stores, method);
+          }
+        });
+  }
+
+  private static void fillAfter(
+      TypeInsnNode array, List<AbstractInsnNode> stores, MethodNode method) {
+    InsnList code =
+        Code.list(
+            Code.pop(1),
+            new IntInsnNode(SIPUSH, stores.size()),
+            new TypeInsnNode(ANEWARRAY, array.desc));
+    for (int index = 0; index < stores.size(); index++) {
+      int slot = Code.newSlot(method, Type.getObjectType(array.desc));
+      method.instructions.insertBefore(
+          stores.get(index), Code.list(new VarInsnNode(ASTORE, slot), Code.pop(1), Code.pop(1)));
+      code.add(
+          Code.list(
+              new InsnNode(DUP),
+              new IntInsnNode(SIPUSH, index),
+              new VarInsnNode(ALOAD, slot),
+              new InsnNode(AASTORE)));
+    }
+    method.instructions.insert(stores.get(stores.size() - 1), code);
+    stores.forEach(method.instructions::remove);
+    Code.replace(method, array, Code.pop(1), new InsnNode(ACONST_NULL));
   }
 
   /**

@@ -1,0 +1,21 @@
+// verdict: Orders.on effectively-once
+package idioms.suspendinglistener
+
+import kotlinx.coroutines.delay
+import org.apache.kafka.clients.consumer.ConsumerRecord
+import org.springframework.boot.autoconfigure.SpringBootApplication
+import org.springframework.jdbc.core.JdbcTemplate
+import org.springframework.kafka.annotation.KafkaListener
+import org.springframework.stereotype.Component
+
+@SpringBootApplication
+open class App
+
+@Component
+open class Orders(private val jdbc: JdbcTemplate) {
+    @KafkaListener(topics = ["orders"])
+    open suspend fun on(record: ConsumerRecord<String, String>) {
+        delay(10)
+        jdbc.update("UPDATE orders SET state = ? WHERE id = ?", record.value(), record.key())
+    }
+}
