@@ -713,10 +713,11 @@
       <modules>
         <module>verification/effect-tables</module>
         <module>verification/framework-proofs</module>
+        <module>verification/kotlin-proofs</module>
         <module>verification/spring-proofs</module>
       </modules>
     </profile>
-    <!-- See "Releasing" in docs/integrations.md. -->
+    <!-- See "Releasing" in CONTRIBUTING.md. -->
     <profile>
       <id>release</id>
       <build>

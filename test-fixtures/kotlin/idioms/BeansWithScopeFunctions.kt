@@ -1,4 +1,4 @@
-// property: app.instance=billing
+// property: app.servers=kafka:9092
 package idioms.beanswithscopefunctions
 
 import org.apache.kafka.clients.producer.ProducerConfig
@@ -24,11 +24,11 @@ fun main(args: Array<String>) {
 }
 
 @Configuration
-open class KafkaSetup(@Value("\${app.instance}") private val instance: String) {
+open class KafkaSetup(@Value("\${app.servers}") private val servers: String) {
     @Bean
     open fun producers(): ProducerFactory<String, String> =
-        DefaultKafkaProducerFactory<String, String>(mapOf(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG to "kafka:9092")).apply {
-            setTransactionIdPrefix("$instance-tx-") // expect: transactional-id-shared-by-instances
+        DefaultKafkaProducerFactory<String, String>(mapOf(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG to servers)).apply {
+            setTransactionIdPrefix("billing-tx-") // expect: hardcoded-transactional-id
         }
 
     @Bean
@@ -42,9 +42,9 @@ open class Payments {
 
     private val http = RestTemplate()
 
-    @KafkaListener(topics = [TOPIC])
+    @KafkaListener(topics = [TOPIC]) // expect: pipeline-reads-uncommitted
     open fun on(payment: String) {
-        kafka.executeInTransaction {
+        kafka.executeInTransaction { // expect: offsets-not-in-transaction
             http.postForObject<String>("http://bank/charges", payment) // expect: external-effect-in-transaction
             it.send("receipts", payment)
         }

@@ -20,7 +20,7 @@ open class Orders(private val jdbc: JdbcTemplate) {
 
     @Transactional
     open fun book(id: String, amount: String, account: String = "main") {
-        if (jdbc.update("INSERT INTO inbox (id) VALUES (?) ON CONFLICT DO NOTHING", id) == 1) {
+        if (jdbc.update("INSERT INTO inbox (id) VALUES (?) ON CONFLICT DO NOTHING", id) == 1) { // expect: duplicate-check-skips-work
             jdbc.update("UPDATE accounts SET balance = balance + ? WHERE id = ?", amount, account)
         }
     }

@@ -17,7 +17,7 @@ open class Orders(private val jdbc: JdbcTemplate) {
     open fun on(record: ConsumerRecord<String, String>) {
         try {
             jdbc.update("UPDATE orders SET state = ? WHERE id = ?", record.value(), record.key())
-        } catch (e: Exception) { // expect: record-skipped-on-failure
+        } catch (e: Exception) { // expect: failure-skipped-then-committed
             log.warn("Order ${record.key()} was not stored", e)
         }
     }

@@ -1,7 +1,9 @@
+// verdict: Relay.run none
 package idioms.channelisaqueue
 
 import java.time.Duration
 import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.channels.Channel
 import kotlinx.coroutines.isActive
 import kotlinx.coroutines.launch
 import kotlinx.coroutines.runBlocking
@@ -11,7 +13,7 @@ import org.apache.kafka.common.serialization.StringDeserializer
 
 class Relay(private val jdbc: java.sql.Connection) {
     private val consumer = KafkaConsumer(mapOf<String, Any>("bootstrap.servers" to "kafka:9092", "group.id" to "relay"), StringDeserializer(), StringDeserializer())
-    private val waiting = kotlinx.coroutines.channels.Channel<ConsumerRecord<String, String>>(100)
+    private val waiting = Channel<ConsumerRecord<String, String>>(100)
 
     fun run() = runBlocking {
         launch(Dispatchers.IO) {
@@ -21,7 +23,7 @@ class Relay(private val jdbc: java.sql.Connection) {
         }
         consumer.subscribe(listOf("orders"))
         while (isActive) {
-            consumer.poll(Duration.ofSeconds(1)).forEach { waiting.send(it) }
+            consumer.poll(Duration.ofSeconds(1)).forEach { waiting.send(it) } // gap expect: commit-before-processing
         }
     }
 }

@@ -15,7 +15,7 @@ import org.springframework.stereotype.Service
 open class App
 
 @ConfigurationProperties("billing")
-data class Billing(val servers: String = "kafka:9092", val prefix: String = "billing-tx-")
+data class Billing(val servers: String = "kafka:9092", val prefix: String = "billing-tx-") // expect: hardcoded-transactional-id
 
 @Configuration
 open class KafkaSetup {

@@ -22,7 +22,7 @@ open class Orders(private val jdbc: JdbcTemplate) {
     private inline fun quietly(work: () -> Unit) {
         try {
             work()
-        } catch (e: Exception) { // expect: record-skipped-on-failure
+        } catch (e: Exception) { // expect: failure-skipped-then-committed
         }
     }
 }

@@ -20,7 +20,7 @@ open class Orders(private val jdbc: JdbcTemplate) {
 
     @KafkaListener(topics = ["orders"])
     open fun on(record: ConsumerRecord<String, String>) {
-        scope.launch { // expect: commit-before-processing
+        scope.launch { // expect: auto-commit-with-async-processing
             delay(10)
             jdbc.update("UPDATE orders SET state = ? WHERE id = ?", record.value(), record.key())
         }

@@ -1,3 +1,4 @@
+// verdict: Relay.run at-most-once
 package idioms.launchinthepollloop
 
 import java.time.Duration
@@ -17,7 +18,7 @@ class Relay(private val jdbc: java.sql.Connection) {
         consumer.subscribe(listOf("orders"))
         while (isActive) {
             for (record in consumer.poll(Duration.ofSeconds(1))) {
-                launch(Dispatchers.IO) { store(record) }
+                launch(Dispatchers.IO) { store(record) } // expect: auto-commit-with-async-processing
             }
             consumer.commitSync()
         }

@@ -18,7 +18,7 @@ open class Orders(private val jdbc: JdbcTemplate) {
     }
 
     private fun store(record: ConsumerRecord<String, String>): Result<Int> =
-        runCatching { // expect: record-skipped-on-failure
+        runCatching { // expect: failure-skipped-then-committed
             jdbc.update("UPDATE orders SET state = ? WHERE id = ?", record.value(), record.key())
         }
 }

@@ -15,11 +15,11 @@ open class App
 open class Orders(private val jdbc: JdbcTemplate) {
     @KafkaListener(topics = ["orders"])
     open fun on(record: ConsumerRecord<String, String>) {
-        runCatching { // expect: record-skipped-on-failure
+        runCatching {
             jdbc.update("UPDATE orders SET state = ? WHERE id = ?", record.value(), record.key())
         }.onSuccess {
             log.debug("Stored")
-        }.onFailure {
+        }.onFailure { // expect: failure-skipped-then-committed
             log.warn("Not stored", it)
         }
     }

@@ -1,4 +1,4 @@
-// verdict: Orders.on at-most-once
+// verdict: Orders.on none
 package idioms.sendisnotawaited
 
 import org.apache.kafka.clients.consumer.ConsumerRecord

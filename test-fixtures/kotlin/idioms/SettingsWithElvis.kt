@@ -1,3 +1,4 @@
+// verdict: SettingsWithElvis.main at-least-once
 package idioms.settingswithelvis
 
 import java.time.Duration
@@ -9,11 +10,9 @@ import org.apache.kafka.common.serialization.StringDeserializer
 fun settings(env: Map<String, String>) = mapOf(
     ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG to (env["SERVERS"] ?: "kafka:9092"),
     ConsumerConfig.GROUP_ID_CONFIG to env.getValue("GROUP"),
-    ConsumerConfig.ISOLATION_LEVEL_CONFIG to "read-committed",
+    ConsumerConfig.ISOLATION_LEVEL_CONFIG to "read-committed", // expect: invalid-guarantee-value
     ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG to "false",
 ).toProperties()
-
-enum class Kind { ORDER, REFUND }
 
 sealed interface Event {
     data class Paid(val id: String) : Event
@@ -27,7 +26,7 @@ class Ledger(private val connection: java.sql.Connection) {
     internal fun book(id: OrderId) {
         connection.prepareStatement("INSERT INTO bookings (id) VALUES (?)").use { statement ->
             statement.setString(1, id.value)
-            statement.executeUpdate()
+            statement.executeUpdate() // gap
         }
     }
 }

@@ -1,4 +1,4 @@
-// verdict: Orders.on at-most-once
+// verdict: Orders.on none
 package idioms.suppressedandpromised
 
 import org.apache.kafka.clients.consumer.ConsumerRecord
@@ -12,8 +12,8 @@ open class App
 
 @Component
 open class Orders(private val kafka: KafkaTemplate<String, String>) {
-    // eoslint:guarantee[at-least-once] expect: guarantee-not-met
-    @KafkaListener(topics = ["orders"])
+    // eoslint:guarantee[at-least-once]
+    @KafkaListener(topics = ["orders"]) // expect: unmet-guarantee
     open fun on(record: ConsumerRecord<String, String>) {
         // eoslint:ignore[unchecked-send] The next record replaces this one.
         kafka.send(

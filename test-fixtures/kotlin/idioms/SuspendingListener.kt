@@ -1,4 +1,5 @@
-// verdict: Orders.on effectively-once
+// verdict: Orders.on at-most-once
+// Spring logs the failure of a suspending listener, as of one that returns a future, and acknowledges the record.
 package idioms.suspendinglistener
 
 import kotlinx.coroutines.delay
@@ -14,7 +15,7 @@ open class App
 @Component
 open class Orders(private val jdbc: JdbcTemplate) {
     @KafkaListener(topics = ["orders"])
-    open suspend fun on(record: ConsumerRecord<String, String>) {
+    open suspend fun on(record: ConsumerRecord<String, String>) { // expect: failure-skipped-then-committed
         delay(10)
         jdbc.update("UPDATE orders SET state = ? WHERE id = ?", record.value(), record.key())
     }

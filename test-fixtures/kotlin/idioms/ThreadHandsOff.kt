@@ -15,7 +15,7 @@ open class App
 open class Orders(private val jdbc: JdbcTemplate) {
     @KafkaListener(topics = ["orders"])
     open fun on(record: ConsumerRecord<String, String>) {
-        thread { // expect: commit-before-processing
+        thread { // expect: auto-commit-with-async-processing
             jdbc.update("UPDATE orders SET state = ? WHERE id = ?", record.value(), record.key())
         }
     }

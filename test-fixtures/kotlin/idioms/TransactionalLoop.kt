@@ -1,3 +1,4 @@
+// verdict: TransactionalLoop.main none
 package idioms.transactionalloop
 
 import java.time.Duration
@@ -16,9 +17,9 @@ private val common = mapOf(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG to "kafka:909
 object Clients {
     fun consumer(group: String = "relay", autoCommit: Boolean = true) =
         KafkaConsumer<String, String>(
-            common + mapOf(
+            common + mapOf( // expect: pipeline-reads-uncommitted
                 ConsumerConfig.GROUP_ID_CONFIG to group,
-                ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG to autoCommit, // expect: auto-commit-in-transactional-loop
+                ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG to autoCommit,
                 ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG to StringDeserializer::class.java,
                 ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG to StringDeserializer::class.qualifiedName,
             ),
@@ -27,7 +28,7 @@ object Clients {
     val producer by lazy {
         val settings = Properties().apply {
             putAll(common)
-            this[ProducerConfig.TRANSACTIONAL_ID_CONFIG] = "relay"
+            this[ProducerConfig.TRANSACTIONAL_ID_CONFIG] = "relay" // expect: hardcoded-transactional-id
         }
         KafkaProducer(settings, StringSerializer(), StringSerializer())
     }
@@ -36,7 +37,7 @@ object Clients {
 fun main() {
     val producer = Clients.producer
     producer.initTransactions()
-    Clients.consumer().use { consumer ->
+    Clients.consumer().use { consumer -> // expect: auto-commit-in-transactional-loop
         consumer.subscribe(listOf("orders"))
         while (true) {
             val records = consumer.poll(Duration.ofSeconds(1))

@@ -30,7 +30,7 @@ class Relay(private val settings: Settings) {
         StringSerializer(),
     )
 
-    fun run() {
+    fun run(): Unit = producer.use {
         producer.initTransactions()
         consumer.subscribe(setOf("orders"))
         while (true) {

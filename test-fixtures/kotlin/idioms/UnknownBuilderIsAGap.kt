@@ -18,8 +18,8 @@ open class Orders(private val jdbc: JdbcTemplate) {
     @KafkaListener(topics = ["orders"])
     open fun on(record: ConsumerRecord<String, String>) {
         runBlocking {
-            supervisorScope {
-                launch { jdbc.update("UPDATE orders SET state = ? WHERE id = ?", record.value(), record.key()) } // expect: commit-before-processing
+            supervisorScope { // gap
+                launch { jdbc.update("UPDATE orders SET state = ? WHERE id = ?", record.value(), record.key()) }
             }
         }
     }

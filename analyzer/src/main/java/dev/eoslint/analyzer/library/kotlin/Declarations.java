@@ -47,11 +47,13 @@ final class Declarations {
 
   private Declarations() {}
 
-  static void rewrite(ClassNode type) {
+  /** Returns whether Spring Boot binds properties to a class, and so to those in it. */
+ static boolean holdsProperties(ClassNode type) { return type.visibleAnnotations != null && type.visibleAnnotations.stream().anyMatch(each -> each.desc.equals(BOOT + "ConfigurationProperties;")); }
+
+ static void rewrite(ClassNode type, boolean holdsProperties) {
     if (type.visibleAnnotations != null) {
       type.visibleAnnotations.removeIf(Declarations::isGenerated);
-      if (type.visibleAnnotations.stream()
-          .anyMatch(each -> each.desc.equals(BOOT + "ConfigurationProperties;"))) {
+      if (holdsProperties) {
         type.methods.forEach(method -> declareDefaults(method, type));
         // Beside a constructor whose parameters all have defaults, the compiler adds one without
         // any.

@@ -34,6 +34,7 @@ public final class Desugaring {
   private final Map<String, Optional<ClassNode>> read = new HashMap<>();
   private final Origins origins = new Origins();
   private final String ownFile;
+ private final boolean holdsProperties;
   private final Set<Integer> unreadLines = new TreeSet<>();
   private final Set<Integer> flowLines = new TreeSet<>();
 
@@ -51,6 +52,7 @@ public final class Desugaring {
             Collections.min(files.entrySet(), Comparator.comparing(file -> file.getKey().length()))
                 .getValue());
     this.ownFile = top.name.substring(0, top.name.lastIndexOf('/') + 1) + top.sourceFile;
+ this.holdsProperties = Declarations.holdsProperties(top);
   }
 
   private static ClassNode parse(byte[] file) {
@@ -119,7 +121,7 @@ public final class Desugaring {
   }
 
   private void rewrite(ClassNode type, Set<String> unreadable) {
-    Declarations.rewrite(type);
+    Declarations.rewrite(type, holdsProperties);
     type.innerClasses.removeIf(inner -> isOnlyForRuntime(inner.name));
     Lambdas lambdas =
         new Lambdas(

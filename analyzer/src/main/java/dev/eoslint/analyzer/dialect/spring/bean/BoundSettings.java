@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.spring.bean;
 
+import java.util.stream.Stream;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.config.spring.SpringProperties;
 import dev.eoslint.analyzer.config.spring.SpringProperty;
@@ -132,8 +133,8 @@ public record BoundSettings(SpringBeans beans, Configurations configurations) {
     }
 
     private static Optional<AbstractValue> annotatedDefault(Variable field, TypeSymbol declaring) {
-      return Annotations.find(field.annotations(), DEFAULT_VALUE, declaring)
-          .flatMap(
+      Stream<Variable> parameters = declaring.declaration().methods().stream().filter(method -> method.isConstructor()).flatMap(constructor -> constructor.parameters().stream()).filter(parameter -> parameter.name().equals(field.name()));
+ return Stream.concat(Stream.of(field), parameters).flatMap(each -> Annotations.find(each.annotations(), DEFAULT_VALUE, declaring).stream()).findFirst().flatMap(
               annotation ->
                   AnnotationValue.of(annotation, "value", declaring)
                       .flatMap(AnnotationValue::text)
