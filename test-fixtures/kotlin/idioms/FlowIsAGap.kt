@@ -10,7 +10,7 @@ import kotlinx.coroutines.flow.flow
 class Relay {
     private val consumer = KafkaConsumer(mapOf<String, Any>("bootstrap.servers" to "kafka:9092", "group.id" to "relay"), StringDeserializer(), StringDeserializer())
 
-    fun records() = flow { // gap
+    fun records() = flow {
         consumer.subscribe(listOf("orders"))
         while (true) {
             consumer.poll(Duration.ofSeconds(1)).forEach { emit(it.value()) } // gap

@@ -15,11 +15,11 @@ open class App
 open class Orders(private val jdbc: JdbcTemplate) {
     @KafkaListener(topics = ["orders"])
     open fun on(record: ConsumerRecord<String, String>) {
-        runCatching {
+        runCatching { // expect: failure-skipped-then-committed
             jdbc.update("UPDATE orders SET state = ? WHERE id = ?", record.value(), record.key())
         }.onSuccess {
             log.debug("Stored")
-        }.onFailure { // expect: failure-skipped-then-committed
+        }.onFailure {
             log.warn("Not stored", it)
         }
     }

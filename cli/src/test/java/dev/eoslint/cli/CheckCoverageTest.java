@@ -81,6 +81,17 @@ final class CheckCoverageTest {
         .contains("Checked 2 producers; the settings of 1 client are not fully known.");
   }
 
+  @Test
+  void aFolderOfClassesMustExist() throws IOException {
+    useKotlin();
+
+    assertThat(check("--classes", "built").err())
+        .contains("There is no folder 'built', which --classes names.");
+    shop.write("built/notes.txt", "");
+    assertThat(check("--classes", "built").err())
+        .contains("Kotlin is not checked without its compiled classes");
+  }
+
   private void useKotlin() throws IOException {
     Files.delete(shop.file("Relay.java"));
     shop.write("Relay.kt", "import org.apache.kafka.clients.producer.KafkaProducer");

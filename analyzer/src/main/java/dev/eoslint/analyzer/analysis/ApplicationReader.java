@@ -169,13 +169,10 @@ public final class ApplicationReader {
     Set<String> parsed =
         units.stream().flatMap(unit -> unit.parsed().stream()).collect(Collectors.toSet());
     Set<String> parsedSources = parsed.stream().map(kotlin::sourceOf).collect(Collectors.toSet());
-    // A class whose only Kafka code could not be decompiled gives no reason to parse it.
-    Set<String> needed = new TreeSet<>(parsed);
-    kotlin.inPlaceOf(reported).stream()
-        .filter(SourceFile::matters)
-        .forEach(file -> needed.add(file.path()));
+
     return kotlin.finish(
-        needed,
+        parsed,
+        reported,
         new ReadApplication(
             application,
             List.copyOf(notices),

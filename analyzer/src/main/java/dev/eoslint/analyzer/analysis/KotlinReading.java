@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.analysis;
 
+import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.coverage.UnsupportedCode;
 import dev.eoslint.analyzer.kotlin.CompiledKotlin;
 import dev.eoslint.analyzer.model.CoverageGap;
@@ -10,6 +11,7 @@ import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.TriggerWords;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -54,9 +56,14 @@ final class KotlinReading {
    *
    * @param parsed the Java files that it has read
    */
-  ReadApplication finish(Set<String> parsed, ReadApplication read) {
+  ReadApplication finish(Set<String> parsed, List<SourceFile> reported, ReadApplication read) {
+    // A class whose only Kafka code could not be decompiled gives no reason to parse it.
+    Set<String> needed = new HashSet<>(parsed);
+    inPlaceOf(reported).stream()
+        .filter(SourceFile::matters)
+        .forEach(file -> needed.add(file.path()));
     Set<CoverageGap> gaps = new TreeSet<>(read.gaps());
-    gaps.addAll(kotlin.gaps(parsed));
+    gaps.addAll(kotlin.gaps(needed));
     List<Notice> notices = new ArrayList<>();
     if (!kotlin.isEmpty()) {
       gaps.addAll(UnsupportedCode.gaps(sources, this::isTranslated));
@@ -89,7 +96,7 @@ final class KotlinReading {
       KafkaApplication application,
       List<Notice> notices,
       List<CoverageGap> gaps,
-      List<dev.eoslint.analyzer.coverage.Endpoint> endpoints) {}
+      List<Endpoint> endpoints) {}
 
   private boolean isTranslated(String path) {
     return !sourceOf(path).equals(path);

@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +87,7 @@ final class KotlinChanges {
       if (Stream.iterate(target, each -> !each.equals(copy), Path::getParent)
           .noneMatch(Files::isSymbolicLink)) {
         Files.createDirectories(Objects.requireNonNull(target.getParent()));
-        Files.copy(file, target, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
         Files.setLastModifiedTime(target, Files.getLastModifiedTime(file));
       }
     }

@@ -155,7 +155,12 @@ record Diagnosis(History history, Step step, int record) {
               commit));
     }
     RunEvent failure = history.at(failed);
-    if (failure.detail() == Detail.QUIETLY && failure.step() != null) {
+    // Code that throws on an error status has not ignored it, although closing the consumer
+    // commits.
+    if (failure.detail() == Detail.QUIETLY
+        && failure.step() != null
+        && (failure.step().action() instanceof Step.Send
+            || history.at(commit).detail() != Detail.ON_CLOSE)) {
       return Optional.of(
           blame(
               failure.step().action() instanceof Step.Send

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.kotlin;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
@@ -118,7 +119,7 @@ final class ClassFolders {
         if (file.startsWith(folder) && Files.isRegularFile(file) && Files.size(file) <= MAX_SIZE) {
           return Optional.of(Files.readAllBytes(file));
         }
-      } catch (IOException | java.nio.file.InvalidPathException unreadable) {
+      } catch (IOException | InvalidPathException unreadable) {
         // Such a class only helps to read another, which does without it.
       }
     }

@@ -59,7 +59,7 @@ final class KotlinClass {
     try {
       return Decompilation.ofKotlin(new TreeMap<>(files), path -> ClassFolders.find(context, path));
     } catch (RuntimeException | StackOverflowError unknownShape) {
-      if (System.getenv("KDEBUG") != null) unknownShape.printStackTrace();
+
       return Translation.NONE;
     }
   }

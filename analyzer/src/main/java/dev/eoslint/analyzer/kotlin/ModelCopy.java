@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.kotlin;
 
 import dev.eoslint.analyzer.model.Site;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -78,7 +79,7 @@ final class ModelCopy {
       if (isSame(parts)) {
         return record;
       }
-      java.lang.reflect.Constructor<?> constructor =
+      Constructor<?> constructor =
           record
               .getClass()
               .getDeclaredConstructor(

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -172,7 +173,7 @@ final class Positions {
 
     /** Returns the code on the lines of some anchors, without the space and comments around it. */
     Site span(List<Anchor> some) {
-      java.util.IntSummaryStatistics numbers =
+      IntSummaryStatistics numbers =
           some.stream().flatMapToInt(anchor -> of(anchor).stream()).summaryStatistics();
       SourceText text = file.text();
       int start = text.offset(numbers.getMin(), 1);

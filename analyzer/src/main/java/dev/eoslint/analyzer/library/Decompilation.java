@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.library.kotlin.Desugaring;
 import dev.eoslint.analyzer.library.kotlin.Translation;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,10 +61,12 @@ public final class Decompilation {
   /** Like {@link #ofJava}, for Kotlin. A function that cannot be read costs only its own body. */
   public static Translation ofKotlin(
       Map<String, byte[]> files, Function<String, Optional<byte[]>> context) {
-    Set<String> unreadable = new HashSet<>();
-    for (int attempt = 0; attempt < 2 && sizeOf(files) <= MAX_KOTLIN_BYTES; attempt++) {
+    Map<String, Integer> failures = new HashMap<>();
+    for (int attempt = 0;
+        attempt <= Desugaring.MOST_FAILURES && sizeOf(files) <= MAX_KOTLIN_BYTES;
+        attempt++) {
       Desugaring desugaring = new Desugaring(files, context);
-      Map<String, byte[]> rewritten = desugaring.classFiles(unreadable);
+      Map<String, byte[]> rewritten = desugaring.classFiles(failures);
       if (sizeOf(rewritten) > 2 * MAX_BYTES) {
         break;
       }
@@ -71,8 +74,8 @@ public final class Decompilation {
       if (!output.source.contains(FAILED)) {
         return desugaring.finish(NO_TYPE.matcher(output.source).replaceAll("Object"), output.lines);
       }
-      if (System.getenv("KDEBUG") != null) System.err.println(output.source);
-      unreadable.addAll(failedMethods(output.source));
+
+      failedMethods(output.source).forEach(method -> failures.merge(method, 1, Integer::sum));
     }
     return Translation.NONE;
   }

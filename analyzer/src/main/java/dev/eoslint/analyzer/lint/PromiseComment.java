@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -76,9 +77,7 @@ record PromiseComment(Site site, Optional<String> word, Site scope) {
   }
 
   private static List<PromiseComment> in(
-      SourceText text,
-      Map<Integer, Comment> comments,
-      java.util.function.IntFunction<Optional<Site>> constructAt) {
+      SourceText text, Map<Integer, Comment> comments, IntFunction<Optional<Site>> constructAt) {
     List<PromiseComment> found = new ArrayList<>();
     for (Comment comment : comments.values()) {
       Matcher words = WORDS.matcher(comment.content());

@@ -13,9 +13,13 @@ import org.jetbrains.kotlin.cli.jvm.K2JVMCompiler;
 
 /** Runs Kotlin's compiler against the class path of the tests. */
 enum Compiler {
-  CURRENT(),
+  CURRENT,
   /** Lambdas are classes, and strings are joined by a StringBuilder. */
-  AS_KOTLIN_1("-language-version=1.9", "-Xlambdas=class", "-Xsam-conversions=class", "-Xstring-concat=inline");
+  AS_KOTLIN_1(
+      "-language-version=1.9",
+      "-Xlambdas=class",
+      "-Xsam-conversions=class",
+      "-Xstring-concat=inline");
 
   private final List<String> options;
 
@@ -27,7 +31,17 @@ enum Compiler {
     ByteArrayOutputStream log = new ByteArrayOutputStream();
     String[] arguments =
         Stream.concat(
-                Stream.of("-no-stdlib", "-no-reflect", "-nowarn", "-jvm-target", "17", "-cp", System.getProperty("java.class.path"), "-d", classes.toString(), sources.toString()),
+                Stream.of(
+                    "-no-stdlib",
+                    "-no-reflect",
+                    "-nowarn",
+                    "-jvm-target",
+                    "17",
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    "-d",
+                    classes.toString(),
+                    sources.toString()),
                 options.stream())
             .toArray(String[]::new);
 

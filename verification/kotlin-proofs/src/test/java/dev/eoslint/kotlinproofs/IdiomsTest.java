@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.reports.JsonReport;
-import dev.eoslint.reports.MapJsonReport;
+import dev.eoslint.reports.MapFormat;
+import dev.eoslint.reports.ReportOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class IdiomsTest {
   private static final Path IDIOMS = Path.of("../../test-fixtures/kotlin/idioms");
-  private static final Pattern GENERATED = Pattern.compile("\\.kt!/|\\.java\\b|\\w+Kt\\b|\\bvar\\d+|\\$(default|lambda|iv)|Companion|Intrinsics|invokeSuspend|KotlinCall|CompletableFuture\\.supplyAsync");
+  private static final Pattern GENERATED =
+      Pattern.compile(
+          "\\.kt!/|\\.java\\b|\\w+Kt\\b|\\bvar\\d+|\\$(default|lambda|iv)|Companion|Intrinsics|invokeSuspend|KotlinCall|CompletableFuture\\.supplyAsync");
 
   @TempDir private Path folder;
 
@@ -46,7 +50,8 @@ final class IdiomsTest {
     compiler.compile(IDIOMS, folder.resolve("classes"));
     List<Path> files = filesIn(IDIOMS);
     assertThat(files).hasSizeGreaterThan(20);
-    return files.stream().map(file -> dynamicTest(file.getFileName().toString(), () -> check(file)));
+    return files.stream()
+        .map(file -> dynamicTest(file.getFileName().toString(), () -> check(file)));
   }
 
   private static List<Path> filesIn(Path directory) throws IOException {
@@ -61,8 +66,12 @@ final class IdiomsTest {
     LintResult result = serviceOf(file).lint();
 
     assertThat(result.notices()).isEmpty();
-    assertThat(Service.findingsOf(result)).containsExactlyInAnyOrderElementsOf(marks(lines, "expect: (\\S+)"));
-    assertThat(result.coverage().gaps().stream().map(gap -> gap.site().startLine() + " gap").distinct())
+    assertThat(Service.findingsOf(result))
+        .containsExactlyInAnyOrderElementsOf(marks(lines, "expect: (\\S+)"));
+    assertThat(
+            result.coverage().gaps().stream()
+                .map(gap -> gap.site().startLine() + " gap")
+                .distinct())
         .as("%s", result.coverage().gaps())
         .containsExactlyElementsOf(marks(lines, "// (gap)\\b"));
     assertThat(result.guarantees().map().pipelines())
@@ -77,7 +86,10 @@ final class IdiomsTest {
     Path root = folder.resolve(name);
     Service service =
         source.contains("springframework")
-            ? Service.withSpring(root, valuesOf(source.lines().toList(), "// property: ").stream().collect(Collectors.joining("\n")))
+            ? Service.withSpring(
+                root,
+                valuesOf(source.lines().toList(), "// property: ").stream()
+                    .collect(Collectors.joining("\n")))
             : Service.withClients(root);
     service.write("src/main/kotlin/" + file.getFileName(), source);
     Path itsPackage = Path.of("idioms", name.toLowerCase(Locale.ROOT));
@@ -92,18 +104,27 @@ final class IdiomsTest {
     Pattern mark = Pattern.compile(regex);
     return IntStream.range(0, lines.size())
         .boxed()
-        .flatMap(index -> mark.matcher(lines.get(index)).results().map(found -> (index + 1) + " " + found.group(1)))
+        .flatMap(
+            index ->
+                mark.matcher(lines.get(index))
+                    .results()
+                    .map(found -> (index + 1) + " " + found.group(1)))
         .toList();
   }
 
   private static List<String> valuesOf(List<String> lines, String key) {
-    return lines.stream().filter(line -> line.startsWith(key)).map(line -> line.substring(key.length())).toList();
+    return lines.stream()
+        .filter(line -> line.startsWith(key))
+        .map(line -> line.substring(key.length()))
+        .toList();
   }
 
   private static String reportsOf(LintResult result) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     new JsonReport("1.0").write(result, out);
-    new MapJsonReport("1.0").write(result, out);
+    MapFormat.JSON
+        .report(new ReportOptions("1.0", result.root(), FailingLevel.NEVER, false))
+        .write(result, out);
     return out.toString(UTF_8);
   }
 }

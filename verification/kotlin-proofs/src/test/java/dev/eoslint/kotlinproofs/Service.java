@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.BuiltInRules;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +59,7 @@ record Service(Path root) {
   }
 
   LintRequest request() {
-    return request(LintSettings.DEFAULTS);
+    return request(LintSettings.defaults());
   }
 
   LintRequest request(LintSettings settings) {
@@ -72,7 +73,7 @@ record Service(Path root) {
   /** Returns the line and rule of each warning and error. */
   static List<String> findingsOf(LintResult result) {
     return result.findings().stream()
-        .filter(finding -> !finding.severity().name().equals("INFO"))
+        .filter(finding -> finding.severity() != Severity.INFO)
         .map(Service::describe)
         .toList();
   }

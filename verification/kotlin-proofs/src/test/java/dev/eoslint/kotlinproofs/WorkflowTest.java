@@ -61,7 +61,11 @@ final class WorkflowTest {
     LintResult result = service.lint();
 
     assertThat(result.findings()).isEmpty();
-    assertThat(result.coverage().gaps()).singleElement().extracting(CoverageGap::remedy).asString().contains("mvn compile", "--classes");
+    assertThat(result.coverage().gaps())
+        .singleElement()
+        .extracting(CoverageGap::remedy)
+        .asString()
+        .contains("mvn compile", "--classes");
   }
 
   @Test
@@ -72,7 +76,11 @@ final class WorkflowTest {
     LintResult result = service.lint();
 
     assertThat(result.findings()).isEmpty();
-    assertThat(result.coverage().gaps()).singleElement().extracting(CoverageGap::reason).asString().contains("changed since the last build");
+    assertThat(result.coverage().gaps())
+        .singleElement()
+        .extracting(CoverageGap::reason)
+        .asString()
+        .contains("changed since the last build");
   }
 
   @Test
@@ -80,7 +88,11 @@ final class WorkflowTest {
     Path classes = folder.resolve("elsewhere");
     Compiler.CURRENT.compile(service.root().resolve(FILE), classes);
 
-    LintResult result = Service.LINTER.lint(service.request(LintSettings.DEFAULTS.withLibraries(LibrarySettings.DEFAULT.withClasses(List.of(classes)))));
+    LintResult result =
+        Service.LINTER.lint(
+            service.request(
+                LintSettings.defaults()
+                    .withLibraries(LibrarySettings.DEFAULT.withClasses(List.of(classes)))));
 
     assertThat(Service.findingsOf(result)).containsExactly("11 unchecked-send");
   }
@@ -93,7 +105,9 @@ final class WorkflowTest {
     LintResult result = service.lint();
 
     assertThat(result.incomplete()).isFalse();
-    assertThat(result.coverage().gaps()).extracting(CoverageGap::kind).containsExactly(CoverageGap.Kind.UNSUPPORTED_LANGUAGE);
+    assertThat(result.coverage().gaps())
+        .extracting(CoverageGap::kind)
+        .containsExactly(CoverageGap.Kind.UNSUPPORTED_LANGUAGE);
   }
 
   @Test
@@ -103,12 +117,20 @@ final class WorkflowTest {
     Path file = service.root().resolve(FILE);
     String edited = "\n" + ORDERS;
 
-    assertThat(Service.findingsOf(session.lint(service.request().withBuffers(Map.of(file, ORDERS)), () -> false))).containsExactly("11 unchecked-send");
-    assertThat(session.lint(service.request().withBuffers(Map.of(file, edited)), () -> false).findings()).isEmpty();
+    assertThat(
+            Service.findingsOf(
+                session.lint(service.request().withBuffers(Map.of(file, ORDERS)), () -> false)))
+        .containsExactly("11 unchecked-send");
+    assertThat(
+            session
+                .lint(service.request().withBuffers(Map.of(file, edited)), () -> false)
+                .findings())
+        .isEmpty();
     service.write(FILE, edited);
     service.compile();
     session.fileChanged(file);
-    assertThat(Service.findingsOf(session.lint(service.request(), () -> false))).containsExactly("12 unchecked-send");
+    assertThat(Service.findingsOf(session.lint(service.request(), () -> false)))
+        .containsExactly("12 unchecked-send");
   }
 
   @Test
@@ -127,23 +149,43 @@ final class WorkflowTest {
   }
 
   @Test
-  void onlyTheFindingOfAChangedFunctionIsNewSinceARevision() throws IOException, InterruptedException, CheckException {
+  void onlyTheFindingOfAChangedFunctionIsNewSinceARevision()
+      throws IOException, InterruptedException, CheckException {
     service.write(".gitignore", "target\n");
     git("init", "--quiet");
     git("add", ".");
-    git("-c", "user.name=Test", "-c", "user.email=test@example.com", "-c", "commit.gpgsign=false", "commit", "--quiet", "--message=Start");
-    service.write(FILE, "\n" + ORDERS.replace(".get()", ""));
+    git(
+        "-c",
+        "user.name=Test",
+        "-c",
+        "user.email=test@example.com",
+        "-c",
+        "commit.gpgsign=false",
+        "commit",
+        "--quiet",
+        "--message=Start");
+    service.write(
+        FILE,
+        "\n"
+            + ORDERS.replace(
+                "kafka.send(\"parcels\", payment).get()",
+                "runCatching { kafka.send(\"parcels\", payment).get() }"));
     service.compile();
 
-    LintResult result = new Checker(Service.LINTER, service.request()).run(new Comparison(false, Optional.of("HEAD")));
+    LintResult result =
+        new Checker(Service.LINTER, service.request())
+            .run(new Comparison(false, Optional.of("HEAD")));
 
-    assertThat(Service.findingsOf(result)).containsExactly("17 unchecked-send");
-    assertThat(result.known().all()).extracting(finding -> finding.site().startLine()).containsExactly(12);
+    assertThat(Service.findingsOf(result)).containsExactly("17 failure-skipped-then-committed");
+    assertThat(result.known().all())
+        .extracting(finding -> finding.site().startLine())
+        .containsExactly(12);
   }
 
   @Test
   void fixesEditConfigurationAndNoKotlin() throws IOException {
-    service.write(Service.PROPERTIES, "spring.kafka.consumer.properties.isolation.level=read-committed\n");
+    service.write(
+        Service.PROPERTIES, "spring.kafka.consumer.properties.isolation.level=read-committed\n");
     service.write(
         "src/main/kotlin/Audit.kt",
         """
@@ -155,7 +197,9 @@ final class WorkflowTest {
 
     LintResult result = service.lint();
 
-    assertThat(result.findings().stream().filter(finding -> finding.rule().equals("invalid-guarantee-value")))
+    assertThat(
+            result.findings().stream()
+                .filter(finding -> finding.rule().equals("invalid-guarantee-value")))
         .extracting(finding -> finding.site().file() + " " + result.fixes().of(finding).isPresent())
         .containsExactly("src/main/kotlin/Audit.kt false", Service.PROPERTIES + " true");
   }
@@ -195,14 +239,26 @@ final class WorkflowTest {
         }
         """);
 
-    LintResult result = Service.LINTER.lint(service.request(LintSettings.DEFAULTS.withLibraries(LibrarySettings.DEFAULT.withClassPath(List.of(jar)))));
+    LintResult result =
+        Service.LINTER.lint(
+            service.request(
+                LintSettings.defaults()
+                    .withLibraries(LibrarySettings.DEFAULT.withClassPath(List.of(jar)))));
 
     assertThat(result.coverage().gaps()).isEmpty();
-    assertThat(result.guarantees().map().pipelines()).singleElement().extracting(pipeline -> pipeline.outputs().size() + " " + pipeline.verdict().guarantee().label()).isEqualTo("1 at-least-once");
+    assertThat(result.guarantees().map().pipelines())
+        .singleElement()
+        .extracting(
+            pipeline -> pipeline.outputs().size() + " " + pipeline.verdict().guarantee().label())
+        .isEqualTo("1 at-least-once");
   }
 
   private void git(String... arguments) throws IOException, InterruptedException {
-    Process git = new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList()).directory(service.root().toFile()).redirectErrorStream(true).start();
+    Process git =
+        new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList())
+            .directory(service.root().toFile())
+            .redirectErrorStream(true)
+            .start();
     String output = new String(git.getInputStream().readAllBytes(), UTF_8);
     assertThat(git.waitFor()).as(output).isZero();
   }

@@ -8,6 +8,7 @@ import static org.objectweb.asm.Opcodes.POP;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
@@ -29,9 +30,7 @@ final class Allocations {
    * a value of the same arguments.
    */
   static void replaceConstructors(
-      MethodNode method,
-      Predicate<String> classes,
-      java.util.function.Consumer<MethodInsnNode> replace) {
+      MethodNode method, Predicate<String> classes, Consumer<MethodInsnNode> replace) {
     Deque<AbstractInsnNode> allocations = new ArrayDeque<>();
     for (AbstractInsnNode each : Code.of(method)) {
       if (each instanceof TypeInsnNode created

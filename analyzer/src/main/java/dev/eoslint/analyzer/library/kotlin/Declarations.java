@@ -48,9 +48,13 @@ final class Declarations {
   private Declarations() {}
 
   /** Returns whether Spring Boot binds properties to a class, and so to those in it. */
- static boolean holdsProperties(ClassNode type) { return type.visibleAnnotations != null && type.visibleAnnotations.stream().anyMatch(each -> each.desc.equals(BOOT + "ConfigurationProperties;")); }
+  static boolean holdsProperties(ClassNode type) {
+    return type.visibleAnnotations != null
+        && type.visibleAnnotations.stream()
+            .anyMatch(each -> each.desc.equals(BOOT + "ConfigurationProperties;"));
+  }
 
- static void rewrite(ClassNode type, boolean holdsProperties) {
+  static void rewrite(ClassNode type, boolean holdsProperties) {
     if (type.visibleAnnotations != null) {
       type.visibleAnnotations.removeIf(Declarations::isGenerated);
       if (holdsProperties) {

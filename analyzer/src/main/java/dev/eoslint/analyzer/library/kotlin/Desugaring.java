@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -15,7 +16,6 @@ import java.util.function.Function;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -27,6 +27,13 @@ import org.objectweb.asm.tree.MethodNode;
 public final class Desugaring {
   private static final LibraryCalls LIBRARY =
       new LibraryCalls(DataTable.lines(Desugaring.class, "library-calls.txt"));
+
+  /**
+   * After one failure of the decompiler a method gets plainer handlers, and after this many it
+   * loses its body.
+   */
+  public static final int MOST_FAILURES = 2;
+
   private static final String CLASS = ".class";
 
   private final Function<String, Optional<byte[]>> others;
@@ -34,7 +41,7 @@ public final class Desugaring {
   private final Map<String, Optional<ClassNode>> read = new HashMap<>();
   private final Origins origins = new Origins();
   private final String ownFile;
- private final boolean holdsProperties;
+  private final boolean holdsProperties;
   private final Set<Integer> unreadLines = new TreeSet<>();
   private final Set<Integer> flowLines = new TreeSet<>();
 
@@ -52,7 +59,7 @@ public final class Desugaring {
             Collections.min(files.entrySet(), Comparator.comparing(file -> file.getKey().length()))
                 .getValue());
     this.ownFile = top.name.substring(0, top.name.lastIndexOf('/') + 1) + top.sourceFile;
- this.holdsProperties = Declarations.holdsProperties(top);
+    this.holdsProperties = Declarations.holdsProperties(top);
   }
 
   private static ClassNode parse(byte[] file) {
@@ -84,15 +91,15 @@ public final class Desugaring {
   /**
    * Returns the rewritten class files by their paths.
    *
-   * @param unreadable the methods to leave without a body, by their names in Java
+   * @param failures how often the decompiler has failed on each method, by its name in Java
    */
-  public Map<String, byte[]> classFiles(Set<String> unreadable) {
+  public Map<String, byte[]> classFiles(Map<String, Integer> failures) {
     Map<String, ClassNode> types = new TreeMap<>();
     for (String path : files.keySet()) {
       String name = path.substring(0, path.length() - CLASS.length());
       if (!isOnlyForRuntime(name)) {
         ClassNode type = copy(name);
-        rewrite(type, unreadable);
+        rewrite(type, failures);
         types.put(name, type);
       }
     }
@@ -102,13 +109,6 @@ public final class Desugaring {
       ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
       type.accept(new ClassRemapper(writer, new Names()));
       rewritten.put(type.name + CLASS, writer.toByteArray());
-      if (System.getenv("KDUMP") != null)
-        try {
-          java.nio.file.Files.write(
-              java.nio.file.Path.of("/tmp/kt/dump/" + type.name.replace('/', '.') + CLASS),
-              writer.toByteArray());
-        } catch (java.io.IOException e) {
-        }
     }
     return rewritten;
   }
@@ -120,7 +120,7 @@ public final class Desugaring {
             .isPresent();
   }
 
-  private void rewrite(ClassNode type, Set<String> unreadable) {
+  private void rewrite(ClassNode type, Map<String, Integer> failures) {
     Declarations.rewrite(type, holdsProperties);
     type.innerClasses.removeIf(inner -> isOnlyForRuntime(inner.name));
     Lambdas lambdas =
@@ -136,8 +136,14 @@ public final class Desugaring {
                 .flatMap(each -> origins.of(each).stream())
                 .mapToInt(Origin::callLine)
                 .min();
-        if (unreadable.contains(new Names().mapMethodName(type.name, method.name, method.desc))
-            || !rewrite(method, helpers, lambdas)) {
+        int failed =
+            failures.getOrDefault(
+                new Names().mapMethodName(type.name, method.name, method.desc), 0);
+        // The decompiler reports the failure of a lambda in the method around it.
+        if (failed > 0 || (method.name.contains("lambda") && !failures.isEmpty())) {
+          Idioms.catchInsteadOfFinally(method);
+        }
+        if (failed >= MOST_FAILURES || !rewrite(method, helpers, lambdas)) {
           Declarations.removeBody(method);
           unreadLines.add(line.orElse(1));
         }
@@ -179,23 +185,7 @@ public final class Desugaring {
       Allocations.moveToConstructors(method);
       method.localVariables.forEach(variable -> variable.name = Names.allowed(variable.name));
       return true;
-    } catch (IllegalArgumentException | java.util.NoSuchElementException unknownShape) {
-      if (System.getenv("KDEBUG") != null) {
-        unknownShape.printStackTrace();
-        int i = 0;
-        if (System.getenv("KINS") != null)
-          for (AbstractInsnNode n : method.instructions)
-            System.err.println(
-                i++
-                    + " "
-                    + n.getOpcode()
-                    + " "
-                    + (n instanceof MethodInsnNode c
-                        ? c.name + c.desc
-                        : n instanceof org.objectweb.asm.tree.JumpInsnNode j
-                            ? "->" + method.instructions.indexOf(j.label)
-                            : ""));
-      }
+    } catch (IllegalArgumentException | NoSuchElementException unknownShape) {
       return false;
     }
   }

@@ -10,6 +10,7 @@ import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
@@ -83,6 +84,20 @@ final class Idioms {
         Code.remove(method, cast);
       }
     }
+  }
+
+  /**
+   * Leaves the copies of a {@code finally} block where the compiler has put them. The decompiler
+   * fails on some in the attempt to merge them.
+   */
+  static void catchInsteadOfFinally(MethodNode method) {
+    method.tryCatchBlocks.removeIf(
+        block ->
+            block.type == null
+                ? Code.next(block.start).equals(Code.next(block.handler))
+                : onlyRecordsCause(block));
+    method.tryCatchBlocks.forEach(
+        block -> block.type = Objects.requireNonNullElse(block.type, "java/lang/Throwable"));
   }
 
   /** {@code use} catches a failure only to attach one of {@code close} to it. */

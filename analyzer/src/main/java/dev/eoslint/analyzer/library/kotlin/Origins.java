@@ -5,6 +5,7 @@ import static org.objectweb.asm.Opcodes.NEW;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ final class Origins {
 
   private final Map<AbstractInsnNode, Origin> origins = new HashMap<>();
   private final List<AbstractInsnNode> numbered = new ArrayList<>();
+  private final Set<AbstractInsnNode> handlers = new HashSet<>();
 
   /** Takes the line numbers out of a class. */
   void takeFrom(ClassNode type, String ownFile) {
@@ -60,6 +62,9 @@ final class Origins {
   }
 
   void number(MethodNode method) {
+    method.tryCatchBlocks.stream()
+        .filter(block -> block.type != null)
+        .forEach(block -> handlers.add(Code.next(block.handler)));
     AbstractInsnNode previous = null;
     for (AbstractInsnNode each : Code.of(method)) {
       if (previous != null && !origins.containsKey(each)) {
@@ -86,9 +91,10 @@ final class Origins {
       javaLines.put(lines[index], lines[index + 1]);
     }
     for (int number = 1; number <= numbered.size(); number++) {
-      // The decompiler reports no line for a 'new', which stands with what follows it.
+      // The decompiler need not report a line for these, which stand with what follows them.
       Map.Entry<Integer, Integer> next = javaLines.ceilingEntry(number);
-      if (numbered.get(number - 1).getOpcode() == NEW && next != null) {
+      AbstractInsnNode instruction = numbered.get(number - 1);
+      if ((instruction.getOpcode() == NEW || handlers.contains(instruction)) && next != null) {
         javaLines.put(number, next.getValue());
       }
     }

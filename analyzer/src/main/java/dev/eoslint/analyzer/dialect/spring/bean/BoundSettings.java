@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.spring.bean;
 
-import java.util.stream.Stream;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.config.spring.SpringProperties;
 import dev.eoslint.analyzer.config.spring.SpringProperty;
@@ -22,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Classes and records whose objects Spring Boot or Micronaut fills from the properties of the
@@ -133,8 +133,15 @@ public record BoundSettings(SpringBeans beans, Configurations configurations) {
     }
 
     private static Optional<AbstractValue> annotatedDefault(Variable field, TypeSymbol declaring) {
-      Stream<Variable> parameters = declaring.declaration().methods().stream().filter(method -> method.isConstructor()).flatMap(constructor -> constructor.parameters().stream()).filter(parameter -> parameter.name().equals(field.name()));
- return Stream.concat(Stream.of(field), parameters).flatMap(each -> Annotations.find(each.annotations(), DEFAULT_VALUE, declaring).stream()).findFirst().flatMap(
+      Stream<Variable> parameters =
+          declaring.declaration().methods().stream()
+              .filter(method -> method.isConstructor())
+              .flatMap(constructor -> constructor.parameters().stream())
+              .filter(parameter -> parameter.name().equals(field.name()));
+      return Stream.concat(Stream.of(field), parameters)
+          .flatMap(each -> Annotations.find(each.annotations(), DEFAULT_VALUE, declaring).stream())
+          .findFirst()
+          .flatMap(
               annotation ->
                   AnnotationValue.of(annotation, "value", declaring)
                       .flatMap(AnnotationValue::text)

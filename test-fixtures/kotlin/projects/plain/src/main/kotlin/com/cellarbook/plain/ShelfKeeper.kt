@@ -8,8 +8,8 @@ class ShelfKeeper(private val cellar: Cellar) {
         consumer.subscribe(listOf("bottles-shelved"))
         while (!Thread.currentThread().isInterrupted) {
             consumer.poll(Duration.ofSeconds(1)).forEach { bottle ->
-                runCatching { cellar.move(bottle.key(), bottle.value()) }
-                    .onFailure { println("Cannot move ${bottle.key()}: $it") } // expect: failure-skipped-then-committed
+                runCatching { cellar.move(bottle.key(), bottle.value()) } // expect: failure-skipped-then-committed
+                    .onFailure { println("Cannot move ${bottle.key()}: $it") }
             }
             consumer.commitSync()
         }

@@ -11,7 +11,7 @@ class AddressListener(private val members: Members) {
 
     @KafkaListener(topics = ["members-moved"], groupId = "addresses")
     fun onMove(move: ConsumerRecord<String, String>) {
-        runCatching { members.changeAddress(move.key(), move.value()) }
-            .onFailure { log.warn("Cannot change the address of {}", move.key(), it) } // expect: failure-skipped-then-committed
+        runCatching { members.changeAddress(move.key(), move.value()) } // expect: failure-skipped-then-committed
+            .onFailure { log.warn("Cannot change the address of {}", move.key(), it) }
     }
 }
