@@ -140,7 +140,7 @@ public final class KotlinText {
               || ".:".indexOf(code.charAt(word - 1)) >= 0)) {
         word--;
       }
-      if (word > 0 && code.charAt(word - 1) == '@') {
+      if (word > 0 && code.charAt(word - 1) == '@' && !code.startsWith("file:", word)) {
         start = word - 1;
       } else if (word < end
           && text.lineOf(word) == text.lineOf(keyword)
