@@ -80,7 +80,8 @@ final class ClassFolders {
             folder ->
                 listings
                     .computeIfAbsent(
-                        folder.resolve(packageFolder), absolute -> list(absolute, packageFolder))
+                        FileNames.resolve(folder, packageFolder),
+                        absolute -> list(absolute, packageFolder))
                     .values())
         .toList();
   }

@@ -300,6 +300,15 @@ public final class CompiledKotlin {
             byJavaPath.containsKey(site.file())
                 ? positions.computeIfAbsent(site.file(), positionsIn).of(site)
                 : site;
-    return new ModelCopy(sites, new KotlinNames(byJavaPath.keySet())::of).of(model);
+    return new ModelCopy(
+            sites,
+            new KotlinNames(byJavaPath.keySet())::of,
+            (site, text) ->
+                byJavaPath.containsKey(site.file())
+                    ? positions
+                        .computeIfAbsent(site.file(), positionsIn)
+                        .withKotlinCalls(site, text)
+                    : text)
+        .of(model);
   }
 }

@@ -19,7 +19,8 @@ public final class KotlinText {
   public static final Derivation<KotlinText> OF_FILE = (file, text, later) -> new KotlinText(text);
 
   private static final String NAME = "(?:`[^`\\n]++`|[\\p{L}_][\\p{L}\\p{N}_]*+)";
-  private static final Pattern PACKAGE = Pattern.compile("(?m)^[ \\t]*+package\\s++([^\\s;]++)");
+  private static final Pattern PACKAGE =
+      Pattern.compile("(?m)^[ \\t]*+package\\s++([\\p{L}_`][\\p{L}\\p{N}_`.]*+)");
 
   /** A function or property can have type parameters and a receiver before its name. */
   private static final Pattern DECLARATION =
@@ -125,7 +126,7 @@ public final class KotlinText {
                     found.group(3).replace("`", ""),
                     startOf(found.start()),
                     found.start(3),
-                    endOf(found.start())))
+                    Math.max(found.end(), endOf(found.start()))))
         .toList();
   }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -24,9 +25,20 @@ import java.util.stream.Stream;
 final class ModelCopy {
   private final UnaryOperator<Site> sites;
   private final UnaryOperator<String> texts;
+  private final BiFunction<Site, String, String> textsAt;
   private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>();
 
-  ModelCopy(UnaryOperator<Site> sites, UnaryOperator<String> texts) {
+  /**
+   * Prepares a copy.
+   *
+   * @param textsAt further rewords a text of a record that has one site, given the original of that
+   *     site
+   */
+  ModelCopy(
+      UnaryOperator<Site> sites,
+      UnaryOperator<String> texts,
+      BiFunction<Site, String, String> textsAt) {
+    this.textsAt = textsAt;
     this.sites = sites;
     this.texts = texts;
   }
@@ -85,8 +97,18 @@ final class ModelCopy {
               .getDeclaredConstructor(
                   Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
       constructor.setAccessible(true);
+      List<Site> places =
+          parts.stream().filter(Site.class::isInstance).map(Site.class::cast).toList();
       return constructor.newInstance(
-          parts.stream().map(part -> part == null ? null : of(part)).toArray());
+          parts.stream()
+              .map(
+                  part ->
+                      part == null
+                          ? null
+                          : part instanceof String text && places.size() == 1
+                              ? textsAt.apply(places.get(0), of(text))
+                              : of(part))
+              .toArray());
     } catch (ReflectiveOperationException refused) {
       throw new IllegalStateException("Cannot copy " + record.getClass().getName(), refused);
     }

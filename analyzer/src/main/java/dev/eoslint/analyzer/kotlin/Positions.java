@@ -31,6 +31,9 @@ final class Positions {
       Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"|[\\p{L}_$][\\p{L}\\p{N}_$]*+");
   private static final Pattern ACCESSOR = Pattern.compile("[gs]et(\\p{Lu})(.*)");
 
+  private static final Pattern STAND_IN =
+      Pattern.compile("\\b(?:CompletableFuture|\\w*BlockingQueue|Thread|Supplier)\\.(\\w+)");
+
   /** The decompiler gives the head of a block no line number of its own. */
   private static final Pattern HEAD = Pattern.compile("(?:} )?(catch|finally|try|for|while)\\b");
 
@@ -64,6 +67,26 @@ final class Positions {
         .of(inJava)
         .or(() -> ofCode(inJava))
         .orElseGet(() -> declarations.around(inJava));
+  }
+
+  /**
+   * Gives the calls of the JDK that stand for Kotlin's functions at a site their names back, as
+   * {@code launch}.
+   */
+  String withKotlinCalls(Site site, String text) {
+    return STAND_IN
+        .matcher(text)
+        .replaceAll(
+            call ->
+                Matcher.quoteReplacement(
+                    anchorsIn(site).stream()
+                        .filter(
+                            anchor ->
+                                anchor.javaWord().equals(call.group(1))
+                                    && !anchor.kotlinWord().equals(anchor.javaWord()))
+                        .map(Anchor::kotlinWord)
+                        .findFirst()
+                        .orElse(call.group())));
   }
 
   private List<Anchor> anchorsIn(Site site) {

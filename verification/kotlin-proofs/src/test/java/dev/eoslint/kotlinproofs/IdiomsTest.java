@@ -125,6 +125,10 @@ final class IdiomsTest {
     MapFormat.JSON
         .report(new ReportOptions("1.0", result.root(), FailingLevel.NEVER, false))
         .write(result, out);
-    return out.toString(UTF_8);
+    return out.toString(UTF_8)
+        + result.guarantees().inspections().stream()
+            .flatMap(each -> each.suspects().stream())
+            .map(suspect -> suspect.name())
+            .toList();
   }
 }

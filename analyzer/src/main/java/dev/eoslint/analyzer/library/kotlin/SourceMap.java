@@ -79,7 +79,8 @@ final class SourceMap {
     Optional<Range> definition =
         definitions.stream().filter(range -> range.holds(line)).findFirst();
     if (definition.isEmpty()) {
-      return Optional.of(new Origin("", line, line)).filter(any -> definitions.isEmpty());
+      return Optional.of(new Origin("", line, line))
+          .filter(any -> definitions.isEmpty() && line > 0);
     }
     String file = definition.get().file();
     int input = definition.get().inputOf(line);
