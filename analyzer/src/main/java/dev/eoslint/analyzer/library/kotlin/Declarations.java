@@ -29,6 +29,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
@@ -92,7 +93,12 @@ final class Declarations {
       // The decompiler hides synthetic methods, such as the main method and reified functions.
       method.access &= ~ACC_SYNTHETIC;
     }
-    type.fields.forEach(field -> field.invisibleAnnotations = null);
+    for (FieldNode field : type.fields) {
+      field.invisibleAnnotations = null;
+      if (field.name.startsWith("$$delegate")) {
+        field.access &= ~ACC_SYNTHETIC;
+      }
+    }
   }
 
   private static boolean isGenerated(AnnotationNode annotation) {

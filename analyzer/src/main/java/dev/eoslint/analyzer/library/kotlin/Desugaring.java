@@ -42,6 +42,7 @@ public final class Desugaring {
   private final Origins origins = new Origins();
   private final String ownFile;
   private final boolean holdsProperties;
+  private final boolean polls;
   private final Set<Integer> unreadLines = new TreeSet<>();
   private final Set<Integer> flowLines = new TreeSet<>();
 
@@ -60,6 +61,12 @@ public final class Desugaring {
                 .getValue());
     this.ownFile = top.name.substring(0, top.name.lastIndexOf('/') + 1) + top.sourceFile;
     this.holdsProperties = Declarations.holdsProperties(top);
+    this.polls =
+        files.values().stream()
+            .flatMap(file -> parse(file).methods.stream())
+            .flatMap(method -> Code.calls(method).stream())
+            .anyMatch(
+                call -> call.name.equals("poll") && call.owner.startsWith("org/apache/kafka/"));
   }
 
   private static ClassNode parse(byte[] file) {
@@ -170,6 +177,9 @@ public final class Desugaring {
       Cleanup.decideBranches(method);
       lambdas.createIn(method);
       Idioms.before(method);
+      if (polls) {
+        Idioms.stayOnThread(method);
+      }
       Results.separate(method, origins);
       Results.answer(method, origins);
       Cleanup.simplify(method);

@@ -65,10 +65,22 @@ final class Idioms {
           && call.name.equals("resumeWith")
           && Code.isCall(Code.previous(Code.previous(call)), "kotlin/ResultKt", "createFailure")) {
         call.name = "resumeWithException";
+      } else if (Code.isCall(each, "kotlin/coroutines/intrinsics/IntrinsicsKt", "intercepted")) {
+        Code.remove(method, each);
       } else if (each instanceof MethodInsnNode call && RESUMABLE.contains(call.owner)) {
         asFuture(call, method);
       }
     }
+  }
+
+  /**
+   * A poll loop runs in no transaction that is bound to its thread, so a change of thread makes no
+   * difference to it.
+   */
+  static void stayOnThread(MethodNode method) {
+    Code.calls(method).stream()
+        .filter(call -> Code.isCall(call, "kotlinx/coroutines/BuildersKt", "withContext"))
+        .forEach(call -> call.name = "withContextInPlace");
   }
 
   /** Rewrites what the other rewrites have left. */

@@ -68,7 +68,7 @@ final class LibraryCalls {
               .map(type -> type.getClassName().replaceFirst(".*\\.", ""))
               .collect(Collectors.joining(",", "(", ")"));
       Integer row = rowsByCall.getOrDefault(function + types, rowsByCall.get(function));
-      if (row != null && call.owner.matches("kotlinx?/.*")) {
+      if (row != null && call.owner.matches("kotlinx?/.*|org/springframework/.*Kt")) {
         if (call.getOpcode() != INVOKESTATIC) {
           call.desc = "(L" + call.owner + ";" + call.desc.substring(1);
         }

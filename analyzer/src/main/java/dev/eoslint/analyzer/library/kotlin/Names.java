@@ -19,7 +19,7 @@ final class Names extends Remapper {
           Map.entry("kotlin/Pair", "java/util/Map$Entry"),
           Map.entry("kotlin/NoWhenBranchMatchedException", "java/lang/IllegalStateException"),
           Map.entry("kotlin/Lazy", "java/lang/Object"),
-          Map.entry("kotlin/sequences/Sequence", "java/util/stream/Stream"),
+          Map.entry("kotlin/sequences/Sequence", "java/util/List"),
           Map.entry("kotlin/jvm/internal/Ref$ObjectRef", ATOMIC + "Reference"),
           Map.entry("kotlin/jvm/internal/Ref$BooleanRef", ATOMIC + "Boolean"),
           Map.entry("kotlin/jvm/internal/Ref$IntRef", ATOMIC + "Integer"),
