@@ -41,7 +41,8 @@ record SecretPlace(Kind kind, Site site, String name, String text) {
   /** The origin of an injected value is its whole annotation. */
   private static final Pattern STRING = Pattern.compile(LITERAL + "\\)?");
 
-  private static final Pattern VARIABLE = Pattern.compile("\\b(\\w++)(?:: ?String\\??)?\\s*+=\\s*+" + LITERAL);
+  private static final Pattern VARIABLE =
+      Pattern.compile("\\b(\\w++)(?:: ?String\\??)?\\s*+=\\s*+" + LITERAL);
   private static final Pattern INJECTED =
       Pattern.compile(
           "@[\\w.]*?(?:Value|ConfigProperty)\\([^\")]*+" + LITERAL + "[^)]*+\\)([\\w\\s]++)[;,)]");
