@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.library.kotlin;
 
+import static org.objectweb.asm.Opcodes.GOTO;
 import static org.objectweb.asm.Opcodes.NEW;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -9,13 +10,13 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
@@ -31,6 +32,7 @@ import org.objectweb.asm.tree.TypeInsnNode;
  */
 final class Origins {
   private static final int MOST_LINES = 0xFFFF;
+  private static final int MOST_STEPS = 32;
 
   private final Map<AbstractInsnNode, Origin> origins = new HashMap<>();
   private final List<AbstractInsnNode> numbered = new ArrayList<>();
@@ -86,29 +88,34 @@ final class Origins {
    * @param lines pairs of a line number of the class file and a line of the Java text
    */
   List<Anchor> anchors(int[] lines, LibraryCalls library) {
-    NavigableMap<Integer, Integer> javaLines = new TreeMap<>();
+    Map<AbstractInsnNode, Integer> javaLines = new HashMap<>();
     for (int index = 0; index + 1 < lines.length; index += 2) {
-      javaLines.put(lines[index], lines[index + 1]);
-    }
-    for (int number = 1; number <= numbered.size(); number++) {
-      // The decompiler need not report a line for these, which stand with what follows them.
-      Map.Entry<Integer, Integer> next = javaLines.ceilingEntry(number);
-      AbstractInsnNode instruction = numbered.get(number - 1);
-      if ((instruction.getOpcode() == NEW || handlers.contains(instruction)) && next != null) {
-        javaLines.put(number, next.getValue());
-      }
+      javaLines.put(numbered.get(lines[index] - 1), lines[index + 1]);
     }
     Set<Anchor> anchors = new LinkedHashSet<>();
-    javaLines.forEach(
-        (number, javaLine) -> {
-          AbstractInsnNode instruction = numbered.get(number - 1);
-          Origin origin = origins.get(instruction);
-          if (origin != null) {
-            wordsOf(instruction, library)
-                .forEach((java, kotlin) -> anchors.add(new Anchor(javaLine, java, kotlin, origin)));
-          }
-        });
+    for (AbstractInsnNode instruction : numbered) {
+      // The decompiler need not report a line for these, which stand with what runs next.
+      boolean looksAhead = instruction.getOpcode() == NEW || handlers.contains(instruction);
+      Optional<Integer> javaLine =
+          Stream.iterate(instruction, Origins::successor)
+              .limit(looksAhead ? MOST_STEPS : 1)
+              .flatMap(each -> Stream.ofNullable(javaLines.get(each)))
+              .findFirst();
+      Origin origin = origins.get(instruction);
+      if (origin != null && javaLine.isPresent()) {
+        wordsOf(instruction, library)
+            .forEach(
+                (java, kotlin) -> anchors.add(new Anchor(javaLine.get(), java, kotlin, origin)));
+      }
+    }
     return List.copyOf(anchors);
+  }
+
+  private static AbstractInsnNode successor(AbstractInsnNode instruction) {
+    return Code.next(
+        instruction instanceof JumpInsnNode jump && jump.getOpcode() == GOTO
+            ? jump.label
+            : instruction);
   }
 
   Optional<Origin> of(AbstractInsnNode instruction) {
