@@ -55,7 +55,7 @@ final class Declarations {
             .anyMatch(each -> each.desc.equals(BOOT + "ConfigurationProperties;"));
   }
 
-  static void rewrite(ClassNode type, boolean holdsProperties) {
+  static void rewrite(ClassNode type, boolean holdsProperties, Origins origins) {
     if (type.visibleAnnotations != null) {
       type.visibleAnnotations.removeIf(Declarations::isGenerated);
       if (holdsProperties) {
@@ -84,7 +84,7 @@ final class Declarations {
     type.methods.addAll(
         type.methods.stream()
             .filter(Declarations::isSuspendingListener)
-            .map(method -> asyncListener(method, type))
+            .map(method -> asyncListener(method, type, origins))
             .toList());
     for (MethodNode method : type.methods) {
       method.invisibleAnnotations = null;
@@ -134,7 +134,7 @@ final class Declarations {
    * Spring treats a suspending listener as one that returns a future. So such a method takes its
    * place, and calls it.
    */
-  private static MethodNode asyncListener(MethodNode suspending, ClassNode type) {
+  private static MethodNode asyncListener(MethodNode suspending, ClassNode type, Origins origins) {
     Type[] all = Type.getArgumentTypes(suspending.desc);
     Type[] parameters = Arrays.copyOf(all, all.length - 1);
     String future = "Ljava/util/concurrent/CompletableFuture;";
@@ -170,8 +170,12 @@ final class Declarations {
             new InsnNode(ACONST_NULL),
             new MethodInsnNode(INVOKEVIRTUAL, type.name, suspending.name, suspending.desc),
             new MethodInsnNode(
-                INVOKESTATIC, "kotlin/Listener", "async", "(Ljava/lang/Object;)" + future),
+                INVOKESTATIC, "kotlin/Listener", "suspend", "(Ljava/lang/Object;)" + future),
             new InsnNode(ARETURN)));
+    Code.of(suspending).stream()
+        .filter(each -> origins.of(each).isPresent())
+        .findFirst()
+        .ifPresent(start -> origins.like(start, listener.instructions.getFirst()));
     return listener;
   }
 

@@ -128,7 +128,7 @@ public final class Desugaring {
   }
 
   private void rewrite(ClassNode type, Map<String, Integer> failures) {
-    Declarations.rewrite(type, holdsProperties);
+    Declarations.rewrite(type, holdsProperties, origins);
     type.innerClasses.removeIf(inner -> isOnlyForRuntime(inner.name));
     Lambdas lambdas =
         new Lambdas(
