@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +84,7 @@ final class MutationTest {
   @TempDir private Path folder;
 
   @TestFactory
+  @Tag("slow")
   Stream<DynamicNode> applications() {
     return Catalogue.all().entrySet().stream()
         .map(entry -> DynamicContainer.dynamicContainer(entry.getKey(), tests(entry)));
