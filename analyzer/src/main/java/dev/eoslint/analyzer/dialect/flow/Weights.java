@@ -40,19 +40,12 @@ record Weights(
    */
   Loss withDefaults(Loss loss) {
     Optional<String> unread = code.trace().handling().mayReplaceDefaultAt(loss.site());
-    if (unread.isPresent()) {
-      return loss.assuming("It assumes that '%s' sets no error handler.".formatted(unread.get()));
-    } else if (loss.step().action() == Step.Marker.OBSERVE) {
-      return loss.assuming("The pipeline is only seen to log its records.");
-    } else if (isComputation(loss)) {
-      return loss.assuming(
-          "It only matters if '%s' does lasting work.".formatted(loss.step().name()));
-    } else if (new LocalFailures(code, leads).includes(loss)) {
-      return loss.assuming("It only matters if a call in the try reaches another system.");
-    } else if (endsStream(loss)) {
-      return loss.assuming("It only matters if the receiver of the stream does not ask again.");
-    } else if (guessesTable(loss)) {
-      return loss.assuming("It only matters if the query reads the table that is written.");
+    Optional<String> assumption =
+        unread
+            .map("It assumes that '%s' sets no error handler."::formatted)
+            .or(() -> doubtOn(loss));
+    if (assumption.isPresent()) {
+      return loss.assuming(assumption.get());
     } else if (loss.cause() == Cause.UNCONFIRMED_SEND) {
       return code.producersAt(loss.site()).anyMatch(Producers::showsTransactions)
           ? loss
@@ -70,12 +63,8 @@ record Weights(
 
   Stake stakeOf(Loss loss) {
     if (!loss.evident()
-        || loss.step().action() == Step.Marker.OBSERVE
-        || isComputation(loss)
-        || new LocalFailures(code, leads).includes(loss)
+        || doubtOn(loss).isPresent()
         || isAfterthought(loss)
-        || guessesTable(loss)
-        || endsStream(loss)
         || loss.cause() == Cause.RETRIES_EXHAUSTED
         || mayBeTransactional(loss)
         || isBearableDefault(loss)
@@ -89,6 +78,22 @@ record Weights(
                 .anyMatch(it -> SettingValue.of(it.configs(), "acks", "all", loss.site()).is("0"))
         ? Stake.DELIBERATE
         : Stake.WORK;
+  }
+
+  /** Returns why the loss may not matter at all, which also makes it slight. */
+  private Optional<String> doubtOn(Loss loss) {
+    if (loss.step().action() == Step.Marker.OBSERVE) {
+      return Optional.of("The pipeline is only seen to log its records.");
+    } else if (isComputation(loss)) {
+      return Optional.of(
+          "It only matters if '%s' does lasting work.".formatted(loss.step().name()));
+    } else if (new LocalFailures(code, leads).includes(loss)) {
+      return Optional.of("It only matters if a call in the try reaches another system.");
+    } else if (endsStream(loss)) {
+      return Optional.of("It only matters if the receiver of the stream does not ask again.");
+    }
+    return Optional.of("It only matters if the query reads the table that is written.")
+        .filter(any -> guessesTable(loss));
   }
 
   /** The handler gives the failure to the observer that has missed the record. */
