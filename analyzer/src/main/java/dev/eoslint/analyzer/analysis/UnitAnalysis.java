@@ -133,8 +133,9 @@ final class UnitAnalysis {
             .orElse(".");
     Notice notice =
         Notice.ofFault(Site.startOf(place), "The module of this file was not checked", fault);
+    KafkaApplication empty = model(new FactCollector());
     return new UnitFacts(
-        model(new FactCollector()), Claims.NONE, List.of(), List.of(notice), Set.of(), Map.of());
+        empty, Claims.NONE, List.of(), List.of(notice), Set.of(), Map.of(), List.of());
   }
 
   private KafkaApplication model(FactCollector collected) {
@@ -203,7 +204,8 @@ final class UnitAnalysis {
             .flatMap(List::stream)
             .toList(),
         frontend.parsedFiles(),
-        Map.of(context.unit().main(), facts.flows().lacking()));
+        Map.of(context.unit().main(), facts.flows().lacking()),
+        List.of());
   }
 
   private boolean isClaimed(MethodSymbol method) {

@@ -31,16 +31,6 @@ record UnitFacts(
     Map<ApplicationModule, Set<String>> unseenTypes,
     List<Endpoint> endpoints) {
 
-  UnitFacts(
-      KafkaApplication model,
-      Claims claimed,
-      List<CoverageGap> gaps,
-      List<Notice> notices,
-      Set<String> parsed,
-      Map<ApplicationModule, Set<String>> unseenTypes) {
-    this(model, claimed, gaps, notices, parsed, unseenTypes, List.of());
-  }
-
   UnitFacts withNotice(Notice notice) {
     return new UnitFacts(
         model,

@@ -59,7 +59,8 @@ public final class TestProgram {
             /* awaitsResult= */ false,
             /* ordersAcknowledgments= */ false,
             new Container.Failure(site, true, outcome, false),
-            Container.Signature.PLAIN);
+            Container.Signature.PLAIN,
+            Optional.empty());
     return new Program(
         code(List.of("record"), block(body)), Optional.of(container), false, 500, step -> true);
   }

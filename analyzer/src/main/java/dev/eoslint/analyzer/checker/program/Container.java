@@ -29,28 +29,6 @@ public record Container(
     Signature signature,
     Optional<Task> task) {
 
-  /** Creates the container of a listener. */
-  public Container(
-      Site site,
-      Commit commit,
-      boolean transactional,
-      boolean batch,
-      boolean awaitsResult,
-      boolean ordersAcknowledgments,
-      Failure failure,
-      Signature signature) {
-    this(
-        site,
-        commit,
-        transactional,
-        batch,
-        awaitsResult,
-        ordersAcknowledgments,
-        failure,
-        signature,
-        Optional.empty());
-  }
-
   /**
    * A sink task. If the program has two roots, the first is asked to flush before each commit.
    *

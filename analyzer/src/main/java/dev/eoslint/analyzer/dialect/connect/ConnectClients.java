@@ -141,27 +141,17 @@ final class ConnectClients {
     List<IgnoredSetting> ignored = new ArrayList<>();
     for (String key :
         role == ClientRole.CONSUMER ? List.of(ISOLATION) : List.of("acks", IDEMPOTENCE)) {
+      String ofConnector = "A connector configures its client only with keys that start with %s";
       Stream.of(prefix + key, key)
           .flatMap(wrong -> connector.properties().get(wrong).stream())
-          .forEach(
-              setting ->
-                  ignored.add(
-                      ignored(
-                          setting,
-                          key,
-                          "A connector configures its client only with keys that start with %s"
-                              .formatted(prefix + OVERRIDE))));
+          .forEach(it -> ignored.add(ignored(it, key, ofConnector.formatted(prefix + OVERRIDE))));
       for (Worker worker : connector.workers()) {
+        String ofWorker =
+            "A worker passes this key to the clients of connectors only as %s."
+                .formatted(worker.spelling(prefix + key));
         Stream.of(prefix + OVERRIDE + key, key)
             .flatMap(wrong -> worker.properties().get(wrong).stream())
-            .forEach(
-                setting ->
-                    ignored.add(
-                        ignored(
-                            setting,
-                            key,
-                            "A worker passes this key to the clients of connectors only as %s."
-                                .formatted(worker.spelling(prefix + key)))));
+            .forEach(setting -> ignored.add(ignored(setting, key, ofWorker)));
       }
     }
     return ignored;

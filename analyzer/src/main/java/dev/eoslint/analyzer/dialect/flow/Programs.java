@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Container.Commit;
 import dev.eoslint.analyzer.checker.program.Container.Failure;
 import dev.eoslint.analyzer.checker.program.Container.Outcome;
+import dev.eoslint.analyzer.checker.program.Container.Signature;
 import dev.eoslint.analyzer.checker.program.Program;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.dialect.delivery.Relays;
@@ -189,7 +190,6 @@ final class Programs {
   }
 
   private static Optional<Plan> listener(FlowCode code, Delivery delivery) {
-
     return declaredRoot(code)
         .map(
             root ->
@@ -292,27 +292,28 @@ final class Programs {
 
   /** A recoverer runs in a transaction if its listener does, and its result is dropped. */
   private static Container ofRecoverer(FlowCode code, Site handler) {
-    return new Container(
-        handler,
-        Commit.ON_RETURN,
-        code.isTransactional() && !code.recoversAfterRollback(),
-        /* batch= */ false,
-        /* awaitsResult= */ false,
-        /* ordersAcknowledgments= */ false,
-        new Failure(handler, true, Outcome.REDELIVERED, false),
-        Container.Signature.PLAIN);
+    boolean transactional = code.isTransactional() && !code.recoversAfterRollback();
+    return repeating(
+        handler, Commit.ON_RETURN, transactional, /* awaits= */ false, Signature.PLAIN);
   }
 
   private static Container repeating(Site site, Commit commit) {
+    return repeating(site, commit, /* transactional= */ false, /* awaits= */ true, Signature.PLAIN);
+  }
+
+  /** Calls the code with one record at a time, and again if it fails. */
+  private static Container repeating(
+      Site site, Commit commit, boolean transactional, boolean awaits, Signature signature) {
     return new Container(
         site,
         commit,
-        /* transactional= */ false,
+        transactional,
         /* batch= */ false,
-        /* awaitsResult= */ true,
+        awaits,
         /* ordersAcknowledgments= */ false,
         new Failure(site, true, Outcome.REDELIVERED, false),
-        Container.Signature.PLAIN);
+        signature,
+        Optional.empty());
   }
 
   /**
@@ -320,17 +321,12 @@ final class Programs {
    */
   private static Container ofFunction(FlowCode code, Root function) {
     Flow.Kind kind = code.flow().origin().kind();
+    Site site = function.site();
     if (kind != Flow.Kind.TOPOLOGY && kind != Flow.Kind.JOB) {
-      return repeating(function.site(), Commit.ON_RETURN);
+      return repeating(site, Commit.ON_RETURN);
     }
-    return new Container(
-        function.site(),
-        Commit.ON_RETURN,
-        /* transactional= */ false,
-        /* batch= */ false,
-        /* awaitsResult= */ false,
-        /* ordersAcknowledgments= */ false,
-        new Failure(function.site(), true, Outcome.REDELIVERED, false),
-        Signatures.ofFunction(code, function));
+    Signature signature = Signatures.ofFunction(code, function);
+    return repeating(
+        site, Commit.ON_RETURN, /* transactional= */ false, /* awaits= */ false, signature);
   }
 }

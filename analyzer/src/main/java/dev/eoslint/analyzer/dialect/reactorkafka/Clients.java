@@ -1,12 +1,9 @@
 package dev.eoslint.analyzer.dialect.reactorkafka;
 
-import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.dialect.inject.SingletonBeans;
 import dev.eoslint.analyzer.dialect.kafka.KafkaClientSemantics;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.ConditionalBeans;
-import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
-import dev.eoslint.analyzer.dialect.spring.boot.InjectedProfiles;
 import dev.eoslint.analyzer.dialect.spring.boot.ProfileMaps;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.CalledNames;
@@ -173,16 +170,11 @@ final class Clients {
             properties.orElseGet(AbstractValue::opaque),
             call.state(),
             consumer ? List.of(NO_AUTO_COMMIT) : List.of());
-    SpringEnvironment environment = module.configurations().springEnvironment();
-    List<ClientConfig> boot =
-        consumer
-            ? BootSettings.consumers(environment)
-            : BootSettings.producerProperties(environment);
     return new ClientFact(
         call.site(),
         Framework.REACTOR_KAFKA,
         call.frame().path(),
         facts.program(),
-        InjectedProfiles.separate(ProfileMaps.split(config, boot), environment));
+        ProfileMaps.split(config, module.configurations().springEnvironment()));
   }
 }

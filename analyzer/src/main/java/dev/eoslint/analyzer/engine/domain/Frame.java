@@ -81,46 +81,33 @@ public record Frame(
 
   /** Returns the frame of {@code callee} when this frame calls it. */
   public Frame calling(MethodSymbol callee, AbstractValue calleeSelf, Site call) {
-    return new Frame(
-        callee.owner(),
-        Optional.of(callee),
-        calleeSelf,
-        CallPath.of(path).then(new CallStep(call, callee.displayName())),
-        append(entered, callee),
-        loops,
-        conditions,
-        conditionsAroundLoop,
-        scopes,
-        handled,
-        detachments,
-        repeatedElsewhere);
+    List<CallStep> calls = CallPath.of(path).then(new CallStep(call, callee.displayName()));
+    return at(callee.owner(), Optional.of(callee), calleeSelf, calls, append(entered, callee));
   }
 
   /** Returns this frame as it is reached over {@code step}, which enters no method. */
   public Frame via(CallStep step) {
-    return new Frame(
-        type,
-        method,
-        self,
-        CallPath.of(path).then(step),
-        entered,
-        loops,
-        conditions,
-        conditionsAroundLoop,
-        scopes,
-        handled,
-        detachments,
-        repeatedElsewhere);
+    return at(type, method, self, CallPath.of(path).then(step), entered);
   }
 
   /** Returns the frame of code written in {@code in}, run from here. */
   public Frame within(TypeSymbol in, AbstractValue innerSelf) {
+    return at(in, method, innerSelf, path, entered);
+  }
+
+  /** Returns a frame for other code in the same loops, conditions and scopes. */
+  private Frame at(
+      TypeSymbol in,
+      Optional<MethodSymbol> code,
+      AbstractValue receiver,
+      List<CallStep> calls,
+      List<MethodSymbol> stack) {
     return new Frame(
         in,
-        method,
-        innerSelf,
-        path,
-        entered,
+        code,
+        receiver,
+        calls,
+        stack,
         loops,
         conditions,
         conditionsAroundLoop,

@@ -183,7 +183,8 @@ final class SliceTest {
             /* awaitsResult= */ false,
             /* ordersAcknowledgments= */ false,
             new Container.Failure(site(), true, Container.Outcome.REDELIVERED, false),
-            Container.Signature.PLAIN);
+            Container.Signature.PLAIN,
+            Optional.empty());
     return ModelChecker.check(
         new Program(slice(body), Optional.of(container), false, 500, step -> false));
   }

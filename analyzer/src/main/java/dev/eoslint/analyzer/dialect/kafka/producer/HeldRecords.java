@@ -8,13 +8,10 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.jdk.Durations;
 import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.state.ConfigMap;
-import dev.eoslint.analyzer.engine.state.ConfigMap.Entry;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
-import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
+import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.ClientFact;
@@ -24,7 +21,6 @@ import dev.eoslint.analyzer.model.AbandonedProducer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -145,21 +141,7 @@ public record HeldRecords(FactCollector facts) {
 
   /** Returns whether {@code object} holds the producer, other than as a closure. */
   static boolean holds(HeapObject object, int producer) {
-    return parts(object).stream().anyMatch(value -> value.references().contains(producer));
-  }
-
-  /** Returns what {@code object} holds; what a closure sees is not told. */
-  private static Collection<AbstractValue> parts(HeapObject object) {
-    if (object instanceof Instance instance) {
-      return instance.fields().values();
-    } else if (object instanceof LibraryObject library) {
-      return library.attributes().values();
-    } else if (object instanceof Sequence sequence) {
-      return sequence.elements();
-    } else if (object instanceof ConfigMap map) {
-      return map.entries().values().stream().map(Entry::value).toList();
-    }
-    return List.of();
+    return Sources.parts(object).stream().anyMatch(value -> value.references().contains(producer));
   }
 
   /** A closure sees all variables around it; what it names is what it keeps. */

@@ -1,8 +1,10 @@
 package dev.eoslint.analyzer.dialect.spring.boot;
 
+import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
@@ -76,7 +78,15 @@ public final class ProfileMaps {
   /**
    * Separates the profiles again: each entry that came from Boot gets its value in {@code boot}.
    */
-  public static List<ClientConfig> split(ClientConfig joined, List<ClientConfig> boot) {
+  public static List<ClientConfig> split(ClientConfig joined, SpringEnvironment environment) {
+    List<ClientConfig> boot =
+        joined.role() == ClientRole.CONSUMER
+            ? BootSettings.consumers(environment)
+            : BootSettings.producerProperties(environment);
+    return InjectedProfiles.separate(split(joined, boot), environment);
+  }
+
+  private static List<ClientConfig> split(ClientConfig joined, List<ClientConfig> boot) {
     if (!joined.complete() || !isFromBoot(joined)) {
       return List.of(joined);
     }

@@ -1,10 +1,8 @@
 package dev.eoslint.analyzer.dialect.spring.factory;
 
-import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.dialect.spring.bean.ConditionalBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
-import dev.eoslint.analyzer.dialect.spring.boot.InjectedProfiles;
 import dev.eoslint.analyzer.dialect.spring.boot.ProfileMaps;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.UnusedObjects;
@@ -109,23 +107,18 @@ public record FactorySemantics(
 
   private ClientFact fact(ClientRole role, Invocation invocation) {
     boolean consumer = role == ClientRole.CONSUMER;
-    SpringEnvironment environment = configurations.springEnvironment();
     ClientConfig config =
         ConfigView.of(
             role,
             invocation.argumentOrOpaque(0),
             invocation.state(),
             consumer ? List.of(BootSettings.CONTAINER_AUTO_COMMIT) : List.of());
-    List<ClientConfig> boot =
-        consumer
-            ? BootSettings.consumers(environment)
-            : BootSettings.producerProperties(environment);
     return new ClientFact(
         invocation.site(),
         Framework.SPRING_KAFKA,
         invocation.frame().path(),
         Optional.empty(),
-        InjectedProfiles.separate(ProfileMaps.split(config, boot), environment));
+        ProfileMaps.split(config, configurations.springEnvironment()));
   }
 
   private static AbstractValue.Reference allocate(Invocation creation) {
