@@ -9,12 +9,15 @@ final class ErrorHandling {
   private static final String TEMPLATE = "KafkaTemplate<String, String> kafka";
   private static final String PROCESSOR = "AfterRollbackProcessor<Object, Object> afterRollback";
   private static final String LOGGING = "(record, e) -> log.error(\"Skipped {}\", record.key(), e)";
+  private static final String ENDLESS = "new FixedBackOff(1000L, FixedBackOff.UNLIMITED_ATTEMPTS)";
 
+  private final boolean batch;
   private final Draft draft;
   private final Dice dice;
   private final String style;
 
   ErrorHandling(Draft draft, boolean batch) {
+    this.batch = batch;
     this.draft = draft;
     this.dice = draft.dice;
     if (dice.chance(35)) {
@@ -108,7 +111,7 @@ final class ErrorHandling {
               "DataAccessException.class, RestClientException.class, org.springframework.kafka.KafkaException.class";
       default -> {}
     }
-    boolean afterRollback = isAfterRollback();
+    boolean afterRollback = isAfterRollback(backOff);
     bean(
         afterRollback ? PROCESSOR + "()" : "CommonErrorHandler errorHandler()",
         Code.of(
@@ -122,15 +125,19 @@ final class ErrorHandling {
             .text());
   }
 
-  /** An error handler runs inside the container's transaction, which then commits. */
-  private boolean isAfterRollback() {
-    return draft.transactional && !dice.slips("recovered-inside-transaction");
+  /**
+   * An error handler runs inside the container's transaction, which then commits. It retries a
+   * batch there too, so without a limit it would never leave a transaction that has failed.
+   */
+  private boolean isAfterRollback(String backOff) {
+    return draft.transactional
+        && ((batch && backOff.equals(ENDLESS)) || !dice.slips("recovered-inside-transaction"));
   }
 
   /** Adds a handler that gives a record to a {@code recoverer} when it gives up. */
   private void recovering(String declaration) {
     String backOff = dice.maybe(25, "no-retries") ? "new FixedBackOff(0L, 0)" : backOff();
-    if (isAfterRollback()) {
+    if (isAfterRollback(backOff)) {
       bean(
           PROCESSOR + "(" + TEMPLATE + ")",
           Code.of(
@@ -148,7 +155,7 @@ final class ErrorHandling {
     return switch (dice.pick("fixed-back-off", "exponential-back-off", "endless-back-off")) {
       case "fixed-back-off" -> "new FixedBackOff(1000L, 2)";
       case "exponential-back-off" -> "new ExponentialBackOffWithMaxRetries(2)";
-      default -> "new FixedBackOff(1000L, FixedBackOff.UNLIMITED_ATTEMPTS)";
+      default -> ENDLESS;
     };
   }
 

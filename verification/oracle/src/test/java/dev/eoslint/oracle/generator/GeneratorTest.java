@@ -3,6 +3,7 @@ package dev.eoslint.oracle.generator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.oracle.program.Program;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class GeneratorTest {
@@ -15,6 +16,15 @@ class GeneratorTest {
   @Test
   void otherSeedGivesOtherPrograms() {
     assertThat(Generator.programs(7, 5)).isNotEqualTo(Generator.programs(8, 5));
+  }
+
+  @Test
+  void noBatchIsRetriedForeverInOneTransaction() {
+    assertThat(Generator.programs(7, 500))
+        .map(Program::features)
+        .filteredOn(features -> features.containsAll(List.of("batch-listener", "endless-back-off")))
+        .isNotEmpty()
+        .noneMatch(features -> features.contains("!recovered-inside-transaction"));
   }
 
   @Test
