@@ -201,12 +201,15 @@ record Diagnosis(History history, Step step, int record) {
     int size = history.events().size();
     int held = history.first(delivered, end, is(Kind.HELD, record));
     int later = history.first(end, size, is(Kind.DONE, record, step));
+    int refused = history.first(delivered, end, is(Kind.REFUSED));
     boolean nextPollFirst =
         later < 0
             || history.first(delivered + 1, later, is(Kind.DELIVERED)) >= 0
             || history.at(commit).detail() != Detail.NONE;
     if (held >= 0 && nextPollFirst) {
       return blame(Cause.BUFFERED, held, commit);
+    } else if (refused >= 0 && later < 0) {
+      return blame(Cause.REFUSED, refused, commit);
     }
     return later >= 0
         ? blame(Cause.EARLY_COMMIT, commit, -1)

@@ -74,6 +74,11 @@ record Expectation(
     return new Expectation(counts, required, possible, routes.get(runs.indexOf(best)), rejects);
   }
 
+  /** Returns whether some of the work is missing, and no other work has taken its place. */
+  boolean isOnlyPartlyMetBy(Set<Step> done) {
+    return !done.isEmpty() && done.size() < counts.size() && counts.keySet().containsAll(done);
+  }
+
   private static int merit(Run run) {
     return 4 * History.counts(run.events(), 1).size()
         + 2 * (run.passed() & 1)

@@ -98,10 +98,14 @@ final class Judge {
         .map(RunEvent::site)
         .forEach(holding::add);
     for (int record = 1; record <= run.passed(); record <<= 1) {
-      Set<Step> possible = lives.expect(scenario.routeOf(record)).possible();
-      History.counts(run.events(), record).keySet().stream()
-          .filter(step -> !possible.contains(step))
-          .forEach(deferred::add);
+      Expectation expected = lives.expect(scenario.routeOf(record));
+      Set<Step> done = History.counts(run.events(), record).keySet();
+      done.stream().filter(step -> !expected.possible().contains(step)).forEach(deferred::add);
+      if ((run.passed() & record) != 0 && expected.isOnlyPartlyMetBy(done)) {
+        run.events().stream()
+            .filter(History.is(RunEvent.Kind.REFUSED, record))
+            .forEach(refusal -> doubts.putIfAbsent(refusal.site(), Run.Doubt.PART_REFUSED));
+      }
     }
     run.inserts().forEach((store, insert) -> inserts.merge(store, insert, Run.Insert::or));
     for (RunEvent event : run.events()) {
@@ -296,6 +300,6 @@ final class Judge {
                 same ->
                     same.record() == harm.record()
                         && same.step().equals(harm.step())
-                        && same.blame().cause() == Cause.UNPROCESSED);
+                        && same.blame().cause().skips());
   }
 }

@@ -92,6 +92,7 @@ final class Narrative {
       case LEFT -> add(ACTION, site, "the code skips the record");
       case KEY_SHARED -> add(ACTION, site, "two different requests get the same idempotency key");
       case TIMED_OUT -> add(FAULT, site, "the wait times out");
+      case REFUSED -> add(FAULT, site, "the lock or permit is not free");
       case STOPPED -> add(FAULT, site, "a shutdown begins");
       case REBALANCED -> add(FAULT, site, "the group rebalances");
       case CRASHED -> add(FAULT, site, "the process stops");

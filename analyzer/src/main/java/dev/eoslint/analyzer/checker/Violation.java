@@ -35,6 +35,8 @@ public record Violation(
      * The commit passes a record that the code never processes, as after the jump at {@code other}.
      */
     UNPROCESSED,
+    /** The same, as the lock or permit at the site is refused. The commit is at {@code other}. */
+    REFUSED,
     /** Nothing learns whether the send succeeds before the commit at {@code other}. */
     UNCONFIRMED_SEND,
     /** The commit at {@code other} does not wait for the task that starts at the site. */
@@ -78,6 +80,11 @@ public record Violation(
     OFFSET_LEFT_OUT,
     /** The seek at the site returns to records that are committed afterwards. */
     REPLAYED;
+
+    /** Returns whether the work is never begun, although nothing has failed. */
+    public boolean skips() {
+      return this == UNPROCESSED || this == REFUSED;
+    }
 
     public boolean loses() {
       return switch (this) {

@@ -173,6 +173,8 @@ public sealed interface DeliveryHazard {
       COMMIT_IN_DATABASE_TRANSACTION,
       COMMIT_AFTER_FAILURE,
       UNPROCESSED,
+      /** The record is skipped if a lock or permit is not free. */
+      REFUSED,
       UNCONFIRMED_SEND,
       /** An unconfirmed send on whose delivery nothing depends. */
       UNOBSERVED_SEND,

@@ -227,6 +227,13 @@ public final class ProvenHarms {
               "The group does not read them again.",
               "Process every record that poll() returns, or seek back to the first unprocessed one of each partition.",
               "leaves records unprocessed");
+      case REFUSED ->
+          at(
+              harm,
+              "The record is skipped if this lock or permit is not free.",
+              "Its offset is still committed, so its work is never done.",
+              "If it is refused, throw so that the record is retried, or send the record to a dead-letter topic and wait for that send.",
+              "commits the offset");
       case NOT_REWOUND ->
           at(
                   harm,

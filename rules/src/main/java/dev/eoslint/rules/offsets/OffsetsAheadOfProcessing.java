@@ -32,7 +32,8 @@ public final class OffsetsAheadOfProcessing implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return ProvenHarms.addedTo(problemsOf(application), application, ProvenHarm.Kind.UNPROCESSED);
+    return ProvenHarms.addedTo(
+        problemsOf(application), application, ProvenHarm.Kind.UNPROCESSED, ProvenHarm.Kind.REFUSED);
   }
 
   private static List<Problem> problemsOf(KafkaApplication application) {

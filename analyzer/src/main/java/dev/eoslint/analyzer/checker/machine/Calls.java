@@ -1,10 +1,7 @@
 package dev.eoslint.analyzer.checker.machine;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.eoslint.analyzer.checker.library.AsyncResult;
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.library.LibraryModels;
-import dev.eoslint.analyzer.checker.library.Values;
 import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Op;
@@ -16,25 +13,23 @@ import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Site;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Performs the calls that leave the program: steps, library models, and unknown code. */
+/** Gives each call that leaves the program to its step or library model, or runs it as unknown. */
 final class Calls {
   private static final Set<String> FUNCTION_METHODS =
       Set.of("run", "call", "accept", "apply", "get", "test");
 
   private final Machine machine;
-  private final Map<List<Object>, Step> firstSends = new HashMap<>();
-  private @Nullable Response connection;
+  private final StepCalls steps;
 
   Calls(Machine machine) {
     this.machine = machine;
+    this.steps = new StepCalls(machine);
   }
 
   /**
@@ -92,6 +87,8 @@ final class Calls {
     Val receiver = call.receiver();
     if (receiver instanceof Closure closure && !op.method().equals("andThen")) {
       return machine.routines.call(closure, call.arguments());
+    } else if (asksForPermit(call)) {
+      return machine.decisions.permit(op.site());
     }
     Step step = op.step();
     if (step != null
@@ -100,19 +97,20 @@ final class Calls {
         && !(receiver instanceof Publisher)) {
       Publisher request =
           onNext ->
-              onNext.accept(perform(step, new LibraryCall(op, receiver, List.of(), machine.host)));
+              onNext.accept(
+                  steps.perform(step, new LibraryCall(op, receiver, List.of(), machine.host)));
       return LibraryModels.call(new LibraryCall(op, request, call.arguments(), machine.host))
           .orElse(Val.NULL);
     } else if (step != null && step.action() instanceof Step.Parse parse) {
       machine.run.reached.add(step);
-      mayReject(step, machine.recordsOf(call.derived()), List.of(parse.exception()));
+      steps.mayReject(step, machine.recordsOf(call.derived()), List.of(parse.exception()));
     } else if (step != null && step.action() instanceof Step.Access && Jdbc.connects(call)) {
       // The step may fail, and the model of JDBC makes the connection.
-      perform(step, call);
+      steps.perform(step, call);
     } else if (step != null && !isModelled(step, call)) {
       return step.lazy()
-          ? (Publisher) onNext -> onNext.accept(subscribed(step, call))
-          : perform(step, call);
+          ? (Publisher) onNext -> onNext.accept(steps.subscribed(step, call))
+          : steps.perform(step, call);
     }
     Val result =
         Tried.call(call, machine)
@@ -137,106 +135,17 @@ final class Calls {
                 && call.arguments().stream().anyMatch(machine.host::isFunction)));
   }
 
+  private static boolean asksForPermit(LibraryCall call) {
+    return switch (call.method()) {
+      case "tryLock" -> !call.type().equals("FileChannel") && call.op().callbacks().isEmpty();
+      case "acquirePermission", "tryAcquirePermission", "tryAcquire", "tryConsume" ->
+          call.type().matches("R?RateLimiter|RSemaphore|Bucket|Bulkhead|CircuitBreaker");
+      default -> false;
+    };
+  }
+
   private static boolean isSetter(String method) {
     return method.startsWith("add") || method.startsWith("put") || method.startsWith("append");
-  }
-
-  private Val subscribed(Step step, LibraryCall call) {
-    List<Val> arguments =
-        call.arguments().stream()
-            .map(each -> each instanceof Publisher ? Values.await(each, machine.host) : each)
-            .toList();
-    return Values.await(
-        perform(step, new LibraryCall(call.op(), call.receiver(), arguments, machine.host)),
-        machine.host);
-  }
-
-  @CanIgnoreReturnValue
-  private Val perform(Step step, LibraryCall call) {
-    machine.run.reached.add(step);
-    Step.Action action = step.action();
-    int records = machine.recordsOf(dataOf(action, call));
-    if (action instanceof Step.Client client) {
-      return machine.consumer.call(client, step, call);
-    } else if (action instanceof Step.Send send) {
-      // A handler that calls the same code with the same data repeats the first send.
-      Step same =
-          firstSends.computeIfAbsent(
-              List.of(step.site(), send, Data.of("", call.arguments())), key -> step);
-      Step done = machine.strand.handlers > 0 && records != 0 ? same : step;
-      machine.run.operands.put(List.of(done, records), call.derived().symbol());
-      return machine.sends.send(send, done, records, call);
-    } else if (action instanceof Step.Access access) {
-      Optional<Exchange> exchange = Exchange.of(call);
-      if (exchange.isPresent()) {
-        return exchange.get().perform(access, step, call, machine);
-      }
-      return Stores.returnsFuture(call)
-          ? machine.scheduler.spawn(
-              step.site(), false, () -> machine.stores.access(access, step, call))
-          : announced(call, connected(call, machine.stores.access(access, step, call)));
-    } else if (action instanceof Step.Unseen unseen && AsyncResult.isAwaitedBy(call)) {
-      return AsyncResult.start(
-          call,
-          () -> {
-            machine.mayThrow(Fault.Kind.THROWS, step, records, unseen.failures());
-            machine.done(step, records, false);
-            return call.derived();
-          });
-    } else if (action instanceof Step.Unseen unseen) {
-      machine.mayThrow(Fault.Kind.THROWS, step, records, unseen.failures());
-      mayReject(step, records, unseen.rejections());
-      Val result = unknown(call);
-      machine.done(step, records, machine.strand.handlers > 0);
-      return Data.of("unseen", result).with(Data.OPAQUE);
-
-    } else if (action == Step.Marker.BUFFERED_WRITE) {
-      machine.buffers.add(step, records);
-    } else if (action == Step.Marker.FLUSH_FILE) {
-      machine.buffers.flushFiles();
-    } else if (action == Step.Marker.KEY) {
-      machine.stores.keyNextRequest(call.argument(1));
-    } else if (call.derived().records() != 0 && machine.strand.handlers == 0) {
-      machine.done(step, records, false);
-    }
-    return call.derived();
-  }
-
-  /**
-   * A send is for the records in its arguments, not for record data that the producer object holds.
-   */
-  private static Data dataOf(Step.Action action, LibraryCall call) {
-    Data given = Data.of(call.method(), call.arguments());
-    return action instanceof Step.Send && given.records() != 0 ? given : call.derived();
-  }
-
-  /** A repository calls the listeners of the events of what it has written. */
-  private Val announced(LibraryCall call, Val result) {
-    if (call.arguments().stream().noneMatch(machine.host::isFunction)) {
-      for (Routine listener : call.op().callbacks()) {
-        if (listener.isActive()) {
-          machine.routines.enter(listener, Data.named(listener.owner()), List.of(call.derived()));
-        }
-      }
-    }
-    return result;
-  }
-
-  /**
-   * The request of a {@code URLConnection} is made by one call, and later ones ask for its status.
-   */
-  private Val connected(LibraryCall call, Val result) {
-    if (result instanceof Response response && call.type().endsWith("URLConnection")) {
-      connection = response;
-      return response.answer(call.method());
-    }
-    return result;
-  }
-
-  private void mayReject(Step step, int records, List<String> exceptions) {
-    if (Integer.bitCount(records) == 1) {
-      machine.mayThrow(Fault.Kind.MALFORMED, step, records, exceptions);
-    }
   }
 
   private Optional<Val> builtIn(LibraryCall call) {
@@ -248,10 +157,10 @@ final class Calls {
       return Optional.of(ofFailure(failure, method));
     } else if (receiver instanceof Response response) {
       return Optional.of(response.answer(method));
-    } else if (connection != null
+    } else if (steps.connection != null
         && call.type().endsWith("URLConnection")
         && method.startsWith("get")) {
-      return Optional.of(connection.answer(method));
+      return Optional.of(steps.connection.answer(method));
     } else if (method.equals("<init>")
         && (call.type().endsWith("Exception") || call.type().endsWith("Error"))) {
       machine.container.noteException(call);
@@ -280,11 +189,6 @@ final class Calls {
         if (Set.of("System", "Runtime", "Exit").contains(call.type())
             && !machine.evaluator.isUncertain()) {
           throw new Halt(Run.End.THREW);
-        }
-      }
-      case "acquirePermission", "tryAcquirePermission", "tryAcquire", "tryConsume" -> {
-        if (call.type().matches("R?RateLimiter|Bucket|Bulkhead|CircuitBreaker")) {
-          return Optional.of(Data.at(call.op().site()).with(Data.LOAD));
         }
       }
       case "randomUUID" -> {

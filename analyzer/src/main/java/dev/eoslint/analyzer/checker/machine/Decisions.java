@@ -18,6 +18,7 @@ final class Decisions {
   private final Machine machine;
   private final Map<Long, Boolean> usual = new HashMap<>();
   private final Map<Long, Boolean> latest = new HashMap<>();
+  private final Map<Long, Site> permits = new HashMap<>();
 
   Decisions(Machine machine) {
     this.machine = machine;
@@ -50,8 +51,19 @@ final class Decisions {
       machine.log(RunEvent.Kind.FOUND, site, machine.recordsOf(data), RunEvent.Detail.GUESSED);
       taken = !taken;
     }
+    Site permit = permits.get(data.symbol());
+    if (permit != null && !taken) {
+      machine.log(RunEvent.Kind.REFUSED, permit, machine.strand.records);
+    }
     latest.put(data.symbol(), taken);
     return taken != negated;
+  }
+
+  /** Whether a lock or permit is granted depends on the load, even if its key is the record's. */
+  Data permit(Site request) {
+    Data granted = Data.at(request).with(Data.LOAD);
+    permits.put(granted.symbol(), request);
+    return granted;
   }
 
   /**

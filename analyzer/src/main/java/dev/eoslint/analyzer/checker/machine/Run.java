@@ -92,6 +92,8 @@ public final class Run {
     KEY_OF_COPY,
     /** A relay goes on past a row that has failed, and a later row moves its position. */
     ROW_LEFT_BEFORE_POSITION,
+    /** A refused lock or permit leaves out a part of a record's work, which may be optional. */
+    PART_REFUSED,
     /** Of the sends of a loop over rows or the parts of a record, the code takes only the last. */
     LAST_SEND_ONLY,
     /** The producer rejects a call in its current state. */

@@ -40,6 +40,8 @@ public record RunEvent(
     SPAWNED,
     /** A jump leaves a loop over records, or skips one. */
     LEFT,
+    /** The code takes the branch for a lock or permit that it has not got. */
+    REFUSED,
     /** A request for one of many elements of a record has the idempotency key of all of them. */
     KEY_SHARED,
     SET_ASIDE,
@@ -57,7 +59,6 @@ public record RunEvent(
     IN_DATABASE_TRANSACTION,
     IN_BATCH,
     IN_HANDLER,
-    IN_TASK,
     /** The failure is reported by a future, a callback or a status, not by an exception. */
     QUIETLY,
     AFTER_EFFECT,

@@ -18,7 +18,7 @@ final class Causes {
       case HAND_OFF, OUT_OF_ORDER ->
           "The method returns while the send still waits for another thread.";
       case BUFFERED -> "The method returns while the record is only in a buffer in memory.";
-      case EARLY_COMMIT, COMMIT_IN_DATABASE_TRANSACTION, UNPROCESSED ->
+      case EARLY_COMMIT, COMMIT_IN_DATABASE_TRANSACTION, UNPROCESSED, REFUSED ->
           "The method can return before its work is permanent.";
       case COMMIT_AFTER_FAILURE, SWALLOWED, SWALLOWED_IN_TRANSACTION, NOT_RECOVERED, NOT_REWOUND ->
           "The method returns normally after a failure, so its caller does not repeat it.";
@@ -34,6 +34,7 @@ final class Causes {
       case COMMIT_AFTER_FAILURE ->
           "The offset of a record is committed even if its processing fails.";
       case UNPROCESSED -> "The commit goes past records that were not processed.";
+      case REFUSED -> "A record is skipped if this lock or permit is not free.";
       case UNCONFIRMED_SEND -> "Nothing waits for the send and acts on its failure.";
       case HAND_OFF -> "The work runs on another thread, and its offset can be committed first.";
       case OUT_OF_ORDER ->
@@ -163,6 +164,12 @@ final class Causes {
               site,
               "The loop goes on after a row has failed, so a later row can move the position past it.",
               "Stop at the first row that fails.");
+      case PART_REFUSED ->
+          Grounds.open(
+              Doubt.LOSS,
+              site,
+              "A part of the record's work is skipped if this lock or permit is not free.",
+              "Unless that work is optional, throw so that the record is retried.");
       case INSERTS_WHAT_IT_FOUND ->
           Grounds.open(
               Doubt.LOSS,

@@ -141,6 +141,7 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
           case COMMIT_IN_DATABASE_TRANSACTION -> Kind.COMMIT_IN_DATABASE_TRANSACTION;
           case COMMIT_AFTER_FAILURE -> Kind.COMMIT_AFTER_FAILURE;
           case UNPROCESSED -> Kind.UNPROCESSED;
+          case REFUSED -> Kind.REFUSED;
           case UNCONFIRMED_SEND -> Kind.UNCONFIRMED_SEND;
           case HAND_OFF -> Kind.HAND_OFF;
           case OUT_OF_ORDER -> Kind.OUT_OF_ORDER;

@@ -55,7 +55,7 @@ record SharedCauses(FlowCode code, Search search, FactCollector facts) {
    */
   private boolean precedes(Loss other, Loss loss) {
     return switch (loss.cause()) {
-      case MARKED_EARLY, UNPROCESSED ->
+      case MARKED_EARLY, UNPROCESSED, REFUSED ->
           other.cause() == Cause.SWALLOWED
               ? List.of(loss.violation().other(), loss.step().site()).contains(other.step().site())
                   && isMarkedWithWork(loss)
