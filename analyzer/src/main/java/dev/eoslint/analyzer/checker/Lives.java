@@ -83,6 +83,10 @@ final class Lives {
     return consumes() && !isTask() && program.container().filter(Container::batch).isPresent();
   }
 
+  boolean isRecordListener() {
+    return consumes() && program.container().filter(it -> !it.batch()).isPresent();
+  }
+
   boolean isTask() {
     return program.container().flatMap(Container::task).isPresent();
   }

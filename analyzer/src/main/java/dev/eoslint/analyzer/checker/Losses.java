@@ -56,7 +56,7 @@ final class Losses {
     List<RunEvent> extra = extraWork(record, expected, history);
     Optional<Step> instead = sentAfterFailure(record, expected, counts, history);
     return missing.stream()
-        .filter(step -> !isKept(step, extra) && !isSetUp(step, record, expected))
+        .filter(step -> !isKept(step, extra) && !isSetUp(step, record, expected, history))
         .map(
             step ->
                 instead
@@ -93,9 +93,13 @@ final class Losses {
     return new Diagnosis(history, lost, record).ofLoss().cause();
   }
 
-  /** A sink task opens a table or a writer for the first record, and later ones go on without. */
-  private boolean isSetUp(Step step, int record, Expectation expected) {
-    if (!lives.isTask()) {
+  /**
+   * Code opens a table or a writer for the first record, and later ones go on without. Outside a
+   * sink task, a loop over records that does so is more likely to have forgotten them.
+   */
+  private boolean isSetUp(Step step, int record, Expectation expected, History history) {
+    if (!lives.isTask()
+        && !(lives.isRecordListener() && causeOf(step, record, history) == Cause.UNPROCESSED)) {
       return false;
     }
     List<RunEvent> faultless = lives.run(scenario.withoutFaults()).events();
@@ -138,7 +142,7 @@ final class Losses {
           blame.other());
     }
     boolean cutShort =
-        blame.cause() == Cause.UNPROCESSED
+        blame.cause().skips()
             || blame.cause() == Cause.BUFFERED
             || blame.cause() == Cause.COMMIT_AFTER_FAILURE;
     return cutShort
