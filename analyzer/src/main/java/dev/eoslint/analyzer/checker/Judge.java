@@ -264,11 +264,14 @@ final class Judge {
 
   /**
    * A sender that catches a failure and returns another result has told its caller, who can retry.
+   * One that gets no lock or permit has not taken the work on.
    */
   private boolean tellsCaller(Harm harm, Scenario scenario, Run run) {
     return !lives.consumes()
-        && harm.blame().cause() == Cause.SWALLOWED
-        && run.resultDiffersFrom(lives.run(lives.scenario(scenario.route())), harm.record());
+        && (harm.blame().cause() == Cause.REFUSED
+            || (harm.blame().cause() == Cause.SWALLOWED
+                && run.resultDiffersFrom(
+                    lives.run(lives.scenario(scenario.route())), harm.record())));
   }
 
   /** Returns whether the harm also happens without the faults, and so has been judged already. */

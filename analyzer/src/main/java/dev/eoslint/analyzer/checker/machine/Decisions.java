@@ -44,16 +44,20 @@ final class Decisions {
     }
     boolean negated = data.is(Data.NEGATED);
     boolean taken = usual.computeIfAbsent(data.symbol(), symbol -> usualOutcome != negated);
-    if (!data.is(Data.SIGNAL)) {
+    Site permit = permits.get(data.symbol());
+    int records = machine.strand.records;
+    if (permit != null && records != 0 && !machine.scenario.input().routes(records)) {
+      // The other records get the permit, so that their commit can pass the refused one.
+      taken = true;
+    } else if (!data.is(Data.SIGNAL)) {
       taken = chosen(data, site, taken);
     }
     if (data.is(Data.CHANGED)) {
       machine.log(RunEvent.Kind.FOUND, site, machine.recordsOf(data), RunEvent.Detail.GUESSED);
       taken = !taken;
     }
-    Site permit = permits.get(data.symbol());
     if (permit != null && !taken) {
-      machine.log(RunEvent.Kind.REFUSED, permit, machine.strand.records);
+      machine.log(RunEvent.Kind.REFUSED, permit, records);
     }
     latest.put(data.symbol(), taken);
     return taken != negated;

@@ -18,7 +18,7 @@ final class Causes {
       case HAND_OFF, OUT_OF_ORDER ->
           "The method returns while the send still waits for another thread.";
       case BUFFERED -> "The method returns while the record is only in a buffer in memory.";
-      case EARLY_COMMIT, COMMIT_IN_DATABASE_TRANSACTION, UNPROCESSED, REFUSED ->
+      case EARLY_COMMIT, COMMIT_IN_DATABASE_TRANSACTION, UNPROCESSED ->
           "The method can return before its work is permanent.";
       case COMMIT_AFTER_FAILURE, SWALLOWED, SWALLOWED_IN_TRANSACTION, NOT_RECOVERED, NOT_REWOUND ->
           "The method returns normally after a failure, so its caller does not repeat it.";

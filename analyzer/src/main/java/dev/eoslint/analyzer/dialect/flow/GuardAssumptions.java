@@ -96,17 +96,8 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
             && isRelational()
             && meanings()
                 .accesses()
-                .filter(
-                    place ->
-                        meanings()
-                            .writeAt(place)
-                            .filter(
-                                write ->
-                                    write.change() == Step.Change.INSERT_UNIQUE
-                                        && isChecked(write, checks))
-                            .isPresent())
-                .findAny()
-                .isPresent();
+                .flatMap(place -> meanings().writeAt(place).stream())
+                .anyMatch(it -> it.change() == Step.Change.INSERT_UNIQUE && isChecked(it, checks));
     return guards().stream()
         .filter(guard -> onlyLookups && !rolledBack)
         .limit(1)
