@@ -152,7 +152,6 @@ record Certainty(Lives lives, BooleanSupplier withinBudget) {
 
   private boolean avoids(Harm harm, Scenario other) {
     Run run = lives.run(other);
-
     if (harm.blame().cause() == Cause.UNPROCESSED
         && aborts(run.events()) > aborts(harm.history().events())) {
       // The condition decides between commit and abort, so it may detect the unprocessed record.

@@ -46,6 +46,7 @@ final class Judge {
   private final Map<Step, Boolean> noticed = new LinkedHashMap<>();
   private final Map<Step, Site> guarded = new LinkedHashMap<>();
   private final Set<Site> skipsMalformed = new TreeSet<>();
+  private final Set<Step> standIns = new HashSet<>();
   private final Set<Site> holding = new TreeSet<>();
   private final Map<String, Run.Insert> inserts = new TreeMap<>();
   private boolean commits;
@@ -74,6 +75,7 @@ final class Judge {
         complete,
         retries,
         skipsMalformed,
+        standIns,
         holding);
   }
 
@@ -139,6 +141,10 @@ final class Judge {
     complete &= run.end() != Run.End.OUT_OF_BUDGET;
     for (Harm harm : lives.harms(scenario).all()) {
       Blame blame = refined(harm, scenario, run);
+      if (blame.cause() == Cause.UNCONFIRMED_SEND
+          && !lives.expect(scenario.routeOf(harm.record())).possible().contains(harm.step())) {
+        standIns.add(harm.step());
+      }
       List<Object> key = List.of(blame.cause(), blame.site(), harm.step());
       Violation known = violations.get(key);
       if ((known == null || (mayBeSettled(known, run) && !needsNoFault(harm, scenario)))

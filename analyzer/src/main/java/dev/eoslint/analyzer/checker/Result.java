@@ -19,6 +19,7 @@ import java.util.Set;
  * @param complete whether the search ended within its bounds
  * @param retries what each {@link Violation.Cause#RETRIES_EXHAUSTED} has tried, by its site
  * @param skipsMalformed the handlers that end the failure of a record that cannot be parsed
+ * @param standIns the lost sends that only a failure of other work leads to
  * @param holding the calls that some run has seen put a record into a collection
  */
 public record Result(
@@ -32,6 +33,7 @@ public record Result(
     boolean complete,
     Map<Site, Retries> retries,
     Set<Site> skipsMalformed,
+    Set<Step> standIns,
     Set<Site> holding) {
   /** The attempts of a call, and the waits between them as far as they are known. */
   public record Retries(int attempts, long backOffMillis) {}

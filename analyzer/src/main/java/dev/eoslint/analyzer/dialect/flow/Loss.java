@@ -26,7 +26,6 @@ record Loss(Violation violation, Programs.Role role, String assumption, boolean 
 
   /** Returns what a violation comes to, given the suspect at its place. */
   static Loss of(Violation violation, Search.Part part, Optional<Lead> suspect) {
-
     return new Loss(
         violation,
         part.described().role(),

@@ -54,18 +54,7 @@ record SearchGrounds(FlowCode code, Search search, Hazards hazards) {
             .flatMap(
                 part ->
                     part.violations()
-                        .filter(
-                            each ->
-                                each.cause().loses()
-                                    && (part.described().role() == Programs.Role.RECOVERER
-                                        || code.events(
-                                                event ->
-                                                    search.isAt(each.step(), event)
-                                                        && (event.isWork()
-                                                            || event.what()
-                                                                instanceof Event.Judged))
-                                            .findAny()
-                                            .isEmpty()))
+                        .filter(each -> each.cause().loses() && losesWholeRecord(each.step(), part))
                         .filter(oncePerCause())
                         .map(this::grounds));
     Stream<Grounds> doubts =
@@ -111,6 +100,14 @@ record SearchGrounds(FlowCode code, Search search, Hazards hazards) {
     return Grounds.all(
         Stream.of(ofSteps, doubts, bounds, malformed, callbacks, checkpoints, stores)
             .flatMap(each -> each));
+  }
+
+  /** A dead letter stands in for all of its record's work, and an unlisted step may be any. */
+  private boolean losesWholeRecord(Step step, Search.Part part) {
+    return part.described().role() == Programs.Role.RECOVERER
+        || part.result().standIns().contains(step)
+        || !code.has(
+            it -> search.isAt(step, it) && (it.isWork() || it.what() instanceof Event.Judged));
   }
 
   /** One commit or handler can lose a record in several ways, of which the first says enough. */
