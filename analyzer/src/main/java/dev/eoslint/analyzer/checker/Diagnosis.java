@@ -201,7 +201,7 @@ record Diagnosis(History history, Step step, int record) {
     int size = history.events().size();
     int held = history.first(delivered, end, is(Kind.HELD, record));
     int later = history.first(end, size, is(Kind.DONE, record, step));
-    int refused = history.first(delivered, end, is(Kind.REFUSED));
+    int refused = history.first(delivered, end, is(Kind.REFUSED, record));
     boolean nextPollFirst =
         later < 0
             || history.first(delivered + 1, later, is(Kind.DELIVERED)) >= 0

@@ -187,7 +187,7 @@ final class Plot {
         int task = history.last(delivered, end, is(Kind.SPAWNED).and(blamed));
         pick(task < 0 ? history.last(delivered, end, is(Kind.SPAWNED, record)) : task);
       }
-      case REFUSED -> pick(history.first(delivered, end, is(Kind.REFUSED)));
+      case REFUSED -> pick(history.first(delivered, end, is(Kind.REFUSED, record)));
       case UNPROCESSED ->
           pick(history.first(delivered, end, is(Kind.LEFT).and(at(harm.blame().other()))));
       case UNCONFIRMED_SEND, EARLY_COMMIT, COMMIT_IN_DATABASE_TRANSACTION -> {

@@ -173,8 +173,6 @@ public sealed interface DeliveryHazard {
       COMMIT_IN_DATABASE_TRANSACTION,
       COMMIT_AFTER_FAILURE,
       UNPROCESSED,
-      /** The record is skipped if a lock or permit is not free. */
-      REFUSED,
       UNCONFIRMED_SEND,
       /** An unconfirmed send on whose delivery nothing depends. */
       UNOBSERVED_SEND,
@@ -209,7 +207,9 @@ public sealed interface DeliveryHazard {
       /** A bulk write tells of failures in its response or to a listener, and nothing acts. */
       FAILED_ITEMS,
       /** The work of a record waits in a punctuator that was scheduled for it. */
-      PUNCTUATOR
+      PUNCTUATOR,
+      /** The record is skipped if a lock or permit is not free. */
+      REFUSED
     }
   }
 

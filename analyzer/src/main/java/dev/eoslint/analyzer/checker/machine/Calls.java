@@ -135,9 +135,14 @@ final class Calls {
                 && call.arguments().stream().anyMatch(machine.host::isFunction)));
   }
 
+  /** A repository's {@code tryLock} is a write, and that of a {@code FileChannel} no boolean. */
   private static boolean asksForPermit(LibraryCall call) {
+    Step step = call.op().step();
     return switch (call.method()) {
-      case "tryLock" -> !call.type().equals("FileChannel") && call.op().callbacks().isEmpty();
+      case "tryLock" ->
+          (step == null || step.action() instanceof Step.Unseen)
+              && !call.type().equals("FileChannel")
+              && call.op().callbacks().isEmpty();
       case "acquirePermission", "tryAcquirePermission", "tryAcquire", "tryConsume" ->
           call.type().matches("R?RateLimiter|RSemaphore|Bucket|Bulkhead|CircuitBreaker");
       default -> false;

@@ -87,9 +87,7 @@ final class StepCalls {
     return call.derived();
   }
 
-  /**
-   * A send is for the records in its arguments, not for record data that the producer object holds.
-   */
+  /** A send is for the records in its arguments, not for record data that its producer holds. */
   private static Data dataOf(Step.Action action, LibraryCall call) {
     Data given = Data.of(call.method(), call.arguments());
     return action instanceof Step.Send && given.records() != 0 ? given : call.derived();

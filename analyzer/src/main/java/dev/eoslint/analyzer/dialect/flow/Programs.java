@@ -316,9 +316,7 @@ final class Programs {
         Optional.empty());
   }
 
-  /**
-   * A reactive chain subscribes to the result of a function, and a topology or job passes it on.
-   */
+  /** A reactive chain subscribes to a function's result, and a topology or job passes it on. */
   private static Container ofFunction(FlowCode code, Root function) {
     Flow.Kind kind = code.flow().origin().kind();
     Site site = function.site();

@@ -75,9 +75,7 @@ public final class ProfileMaps {
         && setting.spelling().toLowerCase(Locale.ROOT).startsWith("spring.kafka.");
   }
 
-  /**
-   * Separates the profiles again: each entry that came from Boot gets its value in {@code boot}.
-   */
+  /** Separates the profiles again: each entry that came from Boot gets its value in each. */
   public static List<ClientConfig> split(ClientConfig joined, SpringEnvironment environment) {
     List<ClientConfig> boot =
         joined.role() == ClientRole.CONSUMER
