@@ -32,7 +32,9 @@ import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.ResolvedModule;
+import dev.eoslint.analyzer.source.SkippedKafkaFile;
 import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceReader;
 import dev.eoslint.analyzer.source.SourceRequest;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.ignore.TreePath;
@@ -115,7 +117,7 @@ final class LintRun {
         settings.includeTests());
   }
 
-  LintResult result(Project project, AnalysisCache cache, Progress progress) {
+  LintResult result(Project project, SourceReader reader, AnalysisCache cache, Progress progress) {
     SourceTree sources = project.sources();
     List<SourceFile> reported =
         sources.files().stream().filter(file -> selection.contains(file.path())).toList();
@@ -168,6 +170,18 @@ final class LintRun {
     Coverage coverage =
         new CoverageSurvey(sources, selection::contains)
             .of(read, notices, verdicts.flows(), verdicts.reported());
+    boolean usesKafka = read.usesKafka() || coverage.hasUnsupportedCode();
+    Optional<SkippedKafkaFile> skipped =
+        usesKafka ? Optional.empty() : reader.skippedKafkaFile(sources);
+    if (coverage.gaps().isEmpty()) {
+      coverage =
+          coverage.withGaps(
+              skipped
+                  .flatMap(SkippedKafkaFile::gap)
+                  .filter(gap -> isOwnAndSelected(gap.site()))
+                  .stream()
+                  .toList());
+    }
     // A peer that cannot be read concerns every path, and is no gap in this repository.
     notices.addAll(neighborhood.notices());
     return new LintResult(
@@ -179,7 +193,7 @@ final class LintRun {
             .toList(),
         List.copyOf(notices),
         active,
-        summary(reported, read, coverage),
+        summary(reported, read, usesKafka || skipped.isPresent()),
         read.withLibraries(),
         coverage,
         settings.docsUrl(),
@@ -375,7 +389,7 @@ final class LintRun {
         && finding.confidence().isAtLeast(settings.minimumConfidence());
   }
 
-  private LintSummary summary(List<SourceFile> files, ReadApplication read, Coverage coverage) {
+  private LintSummary summary(List<SourceFile> files, ReadApplication read, boolean usesKafka) {
     int kotlinFiles =
         (int) files.stream().filter(file -> read.kotlin().contains(file.path())).count();
     int javaFiles = count(files, FileKind.JAVA) + kotlinFiles;
@@ -384,7 +398,7 @@ final class LintRun {
         javaFiles,
         files.size() - javaFiles - otherSources,
         read.analyzedFiles(),
-        read.usesKafka() || coverage.hasUnsupportedCode(),
+        usesKafka,
         selection.home(),
         versionsOf(read.application()));
   }

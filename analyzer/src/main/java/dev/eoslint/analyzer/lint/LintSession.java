@@ -79,7 +79,7 @@ public final class LintSession {
         () -> {
           current.sources().update(request.buffers(), takeChanged());
           Project project = current.projects().read(request.modules());
-          return run.redacted(run.result(project, current.analysis(), progress));
+          return run.redacted(run.result(project, current.sources(), current.analysis(), progress));
         });
   }
 

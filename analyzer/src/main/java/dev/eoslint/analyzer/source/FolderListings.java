@@ -73,17 +73,11 @@ final class FolderListings {
       } else if (attributes.isDirectory()) {
         addFolder(new Folder(path, input, Scope.OTHER, gitIgnoresAbove(path)), found);
       } else if (attributes.isRegularFile()) {
-        addFile(
-            path,
-            input,
-            liesInTests(path),
-            new FoundFile.OnDisk(attributes),
-            Optional.empty(),
-            found);
+        addNamedFile(path, input, new FoundFile.OnDisk(attributes), found);
       }
     } catch (IOException unreadable) {
       if (unsaved.contains(input)) {
-        addFile(path, input, liesInTests(path), NOT_ON_DISK, Optional.empty(), found);
+        addNamedFile(path, input, NOT_ON_DISK, found);
       } else {
         notices.incomplete(path.toString(), Notices.INPUT_UNREADABLE);
       }
@@ -154,7 +148,7 @@ final class FolderListings {
       if (folder.location().equals(location.getParent()) && !locations.contains(location)) {
         TreePath path = folder.path().child(FileNames.name(location));
         if (!ignores.ignores(path, false)) {
-          addFile(path, location, false, NOT_ON_DISK, Optional.empty(), listing);
+          addFile(path, location, NOT_ON_DISK, Optional.empty(), listing);
         }
       }
     }
@@ -177,7 +171,7 @@ final class FolderListings {
             new Folder(path, location, ProjectLayout.scopeOf(folder, name, siblings), ignores),
             listing);
       } else if (attributes.isRegularFile()) {
-        addFile(path, location, false, new FoundFile.OnDisk(attributes), Optional.empty(), listing);
+        addFile(path, location, new FoundFile.OnDisk(attributes), Optional.empty(), listing);
       } else if (attributes.isSymbolicLink()) {
         addLink(path, location, listing);
       }
@@ -201,16 +195,29 @@ final class FolderListings {
     }
   }
 
+  private void addNamedFile(
+      TreePath path, Path location, FoundFile.Content content, Listing listing) {
+    Scope scope = liesInTests(path) ? Scope.TESTS : Scope.OTHER;
+    if (!excludes.excludesFile(path)) {
+      FileContents.kindOfNamed(location)
+          .ifPresent(
+              kind ->
+                  listing.files.add(
+                      new FoundFile(path, location, kind, scope, content, Optional.empty())));
+    }
+  }
+
   private void addFile(
       TreePath path,
       Path location,
-      boolean inTests,
       FoundFile.Content content,
       Optional<String> target,
       Listing listing) {
     String name = path.name(path.length() - 1);
     Optional<FileKind> kind = FileKind.of(name);
-    boolean test = inTests || ProjectLayout.isTestFile(name);
+    boolean test =
+        ProjectLayout.isTestFile(name)
+            && (ProjectLayout.hasTestFolder(path) || FileContents.usesTestFramework(location));
     if (kind.isPresent() && !excludes.excludesFile(path)) {
       listing.files.add(
           new FoundFile(
@@ -229,7 +236,7 @@ final class FolderListings {
     } else if (Files.isRegularFile(location)) {
       TreePath target = TreePath.of(request.root().toRealPath(), location.toRealPath());
       var content = new FoundFile.OnDisk(Files.readAttributes(location, BasicFileAttributes.class));
-      addFile(path, location, false, content, Optional.of(target.toString()), listing);
+      addFile(path, location, content, Optional.of(target.toString()), listing);
     }
   }
 

@@ -30,7 +30,8 @@ final class FolderWalk {
   Map<String, FoundFile> walk(SourceLayout layout) {
     Map<String, FoundFile> files = new LinkedHashMap<>();
     Listing inputs = listings.inputs();
-    inputs.files().forEach(file -> add(file, files));
+    // A file that the user names is read even if it is a test.
+    inputs.files().forEach(file -> files.put(file.path().toString(), file));
     List<Folder> level = inputs.folders();
     while (!level.isEmpty()) {
       listings.prefetch(level);

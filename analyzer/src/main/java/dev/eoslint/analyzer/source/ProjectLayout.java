@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.source.ignore.TreePath;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What the names of folders and files tell about tests, build output and generated code. */
@@ -131,7 +133,18 @@ final class ProjectLayout {
             || BUILD_FILES.stream().map(folder::resolve).anyMatch(Files::exists));
   }
 
-  /** Returns whether a file is a test class by the conventions of build tools for its name. */
+  /**
+   * Returns whether a folder above a file is called {@code test} or the like, and is no package of
+   * main sources.
+   */
+  static boolean hasTestFolder(TreePath file) {
+    return IntStream.range(0, file.length() - 1)
+        .mapToObj(file::name)
+        .takeWhile(name -> !name.equals("main"))
+        .anyMatch(Set.of("javatests", "test", "tests")::contains);
+  }
+
+  /** Returns whether a file has a name that build tools expect of a test class. */
   static boolean isTestFile(String name) {
     String file = FileKind.withLowerCaseExtension(name);
     return file.endsWith("Test.java")

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the files of a request, repeatedly: under changing layouts, and after edits. It lists
@@ -21,6 +22,7 @@ public final class SourceReader {
   private final Map<Path, Scan> scans = new HashMap<>();
   private Map<Path, String> buffers = Map.of();
   private FolderWalk walk;
+  private @Nullable Deferred<Optional<SkippedKafkaFile>> skipped;
 
   /** Creates a reader for use from one thread at a time. */
   public SourceReader(SourceRequest request) {
@@ -33,7 +35,10 @@ public final class SourceReader {
       FoundFile found, Optional<Revision> revision, List<Notice> notices, boolean stale) {
 
     boolean holdsFor(FoundFile file) {
-      return !stale && found.test() == file.test() && found.content().equals(file.content());
+      return !stale
+          && found.test() == file.test()
+          && found.kind() == file.kind()
+          && found.content().equals(file.content());
     }
 
     Scan outdated() {
@@ -52,6 +57,7 @@ public final class SourceReader {
     if (!changed.isEmpty() || !unsaved.keySet().equals(buffers.keySet())) {
       walk = new FolderWalk(request, unsaved.keySet());
       walks.clear();
+      skipped = null;
     }
     buffers = unsaved;
     changed.forEach(path -> scans.computeIfPresent(path, (key, scan) -> scan.outdated()));
@@ -73,6 +79,17 @@ public final class SourceReader {
       notices.addAll(scan.notices());
     }
     return new SourceTree(request.root(), revisions, notices);
+  }
+
+  /**
+   * Returns a file that uses Kafka and that {@code read} lacks. The answer holds until the disk
+   * changes.
+   */
+  public Optional<SkippedKafkaFile> skippedKafkaFile(SourceTree read) {
+    if (skipped == null) {
+      skipped = new Deferred<>(() -> SkippedKafkaFile.first(request, read));
+    }
+    return skipped.get();
   }
 
   /** Frees syntax trees and all else that only a further run would use. */

@@ -9,8 +9,8 @@ import java.util.List;
  * @param root absolute folder that all paths are relative to; nothing outside of it is read
  * @param inputs absolute folders or single files inside {@code root}. What lies in a folder is
  *     judged as test, build output or source by its path inside that folder, so that a sample
- *     project below {@code src/test} can be read as a project of its own; a single file is judged
- *     as a test by its path inside {@code root}
+ *     project below {@code src/test} can be read as a project of its own; a single file is read
+ *     whatever its name, and marked as a test by its folders inside {@code root}
  * @param excludes what not to read: patterns relative to {@code root} in the style of Ant, where
  *     {@code ?} stands for one character and {@code *} for any characters of one name, and {@code
  *     **} for any folders; a pattern that ends in {@code /} or names a folder without a wildcard

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Turns the source files of a language into the tree of {@code ir}. All modules share it, so it is
- * thread-safe and its answers depend on the file alone.
+ * Turns the source files of a language into the tree of {@code ir}. It is thread-safe. The imports
+ * of a file include those that it lacks for well-known types.
  */
 public interface Frontend {
   /** Returns the tree of a file; always the same instance. */

@@ -40,6 +40,7 @@ public final class JavaProject {
   private final Map<Reference, Optional<TypeSymbol>> typesByName = new HashMap<>();
 
   private final Map<Reference, Optional<TypeSymbol>> secondaryTypes = new HashMap<>();
+  private final Map<String, Boolean> usedPackages = new HashMap<>();
   private final Hierarchy hierarchy = new Hierarchy(this);
 
   /**
@@ -217,6 +218,19 @@ public final class JavaProject {
   /** Returns whether any file contains one of {@code words}. */
   public boolean mentions(String... words) {
     return Stream.of(words).anyMatch(word -> !filesContaining(word).isEmpty());
+  }
+
+  /**
+   * Returns whether code names a package, or Kafka code uses one of its types without an import.
+   */
+  public boolean usesPackage(String name) {
+    return usedPackages.computeIfAbsent(
+        name,
+        unknown ->
+            mentions(name)
+                || mattering().stream()
+                    .flatMap(file -> frontend.declarations(file).imports().stream())
+                    .anyMatch(each -> each.name().startsWith(name + ".")));
   }
 
   /** Returns the Java files that can matter and whose text holds one of {@code words}. */

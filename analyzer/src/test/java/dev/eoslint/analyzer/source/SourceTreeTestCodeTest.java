@@ -66,18 +66,32 @@ final class SourceTreeTestCodeTest {
   }
 
   @Test
-  void areToldForSingleFilesByThePathInsideTheRoot() throws IOException {
+  void areReadWhenTheUserNamesThem() throws IOException {
     Path helper = write(root, "src/test/java/Helper.java", "");
     Path relay = write(root, "src/main/java/Relay.java", "");
-    Path test = write(root, "src/main/java/RelayTest.java", "");
+    Path test = write(root, "src/main/java/RelayTest.java", "import org.junit.Test;");
 
-    assertThat(paths(read(root, helper, relay, test).files()))
-        .containsExactly("src/main/java/Relay.java");
+    List<SourceFile> files = read(root, root, helper, relay, test).files();
+
+    assertThat(files).hasSize(3);
+    assertThat(paths(files.stream().filter(SourceFile::test).toList()))
+        .containsExactly("src/test/java/Helper.java");
+  }
+
+  @Test
+  void needMoreThanTheNameOfTheFile() throws IOException {
+    write(root, "Test.java", "class Test {}");
+    write(root, "RelayTest.java", "class RelayTest extends Thread {}");
+    write(root, "OrdersTest.java", "class OrdersTest { @Test void sends() {} }");
+    write(root, "OrdersIT.java", "class OrdersIT extends BrokerTestBase {}");
+    write(root, "javatests/ShopTest.java", "class ShopTest {}");
+
+    assertThat(paths(read(root).files())).containsExactly("RelayTest.java", "Test.java");
   }
 
   private void writeTests() throws IOException {
     write(root, "src/main/java/Relay.java", "");
-    write(root, "src/main/java/RelayTest.java", "");
+    write(root, "src/main/java/RelayTest.java", "import org.junit.Test;");
     write(root, "src/main/java/com/acme/test/Sample.java", "");
     write(root, "src/test/java/Helper.java", "");
     write(root, "src/test/resources/application.yml", "");

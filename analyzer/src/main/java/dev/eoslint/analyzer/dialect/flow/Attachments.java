@@ -133,7 +133,7 @@ final class Attachments implements CallObserver, FrameworkModel {
   private static boolean bypassesProxy(MethodSymbol method, Frame frame) {
     JavaProject project = method.owner().project();
     return CallStack.isSelfInvocation(frame)
-        && !project.filesContaining("org.springframework").isEmpty()
+        && project.usesPackage("org.springframework")
         && project.filesContaining("ASPECTJ").isEmpty();
   }
 

@@ -50,7 +50,7 @@ record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals t
   /** Quarkus and Micronaut generate subclasses, which see calls on {@code this} too. */
   private static boolean isIntercepted(MethodSymbol method, Frame frame) {
     return MethodProxies.isIntercepted(method, frame)
-        || method.owner().project().filesContaining("org.springframework").isEmpty();
+        || !method.owner().project().usesPackage("org.springframework");
   }
 
   /** Returns what the manager of {@code annotation} opens transactions on, outermost first. */

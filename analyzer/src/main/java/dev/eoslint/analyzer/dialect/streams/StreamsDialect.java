@@ -17,7 +17,12 @@ public final class StreamsDialect implements Dialect {
     return new Triggers(
         /* configuration= */ List.of("processing.guarantee", "application.id"),
         /* source= */ List.of(
-            "org.apache.kafka.streams", "module kafka.streams", "processing.guarantee"),
+            "org.apache.kafka.streams",
+            "module kafka.streams",
+            "StreamsBuilder",
+            "StreamsConfig.",
+            "KStream<",
+            "processing.guarantee"),
         /* clients= */ List.of(
             "KafkaStreams",
             "StreamsConfig",

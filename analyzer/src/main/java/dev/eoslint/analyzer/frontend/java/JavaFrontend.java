@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.frontend.java.parse.ParsedJava;
 import dev.eoslint.analyzer.frontend.java.scan.Outline;
 import dev.eoslint.analyzer.frontend.java.scan.Preamble;
 import dev.eoslint.analyzer.frontend.java.scan.Tokens;
+import dev.eoslint.analyzer.frontend.java.sketch.MissingImports;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.source.Derivation;
 import dev.eoslint.analyzer.source.Notice;
@@ -18,22 +19,29 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Parses Java files on demand. Front ends over the same revision of a file share its tree. */
 public final class JavaFrontend implements Frontend {
 
-  /** Of a file that does not mention Kafka, few method bodies are ever needed. */
-  private static final Derivation<ParsedJava> TREE =
-      (file, text, later) ->
-          file.matters()
-              ? new JavaFileParser().parse(text)
-              : new JavaFileParser().parseDeclarations(text, later);
-
-  private static final Derivation.Summary<Declarations> DECLARATIONS =
-      (file, text, later) -> declarationsIn(Outline.of(Tokens.of(text)));
+  private static final Derivation.Summary<Written> WRITTEN =
+      (file, text, later) -> written(file, Tokens.of(text));
 
   private final SourceTree sources;
   private final Map<String, ParsedJava> parsed = new ConcurrentHashMap<>();
+  private final Map<String, Boolean> declaredTypes = new ConcurrentHashMap<>();
+
+  /** What a file declares, and the imports that it seems to lack. */
+  private record Written(Declarations declarations, List<JavaFile.Import> missing) {}
+
+  /** Of a file that does not mention Kafka, few method bodies are ever needed. */
+  private record Tree(List<JavaFile.Import> assumed) implements Derivation<ParsedJava> {
+    @Override
+    public ParsedJava from(SourceFile file, SourceText text, Consumer<Notice> later) {
+      JavaFileParser parser = new JavaFileParser(assumed);
+      return file.matters() ? parser.parse(text) : parser.parseDeclarations(text, later);
+    }
+  }
 
   private record Use(Set<String> names) implements Derivation.Summary<Boolean> {
 
@@ -49,14 +57,52 @@ public final class JavaFrontend implements Frontend {
 
   @Override
   public JavaFile parse(SourceFile file) {
-    ParsedJava tree = sources.derived(file, TREE);
+    ParsedJava tree = sources.derived(file, new Tree(assumedImports(file)));
     parsed.putIfAbsent(file.path(), tree);
     return tree.file();
   }
 
   @Override
   public Declarations declarations(SourceFile file) {
-    return sources.derived(file, DECLARATIONS);
+    Declarations written = sources.derived(file, WRITTEN).declarations();
+    List<JavaFile.Import> assumed = assumedImports(file);
+    return assumed.isEmpty()
+        ? written
+        : new Declarations(
+            written.packageName(),
+            Stream.concat(written.imports().stream(), assumed.stream()).toList(),
+            written.types());
+  }
+
+  /** A well-known name without an import is the library's, unless the project declares it. */
+  private List<JavaFile.Import> assumedImports(SourceFile file) {
+    List<JavaFile.Import> missing = sources.derived(file, WRITTEN).missing();
+    return missing.isEmpty()
+        ? missing
+        : missing.stream()
+            .filter(
+                each ->
+                    each.isStatic()
+                        || !declaredTypes.computeIfAbsent(each.simpleName(), this::declaresType))
+            .toList();
+  }
+
+  private boolean declaresType(String name) {
+    return sources.javaFilesNamed(name).stream().anyMatch(file -> declaresType(file, name))
+        || sources.javaFilesPerhapsContaining(name).stream()
+            .anyMatch(file -> !file.isInLibrary() && declaresType(file, name));
+  }
+
+  private boolean declaresType(SourceFile file, String name) {
+    return sources.derived(file, WRITTEN).declarations().types().stream()
+        .anyMatch(type -> type.name().equals(name));
+  }
+
+  private static Written written(SourceFile file, Tokens tokens) {
+    Outline outline = Outline.of(tokens);
+    return new Written(
+        declarationsIn(outline),
+        file.isInLibrary() ? List.of() : MissingImports.in(tokens, outline.preamble()));
   }
 
   private static Declarations declarationsIn(Outline outline) {

@@ -2,8 +2,11 @@ package dev.eoslint.analyzer.frontend.java.parse;
 
 import com.github.javaparser.Position;
 import com.github.javaparser.Range;
+import dev.eoslint.analyzer.frontend.java.scan.Preamble;
 import dev.eoslint.analyzer.frontend.java.scan.Span;
 import dev.eoslint.analyzer.frontend.java.scan.Tokens;
+import dev.eoslint.analyzer.frontend.java.sketch.Fragment;
+import dev.eoslint.analyzer.frontend.java.sketch.UndeclaredField;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import java.util.function.IntUnaryOperator;
  * escapes are translated.
  */
 final class Excerpt {
+  static final String FRAGMENT_CLASS = "$Fragment";
 
   private final SourceText file;
   private final SourceText text;
@@ -60,19 +64,29 @@ final class Excerpt {
     Set<Integer> emptiedStarts = new HashSet<>();
     emptied.forEach(block -> emptiedStarts.add(block.start()));
     Builder builder = new Builder(tokens);
-    int token = first;
-    while (token < end) {
-      builder.add(token);
-      boolean opensBlock = token > first && tokens.kind(token) == '{';
-      if (opensBlock && emptiedStarts.contains(tokens.start(token))) {
-        token = tokens.partner(token, '}');
-      } else if (opensBlock && tokens.endsArrow(token - 1)) {
-        builder.arrowBlocks.add(token);
-        token = tokens.partner(token, '}');
-      } else {
-        token++;
-      }
+    builder.addAll(first, end, emptiedStarts);
+    return new Excerpt(builder);
+  }
+
+  /** Returns a fragment as a class. What is added to it has the position of the nearest token. */
+  static Excerpt of(Tokens tokens, Preamble preamble, Fragment fragment) {
+    Builder builder = new Builder(tokens);
+    builder.insert("class " + FRAGMENT_CLASS + "{", preamble.end());
+    for (UndeclaredField field : UndeclaredField.in(fragment, tokens, preamble)) {
+      builder.insert(field.type() + " " + field.name() + ";", field.token());
     }
+    for (Fragment.Part member : fragment.members()) {
+      // A private method would be dead code, as its callers were not pasted.
+      int first = member.first() + (tokens.is(member.first(), "private") ? 1 : 0);
+      builder.addAll(first, member.last() + 1, Set.of());
+    }
+    List<Fragment.Part> statements = fragment.statements();
+    if (!statements.isEmpty()) {
+      builder.insert(" void main() throws Exception {", statements.get(0).first());
+      statements.forEach(part -> builder.addAll(part.first(), part.last() + 1, Set.of()));
+      builder.insert("}", statements.get(statements.size() - 1).last());
+    }
+    builder.insert("}", tokens.count() - 1);
     return new Excerpt(builder);
   }
 
@@ -128,12 +142,32 @@ final class Excerpt {
       this.enums = new LocalEnums(tokens);
     }
 
-    void add(int token) {
-      int start = text.length();
-      if (tokenCount++ > 0 && tokens.end(token - 1) < tokens.start(token)) {
-        text.append(' ');
+    void addAll(int first, int end, Set<Integer> emptiedStarts) {
+      int token = first;
+      while (token < end) {
+        add(token);
+        boolean opensBlock = token > first && tokens.kind(token) == '{';
+        if (opensBlock && emptiedStarts.contains(tokens.start(token))) {
+          token = tokens.partner(token, '}');
+        } else if (opensBlock && tokens.endsArrow(token - 1)) {
+          arrowBlocks.add(token);
+          token = tokens.partner(token, '}');
+        } else {
+          token++;
+        }
       }
-      text.append(enums.wrap(token));
+    }
+
+    private void add(int token) {
+      if (tokenCount++ > 0 && token > 0 && tokens.end(token - 1) < tokens.start(token)) {
+        insert(" ", token);
+      }
+      insert(enums.wrap(token), token);
+    }
+
+    void insert(String code, int token) {
+      int start = text.length();
+      text.append(code);
       if (tokenAt.length <= text.length()) {
         tokenAt = Arrays.copyOf(tokenAt, 2 * text.length());
       }

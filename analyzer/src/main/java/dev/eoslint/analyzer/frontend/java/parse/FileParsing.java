@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.frontend.java.scan.Preamble;
 import dev.eoslint.analyzer.frontend.java.scan.Span;
 import dev.eoslint.analyzer.frontend.java.scan.Tokens;
 import dev.eoslint.analyzer.frontend.java.scan.UnicodeEscapes;
+import dev.eoslint.analyzer.frontend.java.sketch.Fragment;
 import dev.eoslint.analyzer.ir.DeferredStatements;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.Statement;
@@ -24,9 +25,10 @@ import java.util.function.Predicate;
 /**
  * Parses one file, and defers the method bodies that may never be needed.
  *
+ * @param assumed imports that count as if the file had them
  * @param later receives the syntax errors of deferred bodies
  */
-record FileParsing(SourceText text, Consumer<Notice> later) {
+record FileParsing(SourceText text, List<JavaFile.Import> assumed, Consumer<Notice> later) {
 
   ParsedJava parse(Predicate<Span> canWait) {
     Tokens tokens = Tokens.of(text);
@@ -38,10 +40,14 @@ record FileParsing(SourceText text, Consumer<Notice> later) {
           List.of(new Notice(Notice.Level.INCOMPLETE, Site.startOf(text.path()), refusal.get())));
     }
     if (scan.imbalance().isPresent()) {
-      return new JavaSyntax(tokens, Preamble.NONE).verbatim();
+      return new JavaSyntax(tokens, Preamble.NONE.with(assumed)).verbatim();
     }
     Outline outline = Outline.of(tokens);
-    Preamble preamble = outline.preamble();
+    Preamble preamble = outline.preamble().with(assumed);
+    Optional<ParsedJava> fragment = fragment(tokens, outline, preamble);
+    if (fragment.isPresent()) {
+      return fragment.get();
+    }
     Map<Span, List<Statement>> deferred = new HashMap<>();
     for (Span span : outline.bodies()) {
       if (canWait.test(span)) {
@@ -54,5 +60,18 @@ record FileParsing(SourceText text, Consumer<Notice> later) {
 
   private Optional<List<Statement>> body(Span span, Preamble preamble) {
     return new JavaSyntax(Tokens.of(text, span), preamble).body(later);
+  }
+
+  /** Beside the file's own class, or a class that is broken, stray code is a syntax error. */
+  private Optional<ParsedJava> fragment(Tokens tokens, Outline outline, Preamble preamble) {
+    String name = JavaSyntax.classNameOf(text.path());
+    if (name.equals("module-info")
+        || name.equals("package-info")
+        || outline.types().stream().anyMatch(type -> type.name().equals(name))) {
+      return Optional.empty();
+    }
+    return Fragment.of(tokens, preamble.end())
+        .map(new JavaSyntax(tokens, preamble)::fragment)
+        .filter(parsed -> parsed.notices().isEmpty() || outline.types().isEmpty());
   }
 }

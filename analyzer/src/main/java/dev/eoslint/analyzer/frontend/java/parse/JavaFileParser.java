@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.frontend.java.parse;
 
+import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceText;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -53,9 +55,21 @@ public final class JavaFileParser {
   /** Up to this many characters, a body costs less than to come back for it. */
   private static final int SHORT_BODY = 60;
 
+  private final List<JavaFile.Import> assumed;
+
+  /** Creates a parser that knows only the imports that are written. */
+  public JavaFileParser() {
+    this(List.of());
+  }
+
+  /** Creates a parser that reads a file as if it also had these imports. */
+  public JavaFileParser(List<JavaFile.Import> assumed) {
+    this.assumed = List.copyOf(assumed);
+  }
+
   /** Parses {@code text}; what is not understood becomes a notice. */
   public ParsedJava parse(SourceText text) {
-    return new FileParsing(text, notice -> {}).parse(body -> false);
+    return new FileParsing(text, assumed, notice -> {}).parse(body -> false);
   }
 
   /**
@@ -65,7 +79,8 @@ public final class JavaFileParser {
    * @param later takes the notice of a body that is not understood, on the thread that reads it
    */
   public ParsedJava parseDeclarations(SourceText text, Consumer<Notice> later) {
-    return new FileParsing(text, later).parse(body -> body.end() - body.start() > SHORT_BODY);
+    return new FileParsing(text, assumed, later)
+        .parse(body -> body.end() - body.start() > SHORT_BODY);
   }
 
   /** Parses some lines, so that all that parses is loaded when the first file comes. */

@@ -12,9 +12,11 @@ import dev.eoslint.analyzer.frontend.java.scan.ModuleImports;
 import dev.eoslint.analyzer.frontend.java.scan.Preamble;
 import dev.eoslint.analyzer.frontend.java.scan.Span;
 import dev.eoslint.analyzer.frontend.java.scan.Tokens;
+import dev.eoslint.analyzer.frontend.java.sketch.Fragment;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,6 +55,17 @@ final class JavaSyntax {
    */
   ParsedJava file(Map<Span, List<Statement>> deferred) {
     return file(Excerpt.of(tokens, preamble.end(), tokens.count(), deferred.keySet()), deferred);
+  }
+
+  /** Parses code that stands outside of any class. */
+  ParsedJava fragment(Fragment fragment) {
+    return file(Excerpt.of(tokens, preamble, fragment), Map.of());
+  }
+
+  /** Returns the name of the class that a file is expected to declare. */
+  static String classNameOf(String path) {
+    String name = Folders.name(path);
+    return name.lastIndexOf('.') > 0 ? name.substring(0, name.lastIndexOf('.')) : name;
   }
 
   /** Parses a file in one piece, exactly as it is written. */
@@ -143,10 +156,10 @@ final class JavaSyntax {
       }
     }
     for (var type : unit.getTypes()) {
-      if (type instanceof ClassOrInterfaceDeclaration implicit && implicit.isCompact()) {
+      if (type instanceof ClassOrInterfaceDeclaration implicit
+          && (implicit.isCompact() || implicit.getNameAsString().equals(Excerpt.FRAGMENT_CLASS))) {
         // JEP 512: the class of a compact source file is named after it and imports java.base.
-        implicit.setName(
-            path.substring(path.lastIndexOf('/') + 1).replaceFirst("(?i)\\.java$", ""));
+        implicit.setName(classNameOf(path));
         imports.addAll(ModuleImports.of("java.base"));
       }
     }

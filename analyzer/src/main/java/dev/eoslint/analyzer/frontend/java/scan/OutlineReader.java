@@ -29,7 +29,7 @@ final class OutlineReader {
       case '(' -> tokens.partner(token, ')');
       case '{' -> body(token);
       case '=' -> initialiser(token);
-      default -> declaresType(token) ? header(token + 1) : token;
+      default -> tokens.declaresType(token) ? header(token + 1) : token;
     };
   }
 
@@ -45,17 +45,6 @@ final class OutlineReader {
       token = (tokens.kind(token) == '{' ? tokens.partner(token, '}') : token) + 1;
     }
     return token;
-  }
-
-  private boolean declaresType(int token) {
-    if (tokens.kind(token + 1) != Tokens.WORD || tokens.kind(token - 1) == '.') {
-      return false;
-    }
-    char behindName = tokens.kind(token + 2);
-    return tokens.is(token, "class")
-        || tokens.is(token, "interface")
-        || tokens.is(token, "enum")
-        || (tokens.is(token, "record") && (behindName == '(' || behindName == '<'));
   }
 
   /** Returns the brace that the members follow. */

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.frontend.java.scan;
 import dev.eoslint.analyzer.ir.JavaFile;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The declaration of the package and the imports that a file begins with, as far as they are plain.
@@ -19,6 +20,11 @@ public record Preamble(String packageName, List<JavaFile.Import> imports, int en
   /** Copies the imports. */
   public Preamble {
     imports = List.copyOf(imports);
+  }
+
+  /** Returns this preamble with further imports. */
+  public Preamble with(List<JavaFile.Import> more) {
+    return new Preamble(packageName, Stream.concat(imports.stream(), more.stream()).toList(), end);
   }
 
   /** Reads up to the first token that is anything else, or broken. */

@@ -99,6 +99,23 @@ public final class Tokens {
     return code.text().substring(starts[token], ends[token]);
   }
 
+  /** Returns whether a token is a keyword, name or number. */
+  public boolean isWord(int token) {
+    return kind(token) == WORD;
+  }
+
+  /** Returns whether a token is the keyword before the name of a new type. */
+  public boolean declaresType(int token) {
+    if (!isWord(token + 1) || kind(token - 1) == '.') {
+      return false;
+    }
+    char afterName = kind(token + 2);
+    return is(token, "class")
+        || is(token, "interface")
+        || is(token, "enum")
+        || (is(token, "record") && (afterName == '(' || afterName == '<'));
+  }
+
   /** Returns whether a token is the given keyword or identifier. */
   public boolean is(int token, String word) {
     return kind(token) == WORD

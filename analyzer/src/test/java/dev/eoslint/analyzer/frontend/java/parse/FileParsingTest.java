@@ -56,7 +56,7 @@ final class FileParsingTest {
   private final List<Notice> later = new ArrayList<>();
 
   private ParsedJava parse(String code, boolean bodiesWait) {
-    return new FileParsing(new SourceText("Crane.java", code), later::add)
+    return new FileParsing(new SourceText("Crane.java", code), List.of(), later::add)
         .parse(body -> bodiesWait);
   }
 
