@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.dialect.kafka.KafkaDialect;
 import dev.eoslint.analyzer.dialect.micronaut.MicronautDialect;
 import dev.eoslint.analyzer.dialect.mutiny.MutinyDialect;
 import dev.eoslint.analyzer.dialect.reactorkafka.ReactorKafkaDialect;
+import dev.eoslint.analyzer.dialect.settings.SettingsDialect;
 import dev.eoslint.analyzer.dialect.smallrye.SmallRyeDialect;
 import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
@@ -55,7 +56,8 @@ final class Dialects {
         new DeliveryDialect(),
         new FlowDialect(effects),
         new HandlerDialect(),
-        new VersionDialect());
+        new VersionDialect(),
+        new SettingsDialect());
   }
 
   static Triggers triggers(List<Dialect> dialects) {

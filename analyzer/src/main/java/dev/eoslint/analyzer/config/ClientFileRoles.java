@@ -36,11 +36,16 @@ public final class ClientFileRoles {
    * @param fileName name of the file without folders
    */
   public static Set<ClientFileRole> rolesOf(ConfigDocument document, String fileName) {
+    return FRAMEWORK_FILE.matcher(fileName).matches()
+            || document.entries().stream().anyMatch(entry -> isOfFramework(entry.key()))
+        ? Set.of()
+        : rolesByKeys(document);
+  }
+
+  /** Returns the roles that Kafka's keys give a document, whatever else reads it. */
+  public static Set<ClientFileRole> rolesByKeys(ConfigDocument document) {
     Set<String> keys = new HashSet<>();
     document.entries().forEach(entry -> keys.add(entry.key()));
-    if (FRAMEWORK_FILE.matcher(fileName).matches() || isOfFramework(keys)) {
-      return Set.of();
-    }
     EnumSet<ClientFileRole> roles = EnumSet.noneOf(ClientFileRole.class);
     if (isBroker(keys)) {
       roles.add(ClientFileRole.BROKER);
@@ -58,8 +63,9 @@ public final class ClientFileRoles {
     return Collections.unmodifiableSet(roles);
   }
 
-  private static boolean isOfFramework(Set<String> keys) {
-    return keys.stream().anyMatch(key -> FRAMEWORK_PREFIXES.stream().anyMatch(key::startsWith));
+  /** Returns whether a framework gives this key its meaning. */
+  public static boolean isOfFramework(String key) {
+    return FRAMEWORK_PREFIXES.stream().anyMatch(key::startsWith);
   }
 
   private static boolean isBroker(Set<String> keys) {

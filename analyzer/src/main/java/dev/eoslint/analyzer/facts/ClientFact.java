@@ -32,6 +32,7 @@ public final class ClientFact {
   private boolean identityAssumed;
   private boolean shortLived;
   private boolean readsRecords;
+  private boolean queriesBrokers;
   private boolean subscribes;
   private boolean keepsPositions;
   private boolean closedByAnotherThread;
@@ -182,6 +183,15 @@ public final class ClientFact {
     readsRecords = true;
   }
 
+  public boolean queriesBrokers() {
+    return queriesBrokers;
+  }
+
+  /** Says that it asks for offsets or metadata, as a probe of the lag does. */
+  public void markQuerying() {
+    queriesBrokers = true;
+  }
+
   public boolean subscribes() {
     return subscribes;
   }
@@ -240,6 +250,7 @@ public final class ClientFact {
     setCopies(other.copies);
     shortLived |= other.shortLived;
     readsRecords |= other.readsRecords;
+    queriesBrokers |= other.queriesBrokers;
     subscribes |= other.subscribes;
     keepsPositions |= other.keepsPositions;
     closedByAnotherThread |= other.closedByAnotherThread;

@@ -27,8 +27,8 @@ public final class ConfigView {
   /**
    * Returns the configuration that {@code map} holds now, unknown when it cannot be seen.
    *
-   * <p>Kafka creates no client without servers, so that a map without them is not all that the
-   * client gets: a method out of view fills it.
+   * <p>Kafka creates no client without servers. A map without them is a sketch, or code that was
+   * not run adds them, so its defaults are only assumed.
    */
   public static ClientConfig of(
       ClientRole role, AbstractValue map, State state, List<FrameworkDefault> frameworkDefaults) {
@@ -36,14 +36,26 @@ public final class ConfigView {
     if (known.isEmpty()) {
       return ClientConfig.unknown(role);
     }
+    ClientConfig config = of(role, known.get(), frameworkDefaults);
+    if (config.settings().isEmpty()) {
+      return config.asIncomplete();
+    }
+    return config.mentions(SERVERS)
+        ? config
+        : config.withUnreadSource("the code that adds " + SERVERS);
+  }
+
+  /** Returns the configuration of a client that gets {@code map} and nothing else. */
+  public static ClientConfig of(
+      ClientRole role, ConfigMap map, List<FrameworkDefault> frameworkDefaults) {
     return new ClientConfig(
         role,
-        settings(known.get()),
+        settings(map),
         List.of(),
         frameworkDefaults,
-        known.get().complete() && known.get().entries().containsKey(SERVERS),
+        map.complete(),
         Optional.empty(),
-        known.get().beginning());
+        map.beginning());
   }
 
   /** Returns the configuration that the constructor of a plain client is given. */

@@ -17,9 +17,11 @@ import dev.eoslint.analyzer.model.AbandonedProducer;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.AheadOffsets;
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.CollectedBatch;
 import dev.eoslint.analyzer.model.ConcurrentTransaction;
+import dev.eoslint.analyzer.model.ConfiguredPipeline;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.ConsumerCommit;
 import dev.eoslint.analyzer.model.ConsumerLoop;
@@ -287,7 +289,9 @@ public final class ModelAssembly {
         facts.seen(ShareConsumer.class),
         facts.seen(ShareUse.class),
         facts.seen(SpanningTransaction.class),
-        facts.seen(AheadOffsets.class));
+        facts.seen(AheadOffsets.class),
+        facts.seen(ConfiguredPipeline.class, clients),
+        facts.seen(AssumedSettings.class, clients));
   }
 
   private TransactionalOffsets offsets(OffsetsFact seen) {

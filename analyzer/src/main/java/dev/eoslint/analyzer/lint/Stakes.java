@@ -54,7 +54,7 @@ record Stakes(List<Flow> flows, Predicate<Flow> isPromised, Predicate<Site> isLo
         && Stream.concat(
                 flowsOf(problem),
                 problem.related().stream().map(RelatedSite::site).flatMap(this::holding))
-            .allMatch(Environments::isLoadGenerator);
+            .allMatch(flow -> Environments.isLoadGenerator(flow) && !asksForMore(flow));
   }
 
   private boolean counts(Mitigation mitigation, Problem problem) {

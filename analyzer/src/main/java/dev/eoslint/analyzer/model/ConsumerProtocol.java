@@ -11,13 +11,17 @@ import java.util.List;
  * @param shareUses what transactions are given of share groups
  * @param spanningTransactions transactions that stay open from one poll to the next one
  * @param aheadOffsets offsets that transactions are given without the records before them
+ * @param configuredPipelines the transactional pipelines that only settings show
+ * @param assumedSettings the settings that consumers are assumed to get from outside their code
  */
 public record ConsumerProtocol(
     List<GroupCall> groupCalls,
     List<ShareConsumer> shareConsumers,
     List<ShareUse> shareUses,
     List<SpanningTransaction> spanningTransactions,
-    List<AheadOffsets> aheadOffsets) {
+    List<AheadOffsets> aheadOffsets,
+    List<ConfiguredPipeline> configuredPipelines,
+    List<AssumedSettings> assumedSettings) {
 
   /** Copies the lists. */
   public ConsumerProtocol {
@@ -26,5 +30,24 @@ public record ConsumerProtocol(
     shareUses = List.copyOf(shareUses);
     spanningTransactions = List.copyOf(spanningTransactions);
     aheadOffsets = List.copyOf(aheadOffsets);
+    configuredPipelines = List.copyOf(configuredPipelines);
+    assumedSettings = List.copyOf(assumedSettings);
+  }
+
+  /** Creates a protocol that assumes nothing from settings alone. */
+  public ConsumerProtocol(
+      List<GroupCall> groupCalls,
+      List<ShareConsumer> shareConsumers,
+      List<ShareUse> shareUses,
+      List<SpanningTransaction> spanningTransactions,
+      List<AheadOffsets> aheadOffsets) {
+    this(
+        groupCalls,
+        shareConsumers,
+        shareUses,
+        spanningTransactions,
+        aheadOffsets,
+        List.of(),
+        List.of());
   }
 }

@@ -1,5 +1,7 @@
 package dev.eoslint.rules.pipeline;
 
+import dev.eoslint.analyzer.model.ConfiguredPipeline;
+import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Site;
@@ -10,11 +12,9 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
-import dev.eoslint.rules.hazard.SendHelpers;
 import dev.eoslint.rules.setting.AutoCommit;
-import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
-import dev.eoslint.rules.setting.Stated;
+import dev.eoslint.rules.setting.SettingFix;
 import dev.eoslint.rules.setting.TwoClusters;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +32,8 @@ import java.util.Optional;
     since = "0.1.0",
     severity = Severity.ERROR,
     warningIf =
-        "true is only a placeholder's default, the listener starts the transaction itself, or a Flink source starts from the group's offsets",
-    infoIf =
-        "a shared helper opens the transaction for a single send, or a Flink source does not start from the group's offsets",
+        "the value or the pipeline is only assumed, the listener starts the transaction itself, or a Flink source starts from the group's offsets",
+    infoIf = "a Flink source does not start from the group's offsets",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "transactions", "offsets"})
@@ -54,53 +53,95 @@ public final class AutoCommitInTransactionalLoop implements Rule {
           pipeline.transaction().isPresent() && !pipeline.presumed()
               ? Severity.ERROR
               : Severity.WARNING;
-      if (pipeline.consumer().framework().takesCheckpoints()) {
-        AutoCommit.of(pipeline.consumer(), application)
-            .ifPresent(auto -> problems.add(ofJob(auto, pipeline, transaction.get(), application)));
-        continue;
+      for (ConsumerSetting setting : turnedOn(pipeline.consumer(), application)) {
+        Problem problem = problem(setting, pipeline, transaction.get(), application);
+        problems.add(
+            pipeline.consumer().framework().takesCheckpoints()
+                ? ofJob(problem, setting)
+                : problem.withSeverity(setting.isCertain() ? severity : Severity.WARNING));
       }
-      for (ConfiguredClient client : ConfiguredClient.of(pipeline.consumer(), application)) {
-        AutoCommit.in(client.config(), pipeline.consumer(), application)
-            .ifPresent(
-                auto ->
-                    problems.add(
-                        problem(auto, pipeline, transaction.get(), application)
-                            .withSeverity(severity)));
-        AutoCommit.unlessOverridden(client, pipeline.consumer())
-            .ifPresent(
-                auto ->
-                    problems.add(
-                        problem(auto, pipeline, transaction.get(), application)
-                            .withSeverity(Severity.WARNING)));
-      }
+    }
+    for (ConfiguredPipeline pipeline : application.consuming().configuredPipelines()) {
+      turnedOn(pipeline.consumer(), application)
+          .forEach(setting -> problems.add(problem(setting, pipeline)));
     }
     return problems;
   }
 
+  private static List<ConsumerSetting> turnedOn(Consumer consumer, KafkaApplication application) {
+    return ConsumerSetting.of(consumer, Keys.AUTO_COMMIT, application).stream()
+        .filter(each -> each.value().equalsIgnoreCase("true"))
+        .filter(each -> each.setting().isPresent() || hasGroup(consumer, each))
+        .toList();
+  }
+
+  /**
+   * Without a group the default is false. A consumer that subscribes must get one from somewhere.
+   */
+  private static boolean hasGroup(Consumer consumer, ConsumerSetting setting) {
+    return setting
+            .config()
+            .lastSetting(Keys.GROUP_ID)
+            .filter(group -> !group.conditional() || consumer.subscribes())
+            .isPresent()
+        || (consumer.subscribes() && !setting.isCertain());
+  }
+
+  private static AutoCommit autoCommit(ConsumerSetting setting) {
+    return new AutoCommit(setting.owner(), setting.config(), setting.setting());
+  }
+
+  private static FixIntent turnOff(ConsumerSetting setting) {
+    return FixIntent.set(setting.owner(), setting.config(), Keys.AUTO_COMMIT, "false");
+  }
+
+  private static Problem problem(ConsumerSetting setting) {
+    AutoCommit auto = autoCommit(setting);
+    return Problem.at(
+            auto.site(),
+            "Transactional pipeline auto-commits offsets: %s.".formatted(auto.phrase()))
+        .withWhy(
+            "Offsets are committed outside the transaction, so the records of an aborted transaction can be lost."
+                + setting.assumption());
+  }
+
+  /**
+   * A container commits in place of auto-commit. Whether the code of a plain consumer does is not
+   * seen.
+   */
+  private static Problem problem(ConsumerSetting setting, ConfiguredPipeline pipeline) {
+    SettingFix fix = autoCommit(setting).disable();
+    Problem problem =
+        problem(setting)
+            .withSeverity(Severity.WARNING)
+            .withRelated(pipeline.transactionalId(), "makes the producer transactional");
+    return pipeline.consumer().framework().managesClients()
+        ? problem.withFix(fix.text()).withIntent(turnOff(setting))
+        : problem
+            .withFix(fix.text(", and commit the offsets with sendOffsetsToTransaction()."))
+            .withIntent(
+                turnOff(setting)
+                    .withRisk("The code that uses this consumer must commit its offsets itself."));
+  }
+
   private static Problem problem(
-      AutoCommit auto,
+      ConsumerSetting setting,
       Pipeline pipeline,
       TransactionScope transaction,
       KafkaApplication application) {
+    AutoCommit auto = autoCommit(setting);
     Problem problem =
-        Problem.at(
-                auto.site(),
-                "Transactional pipeline auto-commits offsets: %s.".formatted(auto.phrase()))
-            .withWhy(
-                "Offsets are committed outside the transaction, so the records of an aborted"
-                    + " transaction can be lost."
-                    + Stated.assumption(auto.config(), Keys.AUTO_COMMIT))
+        problem(setting)
             .withFix(fix(auto, transaction))
-            .withRelated(auto.consumer().creation(), "the consumer")
+            .withRelated(pipeline.consumer().creation(), "the consumer")
             .withRelated(transaction.begin(), transaction.kind().phrase());
-    problem = SendHelpers.weigh(problem, transaction, application);
     // Offsets in a transaction on another cluster do not move the consumer's group.
     if (!auto.consumer().framework().takesCheckpoints()
         && pipeline.unmanaged().isEmpty()
         && TwoClusters.spans(pipeline, transaction)) {
       return TwoClusters.ofOffsets(problem);
     }
-    Optional<Site> mode = AutoCommit.modeWithoutCommit(auto.consumer(), application);
+    Optional<Site> mode = AutoCommit.modeWithoutCommit(pipeline.consumer(), application);
     if (mode.isPresent()) {
       return problem
           .withFix(
@@ -119,23 +160,18 @@ public final class AutoCommitInTransactionalLoop implements Rule {
               .withRelated(other.get(), "polls with the same settings and commits nothing itself");
     }
     return AutoCommit.isCommittedOtherwise(pipeline) && !auto.isByFramework()
-        ? problem.withIntent(
-            FixIntent.set(auto.consumer(), auto.config(), Keys.AUTO_COMMIT, "false")
-                .forEntry(pipeline.entry()))
+        ? problem.withIntent(setting.forReader(turnOff(setting), pipeline))
         : problem;
   }
 
   /** A job restores its positions from a checkpoint, and needs the group's only without one. */
-  private static Problem ofJob(
-      AutoCommit auto,
-      Pipeline pipeline,
-      TransactionScope transaction,
-      KafkaApplication application) {
-    return problem(auto, pipeline, transaction, application)
+  private static Problem ofJob(Problem problem, ConsumerSetting setting) {
+    return problem
         .withWhy(
             "The group's offsets run ahead of the checkpoints, so a job that starts from them"
-                + " skips records whose output was never committed.")
-        .withSeverity(auto.consumer().keepsPositions() ? Severity.INFO : Severity.WARNING);
+                + " skips records whose output was never committed."
+                + setting.assumption())
+        .withSeverity(setting.owner().keepsPositions() ? Severity.INFO : Severity.WARNING);
   }
 
   /** Without auto-commit, a poll loop that sends no offsets would commit none at all. */

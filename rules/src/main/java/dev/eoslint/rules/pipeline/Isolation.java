@@ -2,7 +2,6 @@ package dev.eoslint.rules.pipeline;
 
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
-import dev.eoslint.analyzer.model.Effective;
 import dev.eoslint.analyzer.model.IgnoredSetting;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
@@ -15,50 +14,39 @@ import dev.eoslint.rules.setting.SettingFix;
 import dev.eoslint.rules.setting.Stated;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A consumer that reads records of open and aborted transactions.
  *
  * @param site the place to report
- * @param consumer the consumer
- * @param config the configuration in which it reads uncommitted records
- * @param explicit whether the application asks for it, and does not merely leave it open
+ * @param consumer the consumer that reads them
+ * @param level its isolation level
  * @param unread where the application asks for committed records without any effect
  */
 record Isolation(
-    Site site,
-    Consumer consumer,
-    ClientConfig config,
-    boolean explicit,
-    Optional<IgnoredSetting> unread) {
+    Site site, Consumer consumer, ConsumerSetting level, Optional<IgnoredSetting> unread) {
 
   private static final String READ_UNCOMMITTED = "read_uncommitted";
 
+  /** Returns how {@code consumer} reads uncommitted records, for each profile in which it does. */
+  static Stream<Isolation> uncommitted(Consumer consumer, KafkaApplication application) {
+    return ConsumerSetting.of(consumer, Keys.ISOLATION_LEVEL, application).stream()
+        .filter(level -> isUncommitted(Optional.of(level.value())))
+        .map(
+            level ->
+                level
+                    .setting()
+                    .map(set -> new Isolation(set.site(), consumer, level, Optional.empty()))
+                    .orElseGet(() -> byDefault(consumer, level)));
+  }
+
   /**
-   * Returns how {@code consumer} reads uncommitted records, if {@code config} shows that it does.
+   * Returns whether the application asks for uncommitted records, and does not merely leave it
+   * open.
    */
-  static Optional<Isolation> uncommitted(
-      Consumer consumer, ClientConfig config, KafkaApplication application) {
-    Effective effective =
-        config
-            .lastSetting(Keys.ISOLATION_LEVEL)
-            .filter(Setting::overridable)
-            .<Effective>map(Effective.SetHere::new)
-            .orElseGet(() -> application.effective(consumer, config, Keys.ISOLATION_LEVEL));
-    if (effective instanceof Effective.SetHere set) {
-      return Stated.of(set.setting())
-          .filter(stated -> isUncommitted(Optional.of(stated.text())))
-          .map(
-              stated ->
-                  new Isolation(
-                      set.setting().site(), consumer, config, stated.isFixed(), Optional.empty()));
-    } else if (effective instanceof Effective.DefaultApplies byDefault
-        && isUncommitted(Optional.of(byDefault.value()))) {
-      return Optional.of(byDefault(consumer, config));
-    } else if (config.unreadSource().isPresent() && !config.mentions(Keys.ISOLATION_LEVEL)) {
-      return Optional.of(byDefault(consumer, config));
-    }
-    return Optional.empty();
+  boolean explicit() {
+    return level.setting().flatMap(Stated::of).filter(Stated::isFixed).isPresent();
   }
 
   /** Spring reads relaxed spellings; Kafka itself only knows the lower-case one. */
@@ -69,15 +57,16 @@ record Isolation(
         .isPresent();
   }
 
-  private static Isolation byDefault(Consumer consumer, ClientConfig config) {
+  private static Isolation byDefault(Consumer consumer, ConsumerSetting level) {
+    ClientConfig config = level.config();
     Optional<IgnoredSetting> ignored = config.ignoredSetting(Keys.ISOLATION_LEVEL);
     Site site =
         ignored
             .filter(IgnoredSetting::misplaced)
             .map(misplaced -> misplaced.setting().site())
-            .orElseGet(() -> config.siteOfMissing(consumer.creation()));
+            .orElseGet(() -> config.siteOfMissing(level.owner().creation()));
     return new Isolation(
-        site, consumer, config, false, ignored.filter(each -> asksForCommitted(each.setting())));
+        site, consumer, level, ignored.filter(each -> asksForCommitted(each.setting())));
   }
 
   private static boolean asksForCommitted(Setting setting) {
@@ -93,21 +82,17 @@ record Isolation(
    */
   Problem problem(String reader, String consequence) {
 
-    String verb = explicit || unread.isPresent() ? "is" : "defaults to";
+    String verb = explicit() || unread.isPresent() ? "is" : "defaults to";
     Problem problem =
         Problem.at(
                 site,
                 "%s reads aborted records: isolation.level %s read_uncommitted%s."
-                    .formatted(reader, verb, Profiles.inProfile(config)))
-            .withWhy(
-                unread.map(IgnoredSetting::reason).orElse(consequence)
-                    + Stated.assumption(config, Keys.ISOLATION_LEVEL)
-                    + config
-                        .unreadSource()
-                        .map(" This assumes that %s does not set it."::formatted)
-                        .orElse(""))
+                    .formatted(reader, verb, Profiles.inProfile(level.config())))
+            .withWhy(unread.map(IgnoredSetting::reason).orElse(consequence) + level.assumption())
             .withFix(
-                SettingFix.set(consumer, config, Keys.ISOLATION_LEVEL, "read_committed").text());
+                SettingFix.set(
+                        level.owner(), level.config(), Keys.ISOLATION_LEVEL, "read_committed")
+                    .text());
     return unread
         .map(
             ignored -> problem.withRelated(ignored.setting().site(), "does not reach the consumer"))
@@ -118,8 +103,8 @@ record Isolation(
 
   /** Returns where another file, such as a .env file, sets the variable of a placeholder. */
   private Optional<Site> variable() {
-    return config
-        .lastSetting(Keys.ISOLATION_LEVEL)
+    return level
+        .setting()
         .flatMap(setting -> setting.value().innermostOrigin())
         .filter(origin -> !origin.isInCode() && !origin.file().equals(site.file()));
   }
@@ -132,16 +117,18 @@ record Isolation(
     return Problem.at(
             site,
             "%s may read aborted records: isolation.level %s read_uncommitted%s."
-                .formatted(reader, explicit ? "is" : "defaults to", Profiles.inProfile(config)))
+                .formatted(
+                    reader, explicit() ? "is" : "defaults to", Profiles.inProfile(level.config())))
         .withWhy(reason)
         .withFix(
-            SettingFix.set(consumer, config, Keys.ISOLATION_LEVEL, "read_committed").text()
+            SettingFix.set(level.owner(), level.config(), Keys.ISOLATION_LEVEL, "read_committed")
+                    .text()
                 + " To have this checked, list the topics under transactionalTopics in the settings.")
         .withRelated(consumer.creation(), "the consumer");
   }
 
   /** Returns the automatic fix. */
   FixIntent intent() {
-    return FixIntent.set(consumer, config, Keys.ISOLATION_LEVEL, "read_committed");
+    return FixIntent.set(level.owner(), level.config(), Keys.ISOLATION_LEVEL, "read_committed");
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.pipeline;
 
+import dev.eoslint.analyzer.model.ConfiguredPipeline;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A rule that reports the consumer of a transactional pipeline that reads uncommitted records.
@@ -28,13 +28,17 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.ERROR,
     warningIf =
-        "read_uncommitted is only a default, or the pipeline is not shown to publish results of transactional input",
+        "read_uncommitted is only a default or an assumption, or the pipeline is not shown to publish results of transactional input",
     infoIf =
-        "it is only a default, and either the project writes the input without transactions, or a Flink source or a Spring Boot listener that sends nothing has no known transactional writer",
+        "it is only a default, and either the project writes the input without transactions, or a Spring Boot listener changes nothing and the transactions are for other code",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "transactions", "isolation"})
 public final class PipelineReadsUncommitted implements Rule {
+
+  private static final String READER = "Transactional pipeline";
+  private static final String HARM =
+      "If the input is written in transactions, the pipeline commits results for records that were rolled back.";
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -49,7 +53,7 @@ public final class PipelineReadsUncommitted implements Rule {
               .or(() -> pipeline.transaction().filter(any -> !inputs.canBeOf(consumer)));
       transaction.ifPresent(
           scope ->
-              isolations(pipeline, application)
+              Isolation.uncommitted(consumer, application)
                   .map(
                       isolation ->
                           problem(
@@ -57,46 +61,54 @@ public final class PipelineReadsUncommitted implements Rule {
                               pipeline,
                               scope,
                               severity(
-                                  isolation, pipeline, inputs, Topics.readsOnly(consumer, plain))))
+                                  isolation,
+                                  pipeline,
+                                  application,
+                                  Topics.readsOnly(consumer, plain))))
                   .map(problem -> withPeer(problem, inputs.firstOfPeer(consumer)))
                   .forEach(problems::add));
+    }
+    for (ConfiguredPipeline pipeline : application.consuming().configuredPipelines()) {
+      Isolation.uncommitted(pipeline.consumer(), application)
+          .map(isolation -> problem(isolation, pipeline))
+          .forEach(problems::add);
     }
     return problems;
   }
 
   private static Severity severity(
-      Isolation isolation, Pipeline pipeline, TransactionalInputs inputs, boolean plainInput) {
+      Isolation isolation, Pipeline pipeline, KafkaApplication application, boolean plainInput) {
     boolean sends = Output.transaction(pipeline).isPresent();
     if (isolation.explicit()) {
-      return sends && !plainInput && !pipeline.presumed() ? Severity.ERROR : Severity.WARNING;
+      return sends && !plainInput && !pipeline.presumed() && isolation.level().isCertain()
+          ? Severity.ERROR
+          : Severity.WARNING;
     }
-    // Spring Boot makes every container transactional for the sake of one producer.
-    boolean asked = sends || isolation.unread().isPresent() || hasOwnFactory(pipeline);
-    return asked && !plainInput && !isMereDefaultOfJob(isolation, inputs)
-        ? Severity.WARNING
-        : Severity.INFO;
+    boolean asked = sends || isolation.unread().isPresent() || !isBystander(pipeline, application);
+    return asked && !plainInput ? Severity.WARNING : Severity.INFO;
+  }
+
+  /**
+   * Spring Boot makes every container transactional for the sake of one producer. An aborted record
+   * does no harm to a listener that changes nothing.
+   */
+  private static boolean isBystander(Pipeline pipeline, KafkaApplication application) {
+    return !hasOwnFactory(pipeline)
+        && pipeline.transaction().stream().allMatch(own -> own.effects().isEmpty())
+        && application.transactions().stream()
+            .anyMatch(
+                other ->
+                    !other.sends().isEmpty()
+                        && other
+                            .producer()
+                            .filter(
+                                producer -> producer.module().equals(pipeline.consumer().module()))
+                            .isPresent());
   }
 
   private static boolean hasOwnFactory(Pipeline pipeline) {
     Site creation = pipeline.consumer().creation();
     return creation.isInCode() && !creation.equals(pipeline.entry());
-  }
-
-  /**
-   * A job's transactions belong to its sink, and its source mostly reads logs or change events that
-   * nobody writes in transactions.
-   */
-  private static boolean isMereDefaultOfJob(Isolation isolation, TransactionalInputs inputs) {
-    return isolation.consumer().framework().takesCheckpoints()
-        && !isolation.explicit()
-        && isolation.unread().isEmpty()
-        && !inputs.canBeOf(isolation.consumer());
-  }
-
-  private static Stream<Isolation> isolations(Pipeline pipeline, KafkaApplication application) {
-    return pipeline.consumer().configs().stream()
-        .flatMap(
-            config -> Isolation.uncommitted(pipeline.consumer(), config, application).stream());
   }
 
   private static Problem withPeer(Problem problem, Optional<TransactionalInputs.Input> input) {
@@ -107,18 +119,23 @@ public final class PipelineReadsUncommitted implements Rule {
 
   private static Problem problem(
       Isolation isolation, Pipeline pipeline, TransactionScope transaction, Severity severity) {
-    FixIntent intent = isolation.intent().forEntry(pipeline.entry());
+    FixIntent intent = isolation.level().forReader(isolation.intent(), pipeline);
     boolean mayNotNeedIt = severity == Severity.INFO && Output.transaction(pipeline).isEmpty();
     return isolation
-        .problem(
-            "Transactional pipeline",
-            "If the input is written in transactions, the pipeline commits results for"
-                + " records that were rolled back.")
+        .problem(READER, HARM)
         .withSeverity(severity)
         .withIntent(
             mayNotNeedIt
                 ? intent.withRisk("The listener would wait for open transactions on its topics.")
                 : intent)
         .withRelated(transaction.begin(), transaction.kind().phrase());
+  }
+
+  private static Problem problem(Isolation isolation, ConfiguredPipeline pipeline) {
+    return isolation
+        .problem(READER, HARM)
+        .withSeverity(Severity.WARNING)
+        .withIntent(isolation.intent())
+        .withRelated(pipeline.transactionalId(), "makes the producer transactional");
   }
 }

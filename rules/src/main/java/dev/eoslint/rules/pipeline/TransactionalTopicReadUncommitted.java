@@ -1,8 +1,10 @@
 package dev.eoslint.rules.pipeline;
 
 import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.model.ConfiguredPipeline;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A rule that reports a consumer that reads uncommitted records of a topic which the project writes
@@ -43,8 +46,7 @@ public final class TransactionalTopicReadUncommitted implements Rule {
     for (Consumer consumer : application.consumers()) {
       if ((consumer.readsRecords() || consumer.subscribes())
           && !inPipelines.contains(consumer.creation())) {
-        consumer.configs().stream()
-            .flatMap(config -> Isolation.uncommitted(consumer, config, application).stream())
+        Isolation.uncommitted(consumer, application)
             .flatMap(isolation -> problem(isolation, inputs, application).stream())
             .forEach(problems::add);
       }
@@ -93,9 +95,13 @@ public final class TransactionalTopicReadUncommitted implements Rule {
 
   /** The consumer of a transactional pipeline has a rule of its own. */
   private static Set<Site> consumersOfPipelines(KafkaApplication application) {
-    return application.pipelines().stream()
-        .filter(pipeline -> Output.transaction(pipeline).isPresent())
-        .map(pipeline -> pipeline.consumer().creation())
+    return Stream.concat(
+            application.pipelines().stream()
+                .filter(pipeline -> Output.transaction(pipeline).isPresent())
+                .map(Pipeline::consumer),
+            application.consuming().configuredPipelines().stream()
+                .map(ConfiguredPipeline::consumer))
+        .map(Consumer::creation)
         .collect(Collectors.toSet());
   }
 

@@ -39,14 +39,6 @@ public record AutoCommit(Consumer consumer, ClientConfig config, Optional<Settin
     return Optional.empty();
   }
 
-  /** Returns the auto-commit that the default of a placeholder turns on. */
-  public static Optional<AutoCommit> unlessOverridden(ConfiguredClient client, Consumer consumer) {
-    return client
-        .stated(Keys.AUTO_COMMIT)
-        .filter(stated -> !stated.isFixed() && stated.is(true))
-        .map(stated -> new AutoCommit(consumer, client.config(), Optional.of(stated.setting())));
-  }
-
   /** Returns how auto-commit is turned on in some configuration; empty if that is not shown. */
   public static Optional<AutoCommit> of(Consumer consumer, KafkaApplication application) {
     return consumer.configs().stream()

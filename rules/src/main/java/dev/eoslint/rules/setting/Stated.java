@@ -1,6 +1,5 @@
 package dev.eoslint.rules.setting;
 
-import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Severity;
@@ -34,16 +33,6 @@ public record Stated(Setting setting, String text, Optional<String> variable) {
           .map(text -> new Stated(setting, text.strip(), Optional.of(external.name())));
     }
     return value.text().map(text -> new Stated(setting, text.strip(), Optional.empty()));
-  }
-
-  /** Returns the sentence that a finding adds if {@code key} has a variable's default. */
-  public static String assumption(ClientConfig config, String key) {
-    return config
-        .lastSetting(key)
-        .flatMap(Stated::of)
-        .flatMap(Stated::variable)
-        .map(" This assumes that %s is not set."::formatted)
-        .orElse("");
   }
 
   /** Returns whether nothing outside of the sources can replace the value. */

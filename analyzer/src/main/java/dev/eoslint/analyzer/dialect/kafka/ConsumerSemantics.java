@@ -128,6 +128,14 @@ final class ConsumerSemantics {
       }
       case "poll" -> poll(consumer, invocation);
       case "commitSync", "commitAsync" -> commits.commit(consumer, invocation);
+      case "beginningOffsets",
+          "committed",
+          "endOffsets",
+          "listTopics",
+          "offsetsForTimes",
+          "partitionsFor",
+          "position" ->
+          facts.client(consumer).ifPresent(ClientFact::markQuerying);
       default -> {
         // Other calls do not change what is followed.
       }

@@ -78,10 +78,6 @@ public final class KafkaDialect implements Dialect {
     @Override
     public void finish() {
       new OffsetOwners(module.facts()).joinRemaining();
-      module
-          .configurations()
-          .standaloneFiles()
-          .forEach((file, content) -> ClientFiles.read(file, content, module.facts()));
     }
   }
 }

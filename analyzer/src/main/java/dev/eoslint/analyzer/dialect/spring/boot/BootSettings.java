@@ -199,6 +199,31 @@ public final class BootSettings {
     return firstSite(PRODUCER, environment);
   }
 
+  /** Returns the first place that sets something for Boot's consumers or listeners alone. */
+  public static Optional<Site> consumerSite(SpringEnvironment environment) {
+    return firstSite("spring.kafka.consumer", environment)
+        .or(() -> firstSite("spring.kafka.listener", environment))
+        .or(
+            () ->
+                environment.views().stream()
+                    .flatMap(view -> deadIsolation(view).stream())
+                    .map(ignored -> ignored.setting().site())
+                    .findFirst());
+  }
+
+  /**
+   * Returns those of {@code configs} in whose profile Boot defines its transaction manager, or else
+   * all.
+   */
+  public static List<ClientConfig> inTransactionalProfiles(
+      List<ClientConfig> configs, SpringEnvironment environment) {
+    List<ClientConfig> transactional =
+        configs.stream()
+            .filter(config -> hasManager(environment.properties(config.profile())))
+            .toList();
+    return transactional.isEmpty() ? configs : transactional;
+  }
+
   /** Returns the first place that sets anything under {@code spring.kafka}. */
   public static Optional<Site> firstSite(SpringEnvironment environment) {
     return firstSite("spring.kafka", environment);

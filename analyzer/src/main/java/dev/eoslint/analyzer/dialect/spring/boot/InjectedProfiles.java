@@ -45,7 +45,8 @@ public final class InjectedProfiles {
                   config.complete(),
                   view.profile(),
                   config.beginning(),
-                  config.naming());
+                  config.naming(),
+                  config.unreadSource());
             })
         .toList();
   }

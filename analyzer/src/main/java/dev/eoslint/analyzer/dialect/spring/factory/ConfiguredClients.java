@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
 import dev.eoslint.analyzer.dialect.spring.boot.IgnoredProperties;
 import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.ConsumerFactoryFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
@@ -20,12 +21,18 @@ import java.util.stream.Stream;
 public record ConfiguredClients(
     ModuleContext module, SpringBeans beans, IgnoredProperties ignored) {
 
-  /** Adds Boot's producer and its Kafka Streams application. */
+  /** Adds Boot's producer, its consumer factory and its Kafka Streams application. */
   public void add(Optional<ClientFact> bootProducer) {
     SpringEnvironment environment = module.configurations().springEnvironment();
     bootProducer
         .filter(producer -> isUsed(producer, environment) && !sendsOnlyThroughBinder())
         .ifPresent(module.facts()::addProducer);
+    if (beans
+            .ofType(Set.of(SpringTypes.CONSUMER_FACTORY, SpringTypes.DEFAULT_CONSUMER_FACTORY))
+            .isEmpty()
+        && !beans.mentions("DefaultKafkaConsumerFactoryCustomizer")) {
+      addConsumerFactory(environment).ifPresent(ignored::addTo);
+    }
     List<ClientConfig> streams = BootSettings.streams(environment);
     if (!streams.isEmpty()
         && !isLeftToBinder()
@@ -73,5 +80,18 @@ public record ConfiguredClients(
               ignored.addTo(application);
               module.facts().streams().addApplication(application);
             });
+  }
+
+  private Optional<ClientFact> addConsumerFactory(SpringEnvironment environment) {
+    Optional<ClientFact> consumer =
+        BootSettings.consumerSite(environment)
+            .map(
+                site ->
+                    AutoConfiguration.client(
+                        site,
+                        BootSettings.inTransactionalProfiles(
+                            BootSettings.consumers(environment), environment)));
+    consumer.map(ConsumerFactoryFact::new).ifPresent(module.facts()::see);
+    return consumer;
   }
 }

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ConfigView;
+import dev.eoslint.analyzer.facts.ConsumerFactoryFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
@@ -33,6 +34,7 @@ public record FactorySemantics(
     } else if (invocation.creates(SpringTypes.DEFAULT_CONSUMER_FACTORY)) {
       AbstractValue.Reference factory = allocate(invocation);
       ClientFact fact = fact(ClientRole.CONSUMER, invocation);
+      facts.see(new ConsumerFactoryFact(fact));
       facts.attach(factory.id(), fact);
       attachToSubclass(fact, invocation);
       return Optional.of(factory);

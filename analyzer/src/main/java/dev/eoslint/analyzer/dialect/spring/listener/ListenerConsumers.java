@@ -120,7 +120,8 @@ final class ListenerConsumers {
         config.complete(),
         config.profile(),
         config.beginning(),
-        config.naming());
+        config.naming(),
+        config.unreadSource());
   }
 
   /** Returns the string of an attribute with its placeholders resolved. */
@@ -161,14 +162,9 @@ final class ListenerConsumers {
   /** A container that Boot makes transactional is so only in the profiles that set a prefix. */
   private List<ClientConfig> relevantProfiles(
       List<ClientConfig> configs, ListenerContainers.Container container) {
-    List<ClientConfig> transactional =
-        configs.stream()
-            .filter(
-                config ->
-                    BootSettings.hasManager(
-                        configurations.springEnvironment().properties(config.profile())))
-            .toList();
-    return container.transactional() && !transactional.isEmpty() ? transactional : configs;
+    return container.transactional()
+        ? BootSettings.inTransactionalProfiles(configs, configurations.springEnvironment())
+        : configs;
   }
 
   private static List<IgnoredSetting> lostProperties(

@@ -1,0 +1,121 @@
+package dev.eoslint.analyzer.dialect.settings;
+
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.ConsumerFactoryFact;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.model.AssumedSettings;
+import dev.eoslint.analyzer.model.ConfiguredPipeline;
+import dev.eoslint.analyzer.model.Servers;
+import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.project.Modules;
+import dev.eoslint.analyzer.source.Folders;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Decides what the unused settings of a consumer belong to. Where code consumes, it shows which
+ * consumer is transactional, and the settings can only fill in for it. Otherwise they form a
+ * pipeline with the transactional id beside them.
+ */
+record Pairing(FactCollector facts, Modules modules, ClientUse use) {
+
+  /**
+   * Pairs the consumers that files and maps describe, and those that code prepares and never uses.
+   */
+  void pair(List<ClientFact> described) {
+    if (!use.users().isEmpty()) {
+      use.onlyOpenUser().ifPresent(user -> fillIn(user, described));
+      return;
+    }
+    Map<Site, ClientFact> candidates = new TreeMap<>();
+    use.idle().forEach(consumer -> candidates.putIfAbsent(consumer.creation(), consumer));
+    // Code that sends and creates no consumer is a producer, whatever settings were copied into it.
+    if (!use.sends()) {
+      Stream.concat(
+              described.stream(),
+              facts.seen(ConsumerFactoryFact.class).stream().map(ConsumerFactoryFact::consumer))
+          .forEach(consumer -> candidates.putIfAbsent(consumer.creation(), consumer));
+    }
+    List<ClientFact> consumers = List.copyOf(candidates.values());
+    List<ClientFact> producers = facts.producers();
+    for (ClientFact consumer : consumers) {
+      idOf(consumer)
+          .or(() -> producerBeside(consumer, consumers, producers).flatMap(Pairing::idOf))
+          .ifPresent(
+              id -> {
+                facts.addConsumer(consumer);
+                facts.see(
+                    ConfiguredPipeline.class,
+                    model -> new ConfiguredPipeline(model.consumer(consumer), id));
+              });
+    }
+  }
+
+  private void fillIn(Site user, List<ClientFact> described) {
+    // A consumer that is created but never seen to poll can be the one that a loop is handed.
+    boolean isHandedIn =
+        facts.consumers().stream().noneMatch(consumer -> consumer.creation().equals(user));
+    List<ClientFact> sources = isHandedIn && !use.idle().isEmpty() ? use.idle() : described;
+    if (sources.size() == 1) {
+      ClientFact source = sources.get(0);
+      facts.addConsumer(source);
+      facts.see(AssumedSettings.class, model -> new AssumedSettings(user, model.consumer(source)));
+    }
+  }
+
+  /**
+   * Returns the transactional producer of the consumer's file, or else the only producer of its
+   * folder or module.
+   */
+  private Optional<ClientFact> producerBeside(
+      ClientFact consumer, List<ClientFact> consumers, List<ClientFact> producers) {
+    Optional<ClientFact> partner = Optional.empty();
+    if (beside(consumer, consumers, file -> file).size() == 1) {
+      partner =
+          beside(consumer, producers, file -> file).stream()
+              .filter(producer -> idOf(producer).isPresent())
+              .findFirst();
+    }
+    for (Function<String, ?> scope :
+        List.<Function<String, ?>>of(Folders::parent, modules::owning)) {
+      List<ClientFact> near = beside(consumer, producers, scope);
+      if (partner.isEmpty()
+          && !use.sends()
+          && near.size() == 1
+          && beside(consumer, consumers, scope).size() == 1) {
+        partner = Optional.of(near.get(0));
+      }
+    }
+    return partner.filter(producer -> !serversOf(producer).differFrom(serversOf(consumer)));
+  }
+
+  private static List<ClientFact> beside(
+      ClientFact client, List<ClientFact> others, Function<String, ?> scopeOfFile) {
+    Object scope = scopeOfFile.apply(client.creation().file());
+    return others.stream()
+        .filter(other -> scopeOfFile.apply(other.creation().file()).equals(scope))
+        .toList();
+  }
+
+  private static Optional<Site> idOf(ClientFact client) {
+    return client
+        .settings(UnusedSettings.TRANSACTIONAL_ID)
+        .filter(UnusedSettings::isTransactionalId)
+        .map(Setting::site)
+        .findFirst();
+  }
+
+  private static Servers serversOf(ClientFact client) {
+    return client
+        .settings("bootstrap.servers")
+        .findFirst()
+        .flatMap(servers -> servers.value().text())
+        .map(Servers::parse)
+        .orElse(Servers.UNKNOWN);
+  }
+}

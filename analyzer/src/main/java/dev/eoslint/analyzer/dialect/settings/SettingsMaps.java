@@ -1,0 +1,186 @@
+package dev.eoslint.analyzer.dialect.settings;
+
+import dev.eoslint.analyzer.dialect.inject.Execution;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.engine.interpreter.FunctionRoots;
+import dev.eoslint.analyzer.engine.interpreter.Interpreter;
+import dev.eoslint.analyzer.engine.query.CalledNames;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.facts.ConfigView;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Runs the code that only fills a map with settings, and so is no entry point, to see what the map
+ * holds.
+ */
+record SettingsMaps(ModuleContext module, Interpreter interpreter) {
+
+  static final List<String> WORDS =
+      List.of(
+          "transactional.id",
+          "TRANSACTIONAL_ID_CONFIG",
+          "enable.auto.commit",
+          "ENABLE_AUTO_COMMIT_CONFIG",
+          "isolation.level",
+          "ISOLATION_LEVEL_CONFIG",
+          "key.deserializer",
+          "GROUP_ID_CONFIG");
+
+  private static final Set<String> MAPS =
+      Set.of("Map", "HashMap", "LinkedHashMap", "TreeMap", "ImmutableMap", "Properties");
+
+  List<UnusedSettings> in(Predicate<SourceFile> own) {
+    JavaProject project = module.project();
+    if (!canMatter()) {
+      return List.of();
+    }
+    List<TypeSymbol> types =
+        project.matteringContaining(WORDS).stream()
+            .filter(own)
+            .flatMap(file -> project.typesIn(file).stream())
+            .toList();
+    List<ConfigMap> maps = new ArrayList<>();
+    for (TypeSymbol type : types) {
+      maps.addAll(inFields(type));
+    }
+    for (MethodSymbol method : outermost(types)) {
+      State state = new State();
+      module.facts().startExecution(Optional.empty());
+      interpreter.runGuarded(method, () -> new FunctionRoots(interpreter).obtain(method, state));
+      maps.addAll(mapsIn(state));
+    }
+    return finished(maps).stream().flatMap(SettingsMaps::clientsOf).toList();
+  }
+
+  /** Spares the work where there are no transactions, or where the clients are known anyway. */
+  private boolean canMatter() {
+    ClientUse use = ClientUse.of(module.facts());
+    boolean transactional =
+        !module.facts().scopes().isEmpty()
+            || !module
+                .project()
+                .matteringContaining(List.of(UnusedSettings.TRANSACTIONAL_ID, "TRANSACTIONAL_ID"))
+                .isEmpty();
+    return transactional && (use.users().isEmpty() || use.onlyOpenUser().isPresent());
+  }
+
+  private List<ConfigMap> inFields(TypeSymbol type) {
+    List<Variable> fields =
+        type.declaration().fields().stream()
+            .filter(field -> MAPS.contains(field.type().simpleName()))
+            .toList();
+    if (fields.isEmpty() || createsClients(CalledNames.in(type.declaration()))) {
+      return List.of();
+    }
+    module.facts().startExecution(Optional.empty());
+    Execution at = Execution.start(type, interpreter.engine());
+    for (Variable field : fields) {
+      if (field.isStatic()) {
+        at.engine()
+            .evaluate(
+                new Expression.Name(field.site(), field.name()), type, at.state(), at.frame());
+      } else {
+        at.engine().singleton(type, at.state());
+      }
+    }
+    return mapsIn(at.state());
+  }
+
+  /** A method that another of them calls shows only a part of the settings. */
+  private List<MethodSymbol> outermost(List<TypeSymbol> types) {
+    List<MethodSymbol> methods =
+        types.stream()
+            .flatMap(
+                type ->
+                    type.declaration().methods().stream()
+                        .filter(SettingsMaps::fillsMap)
+                        .map(method -> new MethodSymbol(type, method)))
+            .toList();
+    Set<String> called =
+        methods.stream()
+            .flatMap(
+                method ->
+                    CalledNames.in(method.declaration()).stream()
+                        .filter(name -> !name.equals(CalledNames.of(method))))
+            .collect(Collectors.toSet());
+    return methods.stream()
+        .filter(
+            method ->
+                !called.contains(CalledNames.of(method))
+                    && !interpreter.enteredMethods().contains(method)
+                    && !createsClients(CalledNames.in(method.declaration())))
+        .toList();
+  }
+
+  private static boolean fillsMap(Method method) {
+    Set<String> calls = CalledNames.in(method);
+    return method.body().isPresent()
+        && !method.isConstructor()
+        && (MAPS.contains(method.returnType().simpleName())
+            || !Collections.disjoint(calls, Set.of("put", "setProperty", "of", "ofEntries")));
+  }
+
+  /** Code that creates a client has run as an entry point, unless it is dead. */
+  private static boolean createsClients(Set<String> calls) {
+    return Stream.of(
+            "KafkaProducer",
+            "KafkaConsumer",
+            "DefaultKafkaProducerFactory",
+            "DefaultKafkaConsumerFactory")
+        .map(CalledNames::ofCreation)
+        .anyMatch(calls::contains);
+  }
+
+  private static List<ConfigMap> mapsIn(State state) {
+    return state.objectIds().stream()
+        .sorted()
+        .flatMap(id -> state.object(id, ConfigMap.class).stream())
+        .filter(map -> !UnusedSettings.rolesOf(ConfigView.settings(map)).isEmpty())
+        .toList();
+  }
+
+  /** Leaves out the common settings that another map has copied and completed. */
+  private static List<ConfigMap> finished(List<ConfigMap> maps) {
+    List<ConfigMap> finished = new ArrayList<>();
+    for (ConfigMap map : maps) {
+      finished.removeIf(earlier -> isBaseOf(earlier, map));
+      if (finished.stream().noneMatch(earlier -> isBaseOf(map, earlier))) {
+        finished.add(map);
+      }
+    }
+    return finished;
+  }
+
+  private static boolean isBaseOf(ConfigMap base, ConfigMap copy) {
+    return copy.entries().keySet().containsAll(base.entries().keySet())
+        && !Collections.disjoint(ConfigView.settings(base), ConfigView.settings(copy));
+  }
+
+  private static Stream<UnusedSettings> clientsOf(ConfigMap map) {
+    List<Setting> settings = ConfigView.settings(map);
+    return UnusedSettings.rolesOf(settings).stream()
+        .map(
+            role ->
+                new UnusedSettings(
+                    map.beginning().orElse(settings.get(0).site()),
+                    ConfigView.of(role, map, List.of())
+                        .withUnreadSource("the code that uses these settings"),
+                    false));
+  }
+}

@@ -1,0 +1,149 @@
+package dev.eoslint.rules.pipeline;
+
+import dev.eoslint.analyzer.model.AssumedSettings;
+import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.Consumer;
+import dev.eoslint.analyzer.model.Environments;
+import dev.eoslint.analyzer.model.Framework;
+import dev.eoslint.analyzer.model.FrameworkDefault;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Pipeline;
+import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.rule.FixIntent;
+import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.Stated;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The value that one key has for a consumer in one profile, for certain or under an assumption.
+ *
+ * @param owner the consumer whose settings decide the key; not the one that reads the records if
+ *     that is only assumed to get them
+ * @param setting where the key is set; empty if a default applies
+ * @param assumptions the clauses that say what is assumed; none if the value is certain
+ */
+record ConsumerSetting(
+    Consumer owner,
+    ClientConfig config,
+    Optional<Setting> setting,
+    String value,
+    List<String> assumptions) {
+
+  /** Returns the value of {@code key} in each profile that shows one. */
+  static List<ConsumerSetting> of(Consumer reader, String key, KafkaApplication application) {
+    Optional<Consumer> source =
+        application.consuming().assumedSettings().stream()
+            .filter(assumed -> assumed.reader().equals(reader.creation()))
+            .map(AssumedSettings::source)
+            .filter(each -> decides(each, reader, key))
+            .findFirst();
+    Consumer owner = source.orElse(reader);
+    boolean isOnlyConfigured =
+        application.consuming().configuredPipelines().stream()
+            .anyMatch(pipeline -> pipeline.consumer().creation().equals(reader.creation()));
+    List<ConsumerSetting> found = new ArrayList<>();
+    for (ClientConfig config : owner.configs()) {
+      if (isLeftToDeployedProfile(owner, config, key)) {
+        continue;
+      }
+      List<String> assumptions = new ArrayList<>();
+      source.ifPresent(
+          any -> assumptions.add("the consumer gets these settings, as the module has no others"));
+      if (isOnlyConfigured) {
+        assumptions.add("this consumer feeds the transactional producer, which no code shows");
+      }
+      if (owner.leavesToProfiles(config, key)) {
+        assumptions.add("production does not activate a profile for development or tests");
+      }
+      Optional<Setting> setting = config.lastSetting(key);
+      Optional<String> value;
+      if (setting.isPresent()) {
+        Optional<Stated> stated = Stated.of(setting.get());
+        value = stated.map(Stated::text);
+        stated
+            .flatMap(Stated::variable)
+            .map("%s is not set"::formatted)
+            .ifPresent(assumptions::add);
+        if (setting.get().overridable()) {
+          assumptions.add("the settings that are added later do not replace it");
+        }
+      } else {
+        value = byDefault(owner, config, key, application);
+        config
+            .unreadSource()
+            .filter(any -> source.isEmpty())
+            .map("%s does not set it"::formatted)
+            .ifPresent(assumptions::add);
+      }
+      value.ifPresent(
+          text ->
+              found.add(
+                  new ConsumerSetting(owner, config, setting, text, List.copyOf(assumptions))));
+    }
+    return found;
+  }
+
+  /**
+   * What code sets after loading the outside settings wins, and what it sets before is a fallback.
+   */
+  private static boolean decides(Consumer source, Consumer reader, String key) {
+    ClientConfig own = reader.configs().get(0);
+    boolean setOutside = source.configs().get(0).mentions(key);
+    return own.lastSetting(key)
+        .map(setting -> setting.overridable() && setOutside)
+        // A framework has its own default for auto-commit.
+        .orElse(
+            setOutside
+                || !(key.equals(Keys.AUTO_COMMIT)
+                    && reader.framework() != Framework.KAFKA_CLIENTS));
+  }
+
+  /**
+   * A base need not run without the profile that overrides it, unless that one is only for local
+   * use.
+   */
+  private static boolean isLeftToDeployedProfile(
+      Consumer consumer, ClientConfig config, String key) {
+    return consumer.leavesToProfiles(config, key)
+        && consumer.configs().stream()
+            .filter(other -> !other.lastSetting(key).equals(config.lastSetting(key)))
+            .anyMatch(other -> !Environments.isLocal(consumer, other, key));
+  }
+
+  private static Optional<String> byDefault(
+      Consumer consumer, ClientConfig config, String key, KafkaApplication application) {
+    if (!config.complete() && config.unreadSource().isEmpty()) {
+      return Optional.empty();
+    }
+    return config.frameworkDefaults().stream()
+        .filter(own -> own.key().equals(key))
+        .map(FrameworkDefault::value)
+        .findFirst()
+        .or(
+            () ->
+                application
+                    .keys()
+                    .defaultOf(config.role(), key, application.versions().at(consumer.creation())));
+  }
+
+  boolean isCertain() {
+    return assumptions.isEmpty();
+  }
+
+  /** Returns the sentence that a finding adds to its reason; empty if the value is certain. */
+  String assumption() {
+    return isCertain() ? "" : " This assumes that " + String.join(", and that ", assumptions) + ".";
+  }
+
+  /**
+   * Returns {@code intent} as one for the loop or listener of {@code pipeline}, if its consumer is
+   * seen to have the setting.
+   */
+  FixIntent forReader(FixIntent intent, Pipeline pipeline) {
+    return owner.creation().equals(pipeline.consumer().creation())
+        ? intent.forEntry(pipeline.entry())
+        : intent;
+  }
+}
