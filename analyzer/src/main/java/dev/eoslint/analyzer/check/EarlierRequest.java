@@ -117,7 +117,7 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
             .filter(input -> Files.exists(input, LinkOption.NOFOLLOW_LINKS))
             .toList();
     Set<String> namesWithFindings =
-        current.findings().stream()
+        current.unfolded().stream()
             .map(finding -> Folders.name(finding.site().file()))
             .collect(Collectors.toSet());
     Stream<Path> moved =

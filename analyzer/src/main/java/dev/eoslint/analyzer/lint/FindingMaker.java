@@ -16,6 +16,8 @@ import java.util.Map;
 /** Turns what a rule says into findings. */
 record FindingMaker(LintSettings settings) {
 
+  private static final int MOST_LINES = 20;
+
   private static final Comparator<Finding> WORST_FIRST =
       Comparator.comparing(Finding::site)
           .thenComparing(Finding::severity, Comparator.reverseOrder())
@@ -62,7 +64,7 @@ record FindingMaker(LintSettings settings) {
         worst.counterexample().isEmpty() ? other.counterexample() : worst.counterexample());
   }
 
-  /** Returns the first of some findings of a file, with the places of the others. */
+  /** Returns the first of some findings, with the places of the others. */
   static Finding folded(List<Finding> parts) {
     Finding first = parts.get(0);
     List<Site> others = parts.stream().skip(1).map(Finding::site).sorted().toList();
@@ -73,11 +75,17 @@ record FindingMaker(LintSettings settings) {
     related.removeIf(place -> others.contains(place.site()));
     others.forEach(site -> related.add(new RelatedSite(site, "it also applies here")));
     // Some formats have no related places.
-    List<String> lines = others.stream().map(site -> "" + site.startLine()).distinct().toList();
-    String also =
-        " It also applies to %s %s."
-            .formatted(lines.size() > 1 ? "lines" : "line", String.join(", ", lines));
+    String also = " It also applies to %s.".formatted(named(others, first.site().file()));
     return with(first, related, (first.why() + also).strip(), first.counterexample(), parts);
+  }
+
+  /** A few lines of the finding's own file are listed, and other places are counted. */
+  private static String named(List<Site> places, String file) {
+    List<String> lines = places.stream().map(site -> "" + site.startLine()).distinct().toList();
+    if (lines.size() <= MOST_LINES && places.stream().allMatch(site -> site.file().equals(file))) {
+      return (lines.size() > 1 ? "lines " : "line ") + String.join(", ", lines);
+    }
+    return places.size() + (places.size() > 1 ? " other places" : " other place");
   }
 
   /** Returns {@code finding} with other related places and another counterexample. */

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Tells which findings are one habit of a pipeline, which its author changes in one go: a call that
  * a method repeats, the {@code catch} blocks of a method around the same call, or one hand-off or
- * recovering operator throughout a file.
+ * recovering operator throughout a file. A line that the common settings of several clients lack is
+ * one mistake too.
  */
 final class Habits {
 
@@ -29,12 +29,12 @@ final class Habits {
 
   private static final String CATCH = "catch";
 
-  private final Predicate<Finding> fixable;
+  private final MissingLines missingLines;
   private final Map<Site, List<Place>> places;
   private final Map<Site, List<ProvenHarm>> buffers;
 
-  Habits(KafkaApplication application, Predicate<Finding> fixable) {
-    this.fixable = fixable;
+  Habits(KafkaApplication application, MissingLines missingLines) {
+    this.missingLines = missingLines;
     this.places =
         application.flows().stream()
             .flatMap(flow -> flow.review().suspects().stream().map(it -> new Place(it, flow)))
@@ -46,21 +46,30 @@ final class Habits {
             .collect(Collectors.groupingBy(ProvenHarm::site));
   }
 
-  /** Returns one finding for each habit, at the first place that has a counterexample. */
+  /**
+   * Returns one finding for each habit, at the first of its most severe places that has a
+   * counterexample.
+   */
   List<Finding> fold(List<Finding> findings) {
     return findings.stream()
         .sorted(
-            Comparator.comparing((Finding each) -> commitOfBatch(each.site()).isPresent())
+            Comparator.comparing(Finding::severity, Comparator.reverseOrder())
+                .thenComparing(each -> commitOfBatch(each.site()).isPresent())
                 .thenComparing(each -> each.counterexample().isEmpty())
                 .thenComparing(Comparator.naturalOrder()))
-        .collect(
-            Collectors.groupingBy(
-                it -> List.of(it.rule(), it.severity(), it.confidence(), causeOf(it))))
+        .collect(Collectors.groupingBy(this::groupOf))
         .values()
         .stream()
         .map(FindingMaker::folded)
         .sorted()
         .toList();
+  }
+
+  private List<Object> groupOf(Finding finding) {
+    Set<MissingLines.Line> lines = missingLines.of(finding);
+    return lines.isEmpty() || finding.severity() == Severity.ERROR
+        ? List.of(finding.rule(), finding.severity(), finding.confidence(), causeOf(finding))
+        : List.of(finding.rule(), finding.confidence(), lines);
   }
 
   /** Returns what is equal for the places of one habit, which the same pipelines must run. */
@@ -70,7 +79,7 @@ final class Habits {
         places.getOrDefault(site, List.of()).stream()
             .flatMap(place -> habitOf(place.suspect(), place.flow()).stream())
             .collect(Collectors.toSet());
-    if (finding.severity() == Severity.ERROR || fixable.test(finding)) {
+    if (finding.severity() == Severity.ERROR || missingLines.isFixable(finding)) {
       return finding;
     } else if (habits.isEmpty()) {
       return commitOfBatch(site).orElse(site);

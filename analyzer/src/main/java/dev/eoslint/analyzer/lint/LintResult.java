@@ -159,12 +159,7 @@ public record LintResult(
     Set<Finding> closed =
         accepted.all().flatMap(each -> each.unfolded().stream()).collect(Collectors.toSet());
     return with(
-        findings.stream()
-            .map(each -> each.unfolded().stream().filter(part -> !closed.contains(part)).toList())
-            .filter(parts -> !parts.isEmpty())
-            .map(FindingMaker::folded)
-            .sorted()
-            .toList(),
+        withParts(part -> !closed.contains(part)),
         Stream.of(notices, notes, accepted.staleEntries()).flatMap(List::stream).sorted().toList(),
         accepted,
         guarantees);
@@ -215,7 +210,7 @@ public record LintResult(
   private LintResult filter(Predicate<Finding> kept, Predicate<Site> sites) {
     return new LintResult(
         root,
-        findings.stream().filter(kept).toList(),
+        withParts(kept),
         suppressed.stream().filter(each -> kept.test(each.finding())).toList(),
         notices.stream().filter(notice -> sites.test(notice.site())).toList(),
         rules,
@@ -226,5 +221,15 @@ public record LintResult(
         known.filter(kept),
         guarantees.restrictedTo(sites),
         fixes);
+  }
+
+  /** Returns the findings with only some of their parts, which can be in different files. */
+  private List<Finding> withParts(Predicate<Finding> kept) {
+    return findings.stream()
+        .map(each -> each.unfolded().stream().filter(kept).toList())
+        .filter(parts -> !parts.isEmpty())
+        .map(FindingMaker::folded)
+        .sorted()
+        .toList();
   }
 }

@@ -164,7 +164,7 @@ final class LintRun {
     Suppressions divided = divide(judged, sources, read);
     Repetitions open =
         new Repetitions(divided.open().stream().filter(this::isEnabled).toList(), profiles);
-    Habits habits = new Habits(amongPeers, this::isFixable);
+    Habits habits = new Habits(amongPeers, new MissingLines(problems));
     Judged verdicts = verdicts(promises);
     notices.removeIf(notice -> !notice.site().equals(NO_FILE) && !isOwnAndSelected(notice.site()));
     Coverage coverage =
@@ -377,11 +377,6 @@ final class LintRun {
 
   private boolean isReported(Finding finding) {
     return selection.contains(finding.site().file()) && isEnabled(finding);
-  }
-
-  private boolean isFixable(Finding finding) {
-    return problems.getOrDefault(finding.rule(), List.of()).stream()
-        .anyMatch(each -> each.intent().isPresent() && each.site().equals(finding.site()));
   }
 
   private boolean isEnabled(Finding finding) {

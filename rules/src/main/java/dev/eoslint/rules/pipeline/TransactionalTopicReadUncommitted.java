@@ -90,6 +90,10 @@ public final class TransactionalTopicReadUncommitted implements Rule {
                 : "The application writes '%s' in transactions, and the sources do not show which topics this consumer reads."
                     .formatted(send.topic().display()))
         .withRelated(send.site(), "sends in a transaction")
+        .withIntent(
+            isolation
+                .intent()
+                .withRisk("The consumer would wait for open transactions on its topics."))
         .withSeverity(Severity.INFO);
   }
 

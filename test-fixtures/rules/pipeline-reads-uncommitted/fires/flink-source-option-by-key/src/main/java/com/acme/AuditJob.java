@@ -15,7 +15,7 @@ public class AuditJob {
     StreamExecutionEnvironment env = StreamExecutionEnvironment.getExecutionEnvironment();
     env.enableCheckpointing(10_000);
     KafkaSource<String> source =
-        KafkaSource.<String>builder() // expect: pipeline-reads-uncommitted (info)
+        KafkaSource.<String>builder() // expect: pipeline-reads-uncommitted
             .setBootstrapServers("kafka:9092")
             .setTopics("raw-readings")
             .setGroupId("meters")

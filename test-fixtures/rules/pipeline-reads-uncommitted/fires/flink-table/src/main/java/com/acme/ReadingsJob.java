@@ -9,7 +9,7 @@ public class ReadingsJob {
     tables.getConfig().set("execution.checkpointing.interval", "10 s");
     tables.executeSql(
         "CREATE TABLE raw_readings (meter STRING, kwh DOUBLE) WITH ("
-            + "'connector' = 'kafka', " // expect: pipeline-reads-uncommitted (info)
+            + "'connector' = 'kafka', " // expect: pipeline-reads-uncommitted
             + "'topic' = 'raw-readings', "
             + "'properties.bootstrap.servers' = 'kafka:9092', "
             + "'properties.group.id' = 'meters', "
