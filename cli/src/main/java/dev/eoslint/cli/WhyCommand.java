@@ -95,7 +95,7 @@ record WhyCommand(Supplier<Linter> linter, Surroundings surroundings) implements
             .orElseThrow(
                 () ->
                     new UsageException(
-                        "'%s' is not analyzed: it is excluded, a test, generated, or of a kind that eoslint does not read."
+                        "'%s' is not analyzed: it is excluded, or of a kind that eoslint does not read."
                             .formatted(path)));
     long lines = result.sources().text(file).content().lines().count();
     if (line.isPresent() && (line.getAsInt() < 1 || line.getAsInt() > lines)) {

@@ -103,12 +103,12 @@ final class WhyCommandTest {
 
   @Test
   void refusesWhatWasNotAnalyzed() throws IOException {
-    project.write("src/test/java/OrdersTest.java", "class OrdersTest {}");
+    project.write("NOTES.md", "# Orders");
 
     assertRefused("has no line 99", SERVICE + ":99");
     assertRefused("is not a file", "src");
     assertRefused("There is no file or folder", "Missing.java:3");
-    assertRefused("is not analyzed", "src/test/java/OrdersTest.java");
+    assertRefused("is not analyzed", "NOTES.md");
   }
 
   private void assertRefused(String message, String place) {
