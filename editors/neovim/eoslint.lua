@@ -1,7 +1,7 @@
 -- Starts eoslint's language server for Java, Kotlin and configuration files. For Neovim 0.7 or later.
 local M = {}
 
-local filetypes = { 'java', 'jproperties', 'yaml', 'json', 'xml', 'sh', 'sql', 'groovy', 'kotlin' }
+local filetypes = { 'java', 'jproperties', 'yaml', 'json', 'xml', 'sh', 'sql', 'groovy', 'kotlin', 'dockerfile' }
 local root_markers = { '.eoslint.yml', 'eoslint.yml', '.eoslint.yaml', 'eoslint.yaml', '.git', '.mvn' }
 
 local function root_of(file)

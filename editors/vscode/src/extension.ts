@@ -52,7 +52,10 @@ async function start(context: vscode.ExtensionContext, log: vscode.LogOutputChan
       },
     );
     client = new LanguageClient("eoslint", "eoslint", command, {
-      documentSelector: [{ scheme: "file", pattern: FILES }],
+      documentSelector: [
+        { scheme: "file", pattern: FILES },
+        { scheme: "file", language: "dockerfile" },
+      ],
       outputChannel: log,
     });
     await client.start();

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.environment;
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
+import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
 import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
@@ -254,38 +255,16 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
 
   @Override
   public Optional<ConfigMap> properties(String name, String fromFile) {
-    String wanted = name.startsWith("/") ? name.substring(1) : name;
-    wanted = wanted.startsWith("classpath:") ? wanted.substring("classpath:".length()) : wanted;
-    List<SourceFile> chosen = nearestNamed(wanted, fromFile);
+    List<SourceFile> chosen =
+        new NamedProperties(unit, modules, moduleFiles).meantBy(name, fromFile);
     if (chosen.size() != 1) {
       return Optional.empty();
     }
     loadedByCode.add(chosen.get(0).path());
-    return reader.read(chosen.get(0)).map(Configurations::asMap);
-  }
-
-  /**
-   * A name means a resource on the class path, or a file relative to the folder of a parent
-   * project.
-   */
-  private List<SourceFile> nearestNamed(String name, String fromFile) {
-    for (List<ApplicationModule> scope :
-        List.of(
-            List.of(modules.owning(fromFile)), unit.classPath(), modules.enclosing(unit.main()))) {
-      List<SourceFile> found =
-          moduleFiles
-              .of(scope)
-              .filter(file -> file.kind() == FileKind.PROPERTIES)
-              .filter(
-                  file ->
-                      FileKind.withLowerCaseExtension("/" + file.path())
-                          .endsWith(FileKind.withLowerCaseExtension("/" + name)))
-              .toList();
-      if (!found.isEmpty()) {
-        return found;
-      }
-    }
-    return List.of();
+    SourceFile file = chosen.get(0);
+    return Optional.of(
+        asMap(
+            reader.read(file).orElseGet(() -> ConfigReaders.properties().read(reader.text(file)))));
   }
 
   private static ConfigMap asMap(ConfigFile file) {

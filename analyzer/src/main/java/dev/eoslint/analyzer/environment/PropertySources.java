@@ -39,7 +39,8 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
   private static final String WORD = "PropertySource";
   private static final Pattern ANNOTATION =
       Pattern.compile("(?:@|annotation\\.)PropertySources?\\b");
-  private static final Pattern ON_CLASS_PATH = Pattern.compile("(?:classpath\\*?:)?/?([\\w./-]+)");
+  private static final Pattern ON_CLASS_PATH =
+      Pattern.compile("(?:classpath\\*?:)?(?:\\.?/)?([\\w./-]+)");
 
   /** An expression, whose value is unknown. */
   private static final String UNDECIDED = "#{undecided}";

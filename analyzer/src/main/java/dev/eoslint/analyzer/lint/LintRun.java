@@ -338,7 +338,9 @@ final class LintRun {
           UnusedSuppression.in(
               suppressions,
               problems.keySet(),
-              read.lacksLibraries().or(awaitsKotlin(sources, read)));
+              read.lacksLibraries()
+                  .or(awaitsKotlin(sources, read))
+                  .or(OutsideSetups.of(read)::mayHideFindingsIn));
       suppressions.divide(findings(UnusedSuppression.class, unused));
     }
     return suppressions;

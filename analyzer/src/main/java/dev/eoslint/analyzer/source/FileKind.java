@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.source;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** What language a file is written in, told by its name alone. */
 public enum FileKind {
@@ -31,12 +32,16 @@ public enum FileKind {
    */
   OTHER_JVM_SOURCE,
   /**
-   * HOCON: {@code .conf}, {@code .hocon}. Other formats end so too, so it is parsed only when code
-   * loads it.
+   * HOCON or properties, as the code that loads it decides: {@code .conf}, {@code .hocon}, {@code
+   * .cfg}, {@code .config}, {@code .props}. Other formats end so too, so it is parsed only then.
    */
   HOCON,
   /** Environment variables: {@code .env}, {@code name.env}, {@code .env.name}. */
   DOTENV;
+
+  private static final Pattern DOCKERFILE =
+      Pattern.compile(
+          "(?i)(?!.*\\.(?:bak|bash|dockerignore|md|orig|sh)$)(?:(?:docker|container)file(?:[._-].*)?|.*\\.(?:docker|container)file)");
 
   /**
    * Returns the kind of a file.
@@ -46,9 +51,7 @@ public enum FileKind {
    */
   public static Optional<FileKind> of(String path) {
     String fileName = withLowerCaseExtension(path);
-    if (("/" + path).endsWith("/Dockerfile")) {
-      return Optional.of(SHELL);
-    }
+
     int dot = fileName.lastIndexOf('.');
     return switch (dot < 0 ? "" : fileName.substring(dot + 1)) {
       case "java" -> Optional.of(JAVA);
@@ -64,9 +67,12 @@ public enum FileKind {
       case "factories", "imports" ->
           Optional.of(PROPERTIES).filter(any -> registersBeans(fileName));
       case "toml" -> gradle(fileName, ".versions.toml");
-      case "conf", "hocon" -> Optional.of(HOCON);
+      case "conf", "hocon", "cfg", "config", "props" -> Optional.of(HOCON);
       case "env" -> Optional.of(DOTENV);
-      default -> Optional.of(DOTENV).filter(any -> Folders.name(fileName).startsWith(".env."));
+      default ->
+          hasNameOfDockerfile(path)
+              ? Optional.of(SHELL)
+              : Optional.of(DOTENV).filter(any -> Folders.name(fileName).startsWith(".env."));
     };
   }
 
@@ -92,6 +98,15 @@ public enum FileKind {
   /** Returns whether {@code path} names a file of this kind. */
   public boolean isOf(String path) {
     return of(path).equals(Optional.of(this));
+  }
+
+  /** Returns whether a file describes a container image, as {@code Dockerfile.jvm} does. */
+  public static boolean isDockerfile(String path) {
+    return SHELL.isOf(path) && hasNameOfDockerfile(path);
+  }
+
+  private static boolean hasNameOfDockerfile(String path) {
+    return DOCKERFILE.matcher(Folders.name(path)).matches();
   }
 
   /** Returns whether Spring Boot finds the names of configuration classes in a file. */

@@ -24,7 +24,6 @@ import dev.eoslint.analyzer.dialect.spring.factory.TransactionRequirements;
 import dev.eoslint.analyzer.dialect.spring.listener.ContainersInCode;
 import dev.eoslint.analyzer.dialect.spring.listener.SpringListeners;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
-import dev.eoslint.analyzer.engine.jdk.PropertiesLoading;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.project.AnalysisUnit;
@@ -72,8 +71,7 @@ final class SpringApplication implements DialectSession {
         new ConfigLookups(module.configurations()),
         events,
         new Synchronizations(),
-        databases,
-        PropertiesLoading.opener("org.springframework.core.io.ClassPathResource"));
+        databases);
   }
 
   @Override
@@ -128,6 +126,7 @@ final class SpringApplication implements DialectSession {
     producers.all().forEach(ignored::addTo);
     listeners.consumers().forEach(ignored::addTo);
     requirements.finish();
+    beans.xml().gaps().forEach(module.facts()::addGap);
     new PostProcessors(beans).addGaps(module.facts().flows().all());
     new KafkaStarter(module, beans).check(boot);
     module.facts().flows().all().forEach(flow -> flow.note(boot.beanFactory().assumptions()));

@@ -5,8 +5,8 @@ import dev.eoslint.analyzer.config.hocon.HoconSettings;
 import dev.eoslint.analyzer.config.hocon.HoconSettings.Leaf;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
+import dev.eoslint.analyzer.engine.jdk.FileHandles;
 import dev.eoslint.analyzer.engine.jdk.MapEntries;
-import dev.eoslint.analyzer.engine.jdk.PropertiesLoading;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
@@ -72,7 +72,7 @@ final class ConfigSemantics implements LibrarySemantics {
     HoconFiles files = configurations.hoconFiles();
     Optional<String> name =
         call.arguments().stream()
-            .flatMap(argument -> PropertiesLoading.nameOf(argument, call).stream())
+            .flatMap(argument -> FileHandles.nameOf(argument, call).stream())
             .flatMap(argument -> argument.text().stream())
             .findFirst();
     return switch (call.method()) {

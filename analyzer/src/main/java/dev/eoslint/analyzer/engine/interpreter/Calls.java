@@ -51,7 +51,9 @@ record Calls(Interpreter interpreter) {
       return AbstractValue.opaque();
     }
     AtomicFlags.noteSetter(call, evaluated.arguments(), at);
-    AbstractValue result = interpreter.dispatch().call(receiver, evaluated, at);
+    AbstractValue target =
+        new UnseenSettings(interpreter).receiverOf(evaluated, scope, receiver, at);
+    AbstractValue result = interpreter.dispatch().call(target, evaluated, at);
     return result instanceof AbstractValue.Opaque opaque && lacksType(opaque)
         ? declaredType(scope, receiver, at)
             .flatMap(container -> GenericResults.of(container, call.name()))

@@ -47,7 +47,10 @@ record Dispatch(Interpreter interpreter) {
     if ((call.name().equals("put") || call.name().equals("setProperty"))
         && ConfigMap.areAlternatives(receiver, at.state())) {
       return AbstractValue.join(
-          receiver.alternatives().stream().map(map -> call(map, call, at)).toList());
+          receiver.alternatives().stream()
+              .filter(AbstractValue.Reference.class::isInstance)
+              .map(map -> call(map, call, at))
+              .toList());
     } else if (receiver instanceof AbstractValue.Choice choice) {
       return onOneOf(choice.alternatives(), call, at);
     }

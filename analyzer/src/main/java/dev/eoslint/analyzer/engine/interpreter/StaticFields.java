@@ -6,19 +6,16 @@ import dev.eoslint.analyzer.engine.domain.Locals;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.query.StaticAssignments;
-import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapChange;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Reads and writes static fields. Constants are evaluated once; other static fields belong to the
@@ -157,22 +154,8 @@ final class StaticFields {
               map -> !field.declaration().isFinal() && StaticAssignments.isAssignedInOwnFile(field))
           .ifPresent(map -> at.state().update(id, map.overwritten()));
     }
-    field.owner().declaration().initialisers().stream()
-        .filter(TypeDeclaration.Initialiser::isStatic)
-        .filter(block -> mentions(block.body(), name))
-        .forEach(block -> interpreter.statements().execute(block.body(), inside));
+    StaticAssignments.blocksUsing(field)
+        .forEach(block -> interpreter.statements().execute(block, inside));
     at.state().restore(caller);
-  }
-
-  private static boolean mentions(Statement.Block block, String name) {
-    AtomicBoolean found = new AtomicBoolean();
-    new TreeWalk(
-            expression -> {
-              if (StaticAssignments.names(expression, name)) {
-                found.set(true);
-              }
-            })
-        .visit(block);
-    return found.get();
   }
 }

@@ -32,6 +32,7 @@ public final class JdkSemantics implements LibrarySemantics {
                 new NumberSemantics(),
                 new EnvironmentSemantics(environment),
                 new TemporaryFiles(),
+                new FileHandles(),
                 new PropertiesLoading(resources),
                 new ExecutorSemantics(),
                 new ThreadSemantics(),
@@ -74,6 +75,6 @@ public final class JdkSemantics implements LibrarySemantics {
 
   @Override
   public boolean knowsType(String qualifiedName) {
-    return JdkTypes.isKnown(qualifiedName);
+    return JdkTypes.isKnown(qualifiedName) || parts.knowsType(qualifiedName);
   }
 }

@@ -109,7 +109,10 @@ final class MapSemantics implements LibrarySemantics {
       case "java.util.Map.copyOf",
           "com.google.common.collect.ImmutableMap.copyOf",
           "java.util.Collections.unmodifiableMap",
-          "java.util.Collections.synchronizedMap" ->
+          "java.util.Collections.synchronizedMap",
+          "com.google.common.collect.Maps.fromProperties",
+          "org.apache.kafka.common.utils.Utils.propsToMap",
+          "org.apache.kafka.common.utils.Utils.propsToStringMap" ->
           invocation.argument(0).map(source -> made(copyOf(source, invocation), invocation));
       case "java.util.Collections.emptyMap" -> Optional.of(made(ConfigMap.empty(), invocation));
       case "java.util.Collections.singletonMap" -> Optional.of(mapOf(invocation));

@@ -6,91 +6,75 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.UnaryOperator;
 
-/** {@code Properties.load} of a file of the tree, through streams and readers. */
-public final class PropertiesLoading implements LibrarySemantics {
-
-  private static final String STREAM = "java.io.InputStream";
-  private static final String NAME = "resource name";
-
-  private static final Set<String> OPENERS =
-      Set.of(
-          "java.io.FileInputStream",
-          "java.io.FileReader",
-          "java.io.File",
-          "java.io.InputStreamReader",
-          "java.io.BufferedReader",
-          "java.io.BufferedInputStream");
-
-  private static final Set<String> STATIC_OPENERS =
-      Set.of(
-          "java.nio.file.Files.newInputStream",
-          "java.nio.file.Files.newBufferedReader",
-          "java.nio.file.Path.of",
-          "java.nio.file.Paths.get");
-
-  private static final Set<String> INSTANCE_OPENERS =
-      Set.of("getResourceAsStream", "getResource", "openStream", "getInputStream", "toPath");
-
-  private final ResourceFiles resources;
-
-  PropertiesLoading(ResourceFiles resources) {
-    this.resources = resources;
-  }
-
-  /** Returns the semantics of a library class whose constructor takes the name of a resource. */
-  public static LibrarySemantics opener(String type) {
-    return invocation -> invocation.creates(type) ? opened(invocation) : Optional.empty();
-  }
+/** {@code Properties.load} of a file of the tree, and the helpers of libraries that call it. */
+record PropertiesLoading(ResourceFiles resources) implements LibrarySemantics {
+  private static final String KAFKA = "org.apache.kafka.common.utils.Utils";
+  private static final String SPRING = "org.springframework.core.io.support.PropertiesLoaderUtils";
+  private static final String BUNDLE = "java.util.ResourceBundle";
+  private static final String CONTENT = "content of the bundle";
 
   @Override
-  public Optional<AbstractValue> call(Invocation invocation) {
-    String type = invocation.typeName();
-    if (invocation.method().equals("load") || invocation.method().equals("loadFromXML")) {
-      return load(invocation);
-    } else if (invocation.method().equals("<init>")) {
-      return OPENERS.contains(type) ? opened(invocation) : Optional.empty();
-    } else if (invocation.receiver().isEmpty()
-        && STATIC_OPENERS.contains(type + "." + invocation.method())) {
-      return opened(invocation);
-    } else if (INSTANCE_OPENERS.contains(invocation.method())) {
-      return invocation.arguments().isEmpty()
-          ? invocation.receiver().filter(receiver -> nameOf(receiver, invocation).isPresent())
-          : opened(invocation);
+  public Optional<AbstractValue> call(Invocation call) {
+    if (call.method().equals("load") || call.method().equals("loadFromXML")) {
+      return call.receiver().flatMap(target -> loadInto(target, 0, call));
+    } else if (call.calls(SPRING, "fillProperties")) {
+      return loadInto(call.argumentOrOpaque(0), 1, call);
+    } else if (call.calls(SPRING, "loadProperties")
+        || (call.calls(KAFKA, "loadProps") && call.arguments().size() == 1)) {
+      return Optional.of(made(file(0, call), call));
+    } else if (call.calls(SPRING, "loadAllProperties")) {
+      return Optional.of(made(resource(name -> name, call), call));
+    } else if (call.calls(BUNDLE, "getBundle") && call.arguments().size() == 1) {
+      return resource(name -> name.replace('.', '/') + ".properties", call)
+          .map(content -> call.newObject(BUNDLE, Map.of(CONTENT, call.state().reference(content))));
+    } else if (call.calls(BUNDLE, "getString")) {
+      return call.receiverAttribute(CONTENT)
+          .flatMap(content -> ConfigMap.of(content, call.state()))
+          .flatMap(content -> call.argumentOrOpaque(0).text().map(content.entries()::get))
+          .map(ConfigMap.Entry::value);
     }
     return Optional.empty();
   }
 
-  private static Optional<AbstractValue> opened(Invocation invocation) {
-    if (invocation.arguments().isEmpty()) {
-      return Optional.empty();
-    }
-    return nameOf(invocation.arguments().get(0), invocation)
-        .map(name -> invocation.newObject(STREAM, Map.of(NAME, name)));
+  @Override
+  public boolean knowsType(String qualifiedName) {
+    return qualifiedName.equals(KAFKA)
+        || qualifiedName.equals(SPRING)
+        || qualifiedName.equals(BUNDLE);
   }
 
-  /** Returns the name of the file that a text, a {@code File} or a stream stands for. */
-  public static Optional<AbstractValue> nameOf(AbstractValue source, Invocation invocation) {
-    if (source.text().isPresent()) {
-      return Optional.of(source);
-    }
-    return invocation.state().attribute(source, NAME);
+  /** What is set after the load counts even if the file is not known. */
+  private static AbstractValue made(Optional<ConfigMap> file, Invocation call) {
+    return call.state().reference(file.orElseGet(ConfigMap::unseen).beginningAt(call.site()));
   }
 
-  private Optional<AbstractValue> load(Invocation invocation) {
-    Optional<ConfigMap> map = invocation.receiverAs(ConfigMap.class);
-    if (map.isEmpty() || invocation.receiver().isEmpty()) {
+  private Optional<AbstractValue> loadInto(AbstractValue target, int source, Invocation call) {
+    Optional<ConfigMap> map = call.state().object(target, ConfigMap.class);
+    if (map.isEmpty()) {
       return Optional.empty();
     }
-    Optional<ConfigMap> file =
-        invocation
-            .argument(0)
-            .flatMap(source -> nameOf(source, invocation))
-            .flatMap(AbstractValue::text)
-            .flatMap(name -> resources.properties(name, invocation.site().file()));
-    ConfigMap loaded = file.map(map.get()::withAll).orElseGet(map.get()::overwritten);
-    invocation.receiver().get().references().forEach(id -> invocation.state().update(id, loaded));
+    ConfigMap loaded = file(source, call).map(map.get()::withAll).orElseGet(map.get()::overwritten);
+    target.references().forEach(id -> call.state().update(id, loaded));
     return Optional.of(AbstractValue.opaque());
+  }
+
+  private Optional<ConfigMap> file(int argument, Invocation call) {
+    AbstractValue source = call.argumentOrOpaque(argument);
+    String scheme = FileHandles.isOnClassPath(source, call) ? ResourceFiles.CLASS_PATH : "";
+    return FileHandles.nameOf(source, call)
+        .flatMap(AbstractValue::text)
+        .flatMap(
+            name ->
+                resources.properties(
+                    name.contains(":") ? name : scheme + name, call.site().file()));
+  }
+
+  private Optional<ConfigMap> resource(UnaryOperator<String> fileName, Invocation call) {
+    return call.argumentOrOpaque(0)
+        .text()
+        .map(fileName)
+        .flatMap(name -> resources.properties(ResourceFiles.CLASS_PATH + name, call.site().file()));
   }
 }

@@ -5,6 +5,8 @@ import java.util.Optional;
 
 /** The property files of the analysed tree. */
 public interface ResourceFiles {
+  /** What the name of a resource starts with. */
+  String CLASS_PATH = "classpath:";
 
   /**
    * Returns the content of the property file that code in {@code fromFile} means by {@code name},

@@ -61,10 +61,14 @@ public record ConfigMap(
     return new ConfigMap(changed, complete, others.stream().map(change).toList(), beginning);
   }
 
-  /** Returns what {@code value} holds, if it is one map or one of several. */
+  /**
+   * Returns what {@code value} holds, if it is one map or one of several. Where a failed load has
+   * left it null, its use throws.
+   */
   public static Optional<ConfigMap> of(AbstractValue value, State state) {
     if (value instanceof AbstractValue.Choice choice
         && choice.alternatives().stream()
+            .filter(each -> !(each instanceof AbstractValue.Null))
             .allMatch(each -> state.object(each, ConfigMap.class).isPresent())) {
       return state.objects(value, ConfigMap.class).stream().reduce(ConfigMap::joinedWith);
     }

@@ -135,7 +135,8 @@ public final class ComposeReader {
             name,
             service.value("image").flatMap(ImageName::of),
             service.value("image").flatMap(ImageName::tagOf),
-            variables(service));
+            variables(service),
+            WorkloadContainer.Replaced.in(service, "entrypoint", "command"));
     List<String> labels = new ArrayList<>();
     service.text("container_name").ifPresent(labels::add);
     return new Workload(

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.infra.deployment;
 
 import dev.eoslint.analyzer.infra.workload.Workload;
-import dev.eoslint.analyzer.infra.workload.Workload.Platform;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.source.FileKind;
@@ -58,6 +57,25 @@ public final class DeploymentEnvironment {
     return new DeploymentEnvironment(all);
   }
 
+  /** Returns this environment on top of what the images of the modules set. */
+  DeploymentEnvironment over(ModuleImages images) {
+    Map<ApplicationModule, Map<String, Value>> all = new HashMap<>(variables);
+    for (ApplicationModule module : images.modules()) {
+      List<Map<String, Value>> launches = images.launches(module, variables(module));
+      Map<String, List<Value>> byName = new HashMap<>();
+      launches.forEach(
+          launch ->
+              launch.forEach(
+                  (name, value) ->
+                      byName.computeIfAbsent(name, any -> new ArrayList<>()).add(value)));
+      Map<String, Value> own = new HashMap<>();
+      byName.forEach(
+          (name, values) -> own.put(name, merged(name, values, values.size() == launches.size())));
+      all.put(module, Map.copyOf(own));
+    }
+    return new DeploymentEnvironment(all);
+  }
+
   /** A committed {@code .env} file holds the service's own settings, so its text is the default. */
   private static Value withoutProof(String name, Value value) {
     boolean inEnvFile =
@@ -95,7 +113,7 @@ public final class DeploymentEnvironment {
       Map<String, List<Value>> own = new LinkedHashMap<>();
       workload.containers().stream()
           .filter(container -> !ModuleMatching.isInfrastructure(container))
-          .forEach(container -> collect(container.variables(), isProof(workload), own));
+          .forEach(container -> collect(container.variables(), workload.isProof(), own));
       own.forEach(
           (name, values) -> {
             collect(Map.of(name, values), true, all);
@@ -108,10 +126,6 @@ public final class DeploymentEnvironment {
             merged.put(
                 name, merged(name, values, setters.getOrDefault(name, 0) == workloads.size())));
     return Map.copyOf(merged);
-  }
-
-  private static boolean isProof(Workload workload) {
-    return workload.platform() != Platform.COMPOSE || workload.count().number() > 1;
   }
 
   private static void collect(

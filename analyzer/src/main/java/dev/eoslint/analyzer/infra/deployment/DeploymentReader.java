@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the deployment files of a tree: Kubernetes, Helm, Kustomize, Compose. */
+/** Reads the deployment files of a tree: Kubernetes, Helm, Kustomize, Compose, Dockerfiles. */
 public final class DeploymentReader {
 
   private final ConfigurationFiles files;
@@ -66,12 +66,16 @@ public final class DeploymentReader {
     }
     List<Deployment> distinct =
         deployments.stream().distinct().sorted(Comparator.comparing(Deployment::site)).toList();
+    ModuleImages images = new ModuleImages(files, modules, running);
     return new Deployments(
         distinct,
         DeploymentEnvironment.of(running, possible(workloads, matched, running))
-            .withLaunched(envFiles.launched()),
+            .withLaunched(envFiles.launched())
+            .over(images),
         containers,
-        Stream.concat(gaps(charts).stream(), envFiles.gaps()).toList());
+        Stream.of(gaps(charts).stream(), envFiles.gaps(), images.gaps())
+            .flatMap(each -> each)
+            .toList());
   }
 
   private List<CoverageGap> gaps(HelmReader charts) {

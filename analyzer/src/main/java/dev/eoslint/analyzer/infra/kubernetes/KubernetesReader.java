@@ -227,7 +227,8 @@ public final class KubernetesReader {
         container.text("name").orElse(""),
         container.value("image").flatMap(ImageName::of),
         container.value("image").flatMap(ImageName::tagOf),
-        variables(container, mountedFiles));
+        variables(container, mountedFiles),
+        WorkloadContainer.Replaced.in(container, "command", "args"));
   }
 
   private Map<String, List<Value>> variables(

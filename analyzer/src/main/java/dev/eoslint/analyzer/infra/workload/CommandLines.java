@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds properties and variables that command lines set. */
-final class CommandLines {
+public final class CommandLines {
 
   private static final String WORD = "(\"[^\"]*\"|'[^']*'|[^\\s;&|]*)";
 
@@ -38,7 +38,7 @@ final class CommandLines {
   }
 
   /** Returns whether a value takes the name of the host or pod, in whatever way it cuts it. */
-  static boolean readsOwnName(String value) {
+  public static boolean readsOwnName(String value) {
     return REFERENCE
         .matcher(value)
         .results()

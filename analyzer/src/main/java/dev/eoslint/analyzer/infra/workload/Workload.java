@@ -70,6 +70,14 @@ public record Workload(
     return instances.orElseGet(() -> new InstanceCount(1, kind, declaration));
   }
 
+  /**
+   * Returns whether it shows how production runs. One instance in a Compose file may serve a
+   * developer.
+   */
+  public boolean isProof() {
+    return platform != Platform.COMPOSE || count().number() > 1;
+  }
+
   /** Returns this workload as one of several that are instances of the same application. */
   public Workload inGroup(String groupName, InstanceCount count) {
     return new Workload(

@@ -15,12 +15,33 @@ import java.util.stream.Stream;
  * @param tag the tag of the image, as far as the files tell
  * @param variables what the manifest sets for it: environment variables, and properties with dots
  *     that its command line sets. A variable has several values when several files set it
+ * @param replaced how much of its image's command it replaces
  */
 public record WorkloadContainer(
     String name,
     Optional<ImageName> image,
     Optional<String> tag,
-    Map<String, List<Value>> variables) {
+    Map<String, List<Value>> variables,
+    Replaced replaced) {
+
+  /** The parts of an image's command. To replace the entry point drops the arguments too. */
+  public enum Replaced {
+    NOTHING,
+    ARGUMENTS,
+    ENTRYPOINT;
+
+    /** Returns what a container replaces in a manifest that has these keys for the two parts. */
+    public static Replaced in(ManifestView container, String entrypoint, String arguments) {
+      if (has(container, entrypoint)) {
+        return ENTRYPOINT;
+      }
+      return has(container, arguments) ? ARGUMENTS : NOTHING;
+    }
+
+    private static boolean has(ManifestView container, String key) {
+      return container.entry(key).isPresent() || container.values(key).findAny().isPresent();
+    }
+  }
 
   /** Copies the variables. */
   public WorkloadContainer {
@@ -36,6 +57,11 @@ public record WorkloadContainer(
                 variable,
                 values,
                 (left, right) -> Stream.concat(left.stream(), right.stream()).toList()));
-    return new WorkloadContainer(name, image.or(other::image), tag.or(other::tag), merged);
+    return new WorkloadContainer(
+        name,
+        image.or(other::image),
+        tag.or(other::tag),
+        merged,
+        replaced.compareTo(other.replaced) > 0 ? replaced : other.replaced);
   }
 }

@@ -3,8 +3,10 @@ package dev.eoslint.analyzer.lint.suppression;
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
+import dev.eoslint.analyzer.config.DockerInstruction;
 import dev.eoslint.analyzer.config.ValueStyle;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +17,7 @@ final class ConfigSuppressions {
 
   private final SourceText text;
   private final List<ConfigEntry> entries;
+  private final List<Site> statements;
   private final String leaders;
   private final boolean trailingComments;
 
@@ -22,6 +25,10 @@ final class ConfigSuppressions {
       SourceText text, List<ConfigDocument> documents, String leaders, boolean trailingComments) {
     this.text = text;
     this.entries = documents.stream().map(ConfigDocument::entries).flatMap(List::stream).toList();
+    this.statements =
+        FileKind.isDockerfile(text.path())
+            ? DockerInstruction.in(text).stream().map(DockerInstruction::site).toList()
+            : entries.stream().map(ConfigEntry::site).toList();
     this.leaders = leaders;
     this.trailingComments = trailingComments;
   }
@@ -104,8 +111,7 @@ final class ConfigSuppressions {
   }
 
   private int lastLineOfEntriesAt(int line) {
-    return entries.stream()
-        .map(ConfigEntry::site)
+    return statements.stream()
         .filter(site -> site.startLine() == line)
         .mapToInt(Site::endLine)
         .reduce(line, Math::max);

@@ -61,12 +61,12 @@ public record SuppressionInsertion(int line, String beforeReason, String afterRe
     String indentation = code.substring(0, code.length() - code.stripLeading().length());
     Matcher lineEnd = LINE_END.matcher(text.content());
     String end = (kind == FileKind.XML ? " -->" : "") + (lineEnd.find() ? lineEnd.group() : "\n");
-    return leader(kind, text.line(line - 1))
+    return leader(kind, text.path(), text.line(line - 1))
         .map(leader -> "%s%s eoslint:ignore[%s] ".formatted(indentation, leader, rule))
         .map(start -> new SuppressionInsertion(line, start, end));
   }
 
-  private static Optional<String> leader(FileKind kind, String previousLine) {
+  private static Optional<String> leader(FileKind kind, String path, String previousLine) {
     return switch (kind) {
       case JAVA, OTHER_JVM_SOURCE -> Optional.of("//");
       case XML -> Optional.of("<!--");
@@ -74,8 +74,11 @@ public record SuppressionInsertion(int line, String beforeReason, String afterRe
       case YAML, HOCON, DOTENV -> Optional.of("#");
       // Spring Boot forbids a comment with the same leader next to a document separator.
       case PROPERTIES -> Optional.of(previousLine.startsWith("#---") ? "!" : "#");
-      // A comment would end the command that the previous line continues.
-      case SHELL -> previousLine.endsWith("\\") ? Optional.empty() : Optional.of("#");
+      // A comment would end the command that the previous line continues, except in a Dockerfile.
+      case SHELL ->
+          previousLine.endsWith("\\") && !FileKind.isDockerfile(path)
+              ? Optional.empty()
+              : Optional.of("#");
       case JSON, GRADLE -> Optional.empty();
     };
   }

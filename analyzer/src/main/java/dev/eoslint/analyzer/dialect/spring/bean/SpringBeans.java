@@ -44,12 +44,14 @@ public final class SpringBeans {
   private final JavaProject project;
   private final ClassPath classPath;
   private final ComponentScan componentScan;
+  private final XmlBeans xml;
   private final Map<TypeSymbol, Optional<MethodSymbol>> makers = new HashMap<>();
   private final Deferred<List<Bean>> beans = new Deferred<>(this::scan);
 
   public SpringBeans(ModuleContext module) {
     this.project = module.project();
     this.classPath = module.classPath();
+    this.xml = new XmlBeans(module.project());
     this.componentScan = new ComponentScan(module);
   }
 
@@ -179,6 +181,11 @@ public final class SpringBeans {
   public boolean mayExcludeBoot() {
     return project.filesContaining("KafkaAutoConfiguration").stream()
         .anyMatch(file -> !file.isInLibrary());
+  }
+
+  /** Returns the definitions in XML, which are not among these beans. */
+  public XmlBeans xml() {
+    return xml;
   }
 
   /** Returns an imported configuration that is named for Kafka and whose code is not read. */

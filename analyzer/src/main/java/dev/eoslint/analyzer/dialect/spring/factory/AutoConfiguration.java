@@ -11,10 +11,12 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
+import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +113,7 @@ public final class AutoConfiguration {
 
   private AbstractValue bootProducerFactory(Execution at) {
     AbstractValue.Reference factory = allocate(SpringTypes.DEFAULT_PRODUCER_FACTORY, Map.of(), at);
+    beans.xml().producers().ifPresent(site -> facts.attach(factory.id(), definedInXml(site)));
     boolean first = producer.isEmpty();
     Optional<ClientFact> fact = producer();
     fact.ifPresent(known -> facts.attach(factory.id(), known));
@@ -120,9 +123,18 @@ public final class AutoConfiguration {
     return factory;
   }
 
+  /** This producer does not join the model, so no rule on ids or settings rests on it. */
+  private ClientFact definedInXml(Site site) {
+    ClientFact unread = client(site, List.of(ClientConfig.unknown(ClientRole.PRODUCER)));
+    if (beans.xml().mayBeTransactional()) {
+      unread.addIdentity(new TransactionalIdentity(Value.unknown(site), site, true));
+    }
+    return unread;
+  }
+
   /** Returns the producer of Boot's factory, if Boot defines one and anything configures it. */
   public Optional<ClientFact> producer() {
-    if (producer.isEmpty()) {
+    if (producer.isEmpty() && beans.xml().producers().isEmpty()) {
       SpringEnvironment environment = configurations.springEnvironment();
       List<ClientConfig> configs = withOtherSources(BootSettings.producers(environment));
       producer =
@@ -158,7 +170,10 @@ public final class AutoConfiguration {
             () ->
                 client(
                     at.frame().type().declaration().nameSite(),
-                    withOtherSources(BootSettings.consumers(configurations.springEnvironment()))));
+                    beans.xml().mayDefineConsumers()
+                        ? List.of(ClientConfig.unknown(ClientRole.CONSUMER))
+                        : withOtherSources(
+                            BootSettings.consumers(configurations.springEnvironment()))));
     consumer = Optional.of(fact);
     facts.attach(factory.id(), fact);
     boolean isBean = beans.candidates(BeanType.raw(SpringTypes.CONSUMER_FACTORY)).isEmpty();

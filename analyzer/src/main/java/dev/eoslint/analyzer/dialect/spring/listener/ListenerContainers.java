@@ -64,6 +64,7 @@ record ListenerContainers(
     Optional<SpringBeans.Bean> bean = SpringBeans.unique(named);
     boolean boots =
         named.isEmpty()
+            && !beans.xml().maySetUpContainers()
             && name.filter(DEFAULT_FACTORY::equals).isPresent()
             && beans.ofType(SpringTypes.declaredAs(SpringTypes.CONTAINER_FACTORY)).stream()
                 .noneMatch(other -> other.names().isEmpty());

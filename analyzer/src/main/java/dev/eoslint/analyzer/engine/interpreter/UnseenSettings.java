@@ -1,0 +1,48 @@
+package dev.eoslint.analyzer.engine.interpreter;
+
+import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Follows settings that come from code out of view, from the first key that visible code puts into
+ * them.
+ */
+record UnseenSettings(Interpreter interpreter) {
+  private static final Pattern KEY = Pattern.compile("acks|retries|[a-z]++(?:\\.[a-z]++)++");
+
+  /**
+   * Returns the receiver of a call: a map from now on, if the call adds a setting to an unknown
+   * value.
+   */
+  AbstractValue receiverOf(
+      EvaluatedCall call, Expression variable, AbstractValue value, ExecutionContext at) {
+    if (!putsSetting(call) || !(variable instanceof Expression.Name) || !mayHoldSettings(value)) {
+      return value;
+    }
+    AbstractValue map = at.state().reference(ConfigMap.unseen());
+    new Assignments(interpreter).store(variable, map, at);
+    return map;
+  }
+
+  private static boolean putsSetting(EvaluatedCall call) {
+    return (call.name().equals("put") || call.name().equals("setProperty"))
+        && call.arguments().size() == 2
+        && call.arguments().get(0).text().filter(KEY.asMatchPredicate()).isPresent();
+  }
+
+  /** A map that derives from a record holds data, and has to keep its sources. */
+  private static boolean mayHoldSettings(AbstractValue value) {
+    if (!(value instanceof AbstractValue.Opaque opaque)) {
+      return false;
+    }
+    String type = opaque.type().map(JavaType::name).orElse("var");
+    return type.equals("java.util.Properties")
+        || (opaque.sources().isEmpty()
+            && Set.of("java.util.Map", "java.util.HashMap", "var").contains(type));
+  }
+}

@@ -1,0 +1,164 @@
+package dev.eoslint.analyzer.infra.image;
+
+import dev.eoslint.analyzer.config.DockerInstruction.Text;
+import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Value;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** What a stage of a Dockerfile has set. */
+public final class Image {
+  private static final int MAX_WORDS = 1_000;
+  private static final Pattern ARGUMENT =
+      Pattern.compile("(?:[^\\s\"'\\\\]++|\\\\.|\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*+')++");
+  private static final Pattern EQUALS = Pattern.compile("=");
+  private static final Pattern SPACE = Pattern.compile("\\s");
+
+  /** A variable, as one value and as the words that a command line gets from it. */
+  record Variable(Value value, List<Word> words) {}
+
+  private final String base;
+  private final Map<String, Variable> arguments = new HashMap<>();
+  private final Map<String, Variable> environment = new TreeMap<>();
+  private Command entrypoint = Command.NONE;
+  private Command command = Command.NONE;
+  private boolean hasOwnCommand;
+
+  Image(String base) {
+    this.base = base;
+  }
+
+  /** Returns the image from outside the file that it builds on. */
+  public String base() {
+    return base;
+  }
+
+  Map<String, Variable> environment() {
+    return Collections.unmodifiableMap(environment);
+  }
+
+  Command entrypoint() {
+    return entrypoint;
+  }
+
+  Command command() {
+    return entrypoint.inShell() ? Command.NONE : command;
+  }
+
+  static List<Text> argumentsOf(Text text) {
+    return text.find(ARGUMENT);
+  }
+
+  static boolean hasUnclosedQuote(Text text) {
+    return ARGUMENT
+        .matcher(text.written())
+        .replaceAll("")
+        .chars()
+        .anyMatch(each -> each == '"' || each == '\'');
+  }
+
+  Image nextStage() {
+    Image next = new Image(base);
+    next.arguments.putAll(arguments);
+    next.environment.putAll(environment);
+    next.entrypoint = entrypoint;
+    next.command = command;
+    return next;
+  }
+
+  /** Docker drops a {@code CMD} that was inherited. */
+  void setEntrypoint(Text text) {
+    entrypoint = Command.of(text);
+    command = hasOwnCommand ? command : Command.NONE;
+  }
+
+  void setCommand(Text text) {
+    command = Command.of(text);
+    hasOwnCommand = true;
+  }
+
+  /** Takes {@code NAME value} or pairs of {@code NAME=value}, which all see the earlier values. */
+  void setVariables(Text text) {
+    List<Text> pairs = argumentsOf(text);
+    Map<String, Variable> set = new HashMap<>();
+    if (!pairs.isEmpty() && !pairs.get(0).written().contains("=")) {
+      set.put(nameOf(pairs.get(0)), variable(text.after(SPACE), text.site()));
+    } else {
+      pairs.forEach(pair -> set.put(nameOf(pair), variable(pair.after(EQUALS), pair.site())));
+    }
+    environment.putAll(set);
+  }
+
+  /**
+   * Takes an {@code ARG}.
+   *
+   * @param global what stands before the first stage
+   * @param mayBePassed whether the build may give an argument another value
+   */
+  void declareArguments(Text text, Image global, Predicate<String> mayBePassed) {
+    for (Text pair : argumentsOf(text)) {
+      String name = nameOf(pair);
+      Variable unknown = new Variable(Value.unknown(pair.site()), List.of());
+      Variable byDefault =
+          pair.written().contains("=")
+              ? variable(pair.after(EQUALS), pair.site())
+              : global.arguments.getOrDefault(name, unknown);
+      arguments.put(
+          name,
+          mayBePassed.test(name)
+              ? new Variable(
+                  unknown.value(), byDefault.words().stream().map(Word::uncertain).toList())
+              : byDefault);
+    }
+  }
+
+  /** Variables are filled in by the build, so {@code $HOSTNAME} is not that of a container. */
+  Value expanded(String written, Site site) {
+    return Expansion.of(
+        written,
+        site,
+        name ->
+            visible(name)
+                .map(Variable::value)
+                .or(
+                    () ->
+                        InstanceUniqueNames.isInstanceUnique(name)
+                            ? Optional.of(Value.known("", site))
+                            : Optional.empty()));
+  }
+
+  private Variable variable(Text value, Site site) {
+    String quote = value.written().startsWith("'") ? "'" : "";
+    return new Variable(
+        expanded(value.written(), site),
+        Word.piecesOf(value).stream()
+            .flatMap(piece -> words(piece, quote).stream())
+            .limit(MAX_WORDS)
+            .toList());
+  }
+
+  private List<Word> words(Text piece, String quote) {
+    return Expansion.onlyVariable(piece.written())
+        .flatMap(this::visible)
+        .map(Variable::words)
+        .orElseGet(
+            () ->
+                List.of(Word.of(piece.written(), value -> expanded(quote + value, piece.site()))));
+  }
+
+  private Optional<Variable> visible(String name) {
+    return Optional.ofNullable(environment.get(name))
+        .or(() -> Optional.ofNullable(arguments.get(name)));
+  }
+
+  private static String nameOf(Text pair) {
+    return pair.written().split("=", 2)[0].replace("\"", "");
+  }
+}

@@ -1,0 +1,198 @@
+package dev.eoslint.analyzer.infra.image;
+
+import dev.eoslint.analyzer.config.DockerInstruction.Text;
+import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
+import dev.eoslint.analyzer.infra.workload.Workload;
+import dev.eoslint.analyzer.infra.workload.WorkloadContainer;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.source.Folders;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * The start of an {@link Image} under deployments that can replace its variables and its command.
+ */
+public final class Launch {
+  /** The JVM reads these itself, before its command line. */
+  private static final List<String> OPTIONS_OF_JVM =
+      List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
+
+  /** Start scripts and base images pass these on by convention. */
+  private static final List<String> OPTIONS_OF_SCRIPTS =
+      List.of("JAVA_OPTS", "JAVA_OPTIONS", "JVM_OPTS", "JAVA_OPTS_APPEND", "CATALINA_OPTS");
+
+  private static final Pattern VARIABLE = Pattern.compile("[A-Z_][A-Z0-9_]*+");
+
+  private final Image image;
+  private final List<Workload> workloads;
+  private final Predicate<String> maybeSet;
+  private final Map<String, Value> deployed;
+  private final Map<String, Value> variables = new HashMap<>();
+
+  private Launch(
+      Image image,
+      List<Workload> workloads,
+      Map<String, Value> deployed,
+      Predicate<String> maybeSet) {
+    this.image = image;
+    this.workloads = workloads;
+    this.deployed = deployed;
+    this.maybeSet = maybeSet;
+  }
+
+  /**
+   * Returns the variables and properties that the program gets.
+   *
+   * @param deployed what {@code workloads} and launch scripts set
+   * @param maybeSet whether a file that is not understood may set a name
+   */
+  public static Map<String, Value> variables(
+      Image image,
+      List<Workload> workloads,
+      Map<String, Value> deployed,
+      Predicate<String> maybeSet) {
+    return new Launch(image, workloads, deployed, maybeSet).run();
+  }
+
+  private Map<String, Value> run() {
+    image.environment().forEach(this::setDefault);
+    variables.putAll(deployed);
+    List<Word> line =
+        new ArrayList<>(
+            words(
+                image.entrypoint(),
+                container -> container.replaced() == WorkloadContainer.Replaced.ENTRYPOINT));
+    line.addAll(
+        words(
+            image.command(),
+            container -> container.replaced() != WorkloadContainer.Replaced.NOTHING));
+    List<Word> options = new ArrayList<>();
+    OPTIONS_OF_JVM.forEach(name -> options.addAll(wordsOf(name)));
+    if (line.stream().noneMatch(word -> Folders.name(word.name()).equals("java"))) {
+      OPTIONS_OF_SCRIPTS.forEach(name -> options.addAll(wordsOf(name)));
+    }
+    options.addAll(beforeJar(line));
+    options.addAll(wordsOf("_JAVA_OPTIONS"));
+    setProperties("-D", options);
+    setProperties("--", line);
+    return Map.copyOf(variables);
+  }
+
+  /** An empty value, and one for a name such as {@code POD_NAME}, only hold the place. */
+  private void setDefault(String name, Image.Variable variable) {
+    if (!InstanceUniqueNames.isInstanceUnique(name)
+        && !variable.value().text().equals(Optional.of(""))) {
+      set(name, variable.value());
+    }
+  }
+
+  /** A {@code -D} after the name of the jar is an argument of the program, and sets nothing. */
+  private static List<Word> beforeJar(List<Word> line) {
+    int end = line.stream().map(Word::name).toList().lastIndexOf("-jar");
+    while (end >= 0 && end < line.size() && line.get(end).name().startsWith("-")) {
+      end++;
+    }
+    return end < 0 ? line : line.subList(0, end);
+  }
+
+  /**
+   * Where a deployment sets the same property, the order on the final command line is not known.
+   */
+  private void setProperties(String prefix, List<Word> words) {
+    for (Word word : words) {
+      if (word.name().startsWith(prefix) && word.value().isPresent()) {
+        String name = word.name().substring(prefix.length());
+        Value other = deployed.get(name);
+        if (other == null) {
+          set(name, word.value().get());
+        } else if (!other.sameMeaning(word.value().get())) {
+          variables.put(name, unknown(name, other));
+        }
+      }
+    }
+  }
+
+  private void set(String name, Value value) {
+    variables.put(
+        name,
+        value.hasPart(Value.Unknown.class) || maybeSet.test(name) ? unknown(name, value) : value);
+  }
+
+  private static Value unknown(String name, Value value) {
+    return value.hasPart(Value.PerInstance.class)
+        ? value
+        : new Value.External(name, Optional.empty(), value.origins());
+  }
+
+  private List<Word> words(Command command, Predicate<WorkloadContainer> replaces) {
+    boolean inShell = command.startsShell() || image.entrypoint().startsShell();
+    List<Word> line = new ArrayList<>();
+    for (Text argument : command.arguments()) {
+      for (Text piece : inShell ? Word.piecesOf(argument) : List.of(argument)) {
+        String written =
+            command.inShell()
+                ? piece.written()
+                : piece.written().replace("\\\"", "").replace("\"", "").replace("\\\\", "\\");
+        for (Word word :
+            unless(
+                replaces,
+                inShell
+                    ? expanded(written, piece.site())
+                    : List.of(Word.of(written, value -> Value.known(value, piece.site()))))) {
+          word.value()
+              .filter(any -> VARIABLE.matcher(word.name()).matches())
+              .ifPresent(value -> set(word.name(), value));
+          line.add(word);
+        }
+      }
+    }
+    return line;
+  }
+
+  private List<Word> expanded(String written, Site site) {
+    return Expansion.onlyVariable(written)
+        .map(this::wordsOf)
+        .orElseGet(
+            () ->
+                List.of(
+                    Word.of(
+                        written,
+                        value ->
+                            Expansion.of(
+                                value, site, name -> Optional.ofNullable(variables.get(name))))));
+  }
+
+  private List<Word> wordsOf(String name) {
+    List<Word> words =
+        Optional.ofNullable(image.environment().get(name))
+            .map(Image.Variable::words)
+            .orElse(List.of());
+    return unless(
+        container -> container.variables().containsKey(name),
+        maybeSet.test(name) ? uncertain(words) : words);
+  }
+
+  /**
+   * A Compose file with one instance may serve a developer, while production runs the image as it
+   * is.
+   */
+  private List<Word> unless(Predicate<WorkloadContainer> replaces, List<Word> words) {
+    if (workloads.stream().flatMap(each -> each.containers().stream()).noneMatch(replaces)) {
+      return words;
+    }
+    boolean always =
+        workloads.stream().anyMatch(Workload::isProof)
+            && workloads.stream().flatMap(each -> each.containers().stream()).allMatch(replaces);
+    return always ? List.of() : uncertain(words);
+  }
+
+  private static List<Word> uncertain(List<Word> words) {
+    return words.stream().map(Word::uncertain).toList();
+  }
+}
