@@ -13,7 +13,7 @@ public class Scoreboard {
 
     private final Map<String, Integer> goals = new TreeMap<>();
 
-    @KafkaListener(topics = "goals") // expect: pipeline-reads-uncommitted
+    @KafkaListener(topics = "goals") // expect: pipeline-reads-uncommitted (info)
     public synchronized void goal(@Header(KafkaHeaders.RECEIVED_KEY) String team, Integer newScore) {
         goals.put(team, newScore);
     }

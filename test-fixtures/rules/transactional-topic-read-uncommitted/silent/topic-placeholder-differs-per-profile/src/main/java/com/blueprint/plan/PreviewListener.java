@@ -14,7 +14,7 @@ public class PreviewListener {
 
     private final Map<String, String> previews = new ConcurrentHashMap<>();
 
-    @KafkaListener(topics = "${plans.preview-topic}") // expect: pipeline-reads-uncommitted
+    @KafkaListener(topics = "${plans.preview-topic}") // expect: pipeline-reads-uncommitted (info)
     public void preview(@Header(KafkaHeaders.RECEIVED_KEY) String building, @Payload String svg) {
         previews.put(building, svg);
     }
