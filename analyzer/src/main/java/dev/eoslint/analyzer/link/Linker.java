@@ -6,11 +6,11 @@ import dev.eoslint.analyzer.model.AbandonedProducer;
 import dev.eoslint.analyzer.model.AbandonedTransaction;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.AheadOffsets;
+import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.CallbackCall;
 import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.ConcurrentTransaction;
-import dev.eoslint.analyzer.model.ConfiguredPipeline;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.ConsumerCommit;
 import dev.eoslint.analyzer.model.ConsumerLoop;
@@ -125,7 +125,7 @@ public final class Linker {
         parts.merge(ConsumerProtocol::shareUses, ShareUse::site),
         parts.merge(ConsumerProtocol::spanningTransactions, SpanningTransaction::poll),
         parts.merge(ConsumerProtocol::aheadOffsets, AheadOffsets::site),
-        parts.merge(ConsumerProtocol::configuredPipelines, ConfiguredPipeline::transactionalId),
+        parts.merge(ConsumerProtocol::assumedPipelines, AssumedPipeline::producer),
         parts.merge(ConsumerProtocol::assumedSettings, AssumedSettings::reader));
   }
 

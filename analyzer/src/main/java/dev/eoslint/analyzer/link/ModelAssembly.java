@@ -17,11 +17,11 @@ import dev.eoslint.analyzer.model.AbandonedProducer;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.AheadOffsets;
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.CollectedBatch;
 import dev.eoslint.analyzer.model.ConcurrentTransaction;
-import dev.eoslint.analyzer.model.ConfiguredPipeline;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.ConsumerCommit;
 import dev.eoslint.analyzer.model.ConsumerLoop;
@@ -290,7 +290,7 @@ public final class ModelAssembly {
         facts.seen(ShareUse.class),
         facts.seen(SpanningTransaction.class),
         facts.seen(AheadOffsets.class),
-        facts.seen(ConfiguredPipeline.class, clients),
+        facts.seen(AssumedPipeline.class, clients),
         facts.seen(AssumedSettings.class, clients));
   }
 

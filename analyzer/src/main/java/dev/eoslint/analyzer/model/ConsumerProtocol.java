@@ -11,7 +11,7 @@ import java.util.List;
  * @param shareUses what transactions are given of share groups
  * @param spanningTransactions transactions that stay open from one poll to the next one
  * @param aheadOffsets offsets that transactions are given without the records before them
- * @param configuredPipelines the transactional pipelines that only settings show
+ * @param assumedPipelines the transactional pipelines that are only assumed
  * @param assumedSettings the settings that consumers are assumed to get from outside their code
  */
 public record ConsumerProtocol(
@@ -20,7 +20,7 @@ public record ConsumerProtocol(
     List<ShareUse> shareUses,
     List<SpanningTransaction> spanningTransactions,
     List<AheadOffsets> aheadOffsets,
-    List<ConfiguredPipeline> configuredPipelines,
+    List<AssumedPipeline> assumedPipelines,
     List<AssumedSettings> assumedSettings) {
 
   /** Copies the lists. */
@@ -30,11 +30,11 @@ public record ConsumerProtocol(
     shareUses = List.copyOf(shareUses);
     spanningTransactions = List.copyOf(spanningTransactions);
     aheadOffsets = List.copyOf(aheadOffsets);
-    configuredPipelines = List.copyOf(configuredPipelines);
+    assumedPipelines = List.copyOf(assumedPipelines);
     assumedSettings = List.copyOf(assumedSettings);
   }
 
-  /** Creates a protocol that assumes nothing from settings alone. */
+  /** Creates a protocol without assumptions. */
   public ConsumerProtocol(
       List<GroupCall> groupCalls,
       List<ShareConsumer> shareConsumers,

@@ -1,6 +1,6 @@
 package dev.eoslint.rules.pipeline;
 
-import dev.eoslint.analyzer.model.ConfiguredPipeline;
+import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
@@ -61,7 +61,7 @@ public final class AutoCommitInTransactionalLoop implements Rule {
                 : problem.withSeverity(setting.isCertain() ? severity : Severity.WARNING));
       }
     }
-    for (ConfiguredPipeline pipeline : application.consuming().configuredPipelines()) {
+    for (AssumedPipeline pipeline : application.consuming().assumedPipelines()) {
       turnedOn(pipeline.consumer(), application)
           .forEach(setting -> problems.add(problem(setting, pipeline)));
     }
@@ -109,12 +109,12 @@ public final class AutoCommitInTransactionalLoop implements Rule {
    * A container commits in place of auto-commit. Whether the code of a plain consumer does is not
    * seen.
    */
-  private static Problem problem(ConsumerSetting setting, ConfiguredPipeline pipeline) {
+  private static Problem problem(ConsumerSetting setting, AssumedPipeline pipeline) {
     SettingFix fix = autoCommit(setting).disable();
     Problem problem =
         problem(setting)
             .withSeverity(Severity.WARNING)
-            .withRelated(pipeline.transactionalId(), "makes the producer transactional");
+            .withRelated(pipeline.producer(), "the transactional producer");
     return pipeline.consumer().framework().managesClients()
         ? problem.withFix(fix.text()).withIntent(turnOff(setting))
         : problem

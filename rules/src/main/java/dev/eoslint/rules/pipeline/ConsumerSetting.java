@@ -40,8 +40,8 @@ record ConsumerSetting(
             .filter(each -> decides(each, reader, key))
             .findFirst();
     Consumer owner = source.orElse(reader);
-    boolean isOnlyConfigured =
-        application.consuming().configuredPipelines().stream()
+    boolean isAssumedPipeline =
+        application.consuming().assumedPipelines().stream()
             .anyMatch(pipeline -> pipeline.consumer().creation().equals(reader.creation()));
     List<ConsumerSetting> found = new ArrayList<>();
     for (ClientConfig config : owner.configs()) {
@@ -51,7 +51,7 @@ record ConsumerSetting(
       List<String> assumptions = new ArrayList<>();
       source.ifPresent(
           any -> assumptions.add("the consumer gets these settings, as the module has no others"));
-      if (isOnlyConfigured) {
+      if (isAssumedPipeline) {
         assumptions.add("this consumer feeds the transactional producer, which no code shows");
       }
       if (owner.leavesToProfiles(config, key)) {

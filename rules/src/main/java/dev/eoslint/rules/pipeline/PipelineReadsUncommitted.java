@@ -1,6 +1,6 @@
 package dev.eoslint.rules.pipeline;
 
-import dev.eoslint.analyzer.model.ConfiguredPipeline;
+import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
@@ -68,10 +68,13 @@ public final class PipelineReadsUncommitted implements Rule {
                   .map(problem -> withPeer(problem, inputs.firstOfPeer(consumer)))
                   .forEach(problems::add));
     }
-    for (ConfiguredPipeline pipeline : application.consuming().configuredPipelines()) {
-      Isolation.uncommitted(pipeline.consumer(), application)
-          .map(isolation -> problem(isolation, pipeline))
-          .forEach(problems::add);
+    for (AssumedPipeline pipeline : application.consuming().assumedPipelines()) {
+      // A consumer of a topic that is known to be transactional has a rule of its own.
+      if (pipeline.consumer().topics().isEmpty() || inputs.first(pipeline.consumer()).isEmpty()) {
+        Isolation.uncommitted(pipeline.consumer(), application)
+            .map(isolation -> problem(isolation, pipeline))
+            .forEach(problems::add);
+      }
     }
     return problems;
   }
@@ -95,15 +98,11 @@ public final class PipelineReadsUncommitted implements Rule {
   private static boolean isBystander(Pipeline pipeline, KafkaApplication application) {
     return !hasOwnFactory(pipeline)
         && pipeline.transaction().stream().allMatch(own -> own.effects().isEmpty())
-        && application.transactions().stream()
+        && application.flows().stream()
             .anyMatch(
-                other ->
-                    !other.sends().isEmpty()
-                        && other
-                            .producer()
-                            .filter(
-                                producer -> producer.module().equals(pipeline.consumer().module()))
-                            .isPresent());
+                flow ->
+                    !flow.outputs().isEmpty()
+                        && flow.module().equals(pipeline.consumer().module()));
   }
 
   private static boolean hasOwnFactory(Pipeline pipeline) {
@@ -131,11 +130,11 @@ public final class PipelineReadsUncommitted implements Rule {
         .withRelated(transaction.begin(), transaction.kind().phrase());
   }
 
-  private static Problem problem(Isolation isolation, ConfiguredPipeline pipeline) {
+  private static Problem problem(Isolation isolation, AssumedPipeline pipeline) {
     return isolation
         .problem(READER, HARM)
         .withSeverity(Severity.WARNING)
         .withIntent(isolation.intent())
-        .withRelated(pipeline.transactionalId(), "makes the producer transactional");
+        .withRelated(pipeline.producer(), "the transactional producer");
   }
 }

@@ -1,10 +1,13 @@
 package dev.eoslint.rules.pipeline;
 
 import dev.eoslint.analyzer.model.Action;
-import dev.eoslint.analyzer.model.ConfiguredPipeline;
+import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.AssumedPipeline;
+import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.Consumer;
+import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
-import dev.eoslint.analyzer.model.Pipeline;
+import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -51,8 +54,42 @@ public final class TransactionalTopicReadUncommitted implements Rule {
             .forEach(problems::add);
       }
     }
+    for (Consumer file : filesWithoutCode(application)) {
+      inputs
+          .undecided(file)
+          .ifPresent(
+              send ->
+                  Isolation.uncommitted(file, application)
+                      .forEach(isolation -> problems.add(undecided(isolation, send))));
+    }
     problems.addAll(PeerReaders.of(application));
     return problems;
+  }
+
+  /**
+   * Returns the consumers that only a file describes, in a module with a transactional producer
+   * whose output they may read.
+   */
+  private static List<Consumer> filesWithoutCode(KafkaApplication application) {
+    Set<Site> placed =
+        Stream.concat(
+                application.consuming().assumedPipelines().stream().map(AssumedPipeline::consumer),
+                application.consuming().assumedSettings().stream().map(AssumedSettings::source))
+            .map(Consumer::creation)
+            .collect(Collectors.toSet());
+    Set<ApplicationModule> transactional =
+        application.producers().stream()
+            .filter(producer -> !producer.identities().isEmpty())
+            .map(Producer::module)
+            .collect(Collectors.toSet());
+    return application.consumers().stream()
+        .filter(
+            consumer ->
+                consumer.framework() == Framework.KAFKA_CLIENTS && !consumer.creation().isInCode())
+        .filter(
+            consumer ->
+                transactional.contains(consumer.module()) && !placed.contains(consumer.creation()))
+        .toList();
   }
 
   private static Optional<Problem> problem(
@@ -99,13 +136,9 @@ public final class TransactionalTopicReadUncommitted implements Rule {
 
   /** The consumer of a transactional pipeline has a rule of its own. */
   private static Set<Site> consumersOfPipelines(KafkaApplication application) {
-    return Stream.concat(
-            application.pipelines().stream()
-                .filter(pipeline -> Output.transaction(pipeline).isPresent())
-                .map(Pipeline::consumer),
-            application.consuming().configuredPipelines().stream()
-                .map(ConfiguredPipeline::consumer))
-        .map(Consumer::creation)
+    return application.pipelines().stream()
+        .filter(pipeline -> Output.transaction(pipeline).isPresent())
+        .map(pipeline -> pipeline.consumer().creation())
         .collect(Collectors.toSet());
   }
 

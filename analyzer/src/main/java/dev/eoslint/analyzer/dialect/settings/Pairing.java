@@ -3,8 +3,8 @@ package dev.eoslint.analyzer.dialect.settings;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ConsumerFactoryFact;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.AssumedSettings;
-import dev.eoslint.analyzer.model.ConfiguredPipeline;
 import dev.eoslint.analyzer.model.Servers;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
@@ -50,8 +50,8 @@ record Pairing(FactCollector facts, Modules modules, ClientUse use) {
               id -> {
                 facts.addConsumer(consumer);
                 facts.see(
-                    ConfiguredPipeline.class,
-                    model -> new ConfiguredPipeline(model.consumer(consumer), id));
+                    AssumedPipeline.class,
+                    model -> new AssumedPipeline(model.consumer(consumer), id));
               });
     }
   }

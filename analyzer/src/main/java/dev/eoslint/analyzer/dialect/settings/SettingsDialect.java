@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spi.Triggers;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
@@ -16,16 +17,16 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Reads the files and maps that no client is seen to get. It comes after all dialects that find
- * clients.
+ * Reads the files and maps that no client is seen to get, and assumes the pipelines that the code
+ * leaves open. It comes after all dialects that find clients.
  */
 public final class SettingsDialect implements Dialect {
 
   @Override
   public Triggers triggers() {
     return new Triggers(
-        /* configuration= */ List.of("bootstrap.servers", "auto.offset.reset", "key.deserializer"),
-        /* source= */ SettingsMaps.WORDS,
+        /* configuration= */ List.of("group.id", "auto.offset.reset", "key.deserializer"),
+        /* source= */ List.of("enable.auto.commit", "key.deserializer", "GROUP_ID_CONFIG"),
         /* clients= */ List.of(),
         /* hints= */ List.of());
   }
@@ -37,10 +38,17 @@ public final class SettingsDialect implements Dialect {
 
   private static final class Session implements DialectSession {
     private final ModuleContext module;
+    private final LoopTransactions loops;
     private final List<UnusedSettings> maps = new ArrayList<>();
 
     Session(ModuleContext module) {
       this.module = module;
+      this.loops = new LoopTransactions(module.facts());
+    }
+
+    @Override
+    public List<LibrarySemantics> semantics() {
+      return List.of(loops);
     }
 
     @Override
@@ -53,6 +61,7 @@ public final class SettingsDialect implements Dialect {
 
     @Override
     public void conclude() {
+      loops.assumePipelines();
       FactCollector facts = module.facts();
       ClientUse use = ClientUse.of(facts);
       List<UnusedSettings> unused = new ArrayList<>(maps);

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.KeyNaming;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,7 +97,9 @@ record SettingsFiles(ConfigKeys keys) {
                           : UnusedSettings::isTransactionalId)
                   .map(Setting::site)
                   .findFirst();
-          if (first.isPresent() && UnusedSettings.rolesOf(all).contains(role) && !isStock(all)) {
+          if (first.isPresent()
+              && UnusedSettings.rolesOf(all, isNamedForKafka(prefix, first.get())).contains(role)
+              && !isStock(all)) {
             ClientConfig config = config(role, all, content).withUnreadSource(LOADER);
             KeyNaming naming = new KeyNaming(first.get().file(), prefix, Map.of());
             levels.forEach(clients::remove);
@@ -107,6 +110,10 @@ record SettingsFiles(ConfigKeys keys) {
           }
         });
     return List.copyOf(clients.values());
+  }
+
+  private static boolean isNamedForKafka(String prefix, Site place) {
+    return ABOUT_KAFKA.matcher(prefix + Folders.name(place.file())).find();
   }
 
   private static ClientConfig config(ClientRole role, List<Setting> settings, ConfigFile content) {

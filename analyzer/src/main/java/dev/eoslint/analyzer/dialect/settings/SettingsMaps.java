@@ -8,8 +8,8 @@ import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.ConfigView;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 record SettingsMaps(ModuleContext module, Interpreter interpreter) {
 
-  static final List<String> WORDS =
+  private static final List<String> WORDS =
       List.of(
           "transactional.id",
           "TRANSACTIONAL_ID_CONFIG",
@@ -39,7 +39,7 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
           "ENABLE_AUTO_COMMIT_CONFIG",
           "isolation.level",
           "ISOLATION_LEVEL_CONFIG",
-          "key.deserializer",
+          "group.id",
           "GROUP_ID_CONFIG");
 
   private static final Set<String> MAPS =
@@ -75,7 +75,8 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
         !module.facts().scopes().isEmpty()
             || !module
                 .project()
-                .matteringContaining(List.of(UnusedSettings.TRANSACTIONAL_ID, "TRANSACTIONAL_ID"))
+                .matteringContaining(
+                    List.of(UnusedSettings.TRANSACTIONAL_ID, "TRANSACTIONAL_ID_CONFIG"))
                 .isEmpty();
     return transactional && (use.users().isEmpty() || use.onlyOpenUser().isPresent());
   }
@@ -91,10 +92,9 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
     module.facts().startExecution(Optional.empty());
     Execution at = Execution.start(type, interpreter.engine());
     for (Variable field : fields) {
-      if (field.isStatic()) {
-        at.engine()
-            .evaluate(
-                new Expression.Name(field.site(), field.name()), type, at.state(), at.frame());
+      if (field.isStatic() || type.declaration().kind() == TypeDeclaration.Kind.INTERFACE) {
+        new FunctionRoots(interpreter)
+            .initialize(new TypeSymbol.FieldSymbol(type, field), at.state());
       } else {
         at.engine().singleton(type, at.state());
       }
@@ -151,7 +151,9 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
     return state.objectIds().stream()
         .sorted()
         .flatMap(id -> state.object(id, ConfigMap.class).stream())
-        .filter(map -> !UnusedSettings.rolesOf(ConfigView.settings(map)).isEmpty())
+        .filter(
+            map ->
+                !UnusedSettings.rolesOf(ConfigView.settings(map), /* aboutKafka= */ true).isEmpty())
         .toList();
   }
 
@@ -174,7 +176,7 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
 
   private static Stream<UnusedSettings> clientsOf(ConfigMap map) {
     List<Setting> settings = ConfigView.settings(map);
-    return UnusedSettings.rolesOf(settings).stream()
+    return UnusedSettings.rolesOf(settings, /* aboutKafka= */ true).stream()
         .map(
             role ->
                 new UnusedSettings(

@@ -41,8 +41,10 @@ record UnusedSettings(Site site, ClientConfig config, boolean isClientFile) {
   /**
    * Returns the clients that these settings describe: a transactional producer, a consumer, or
    * both.
+   *
+   * @param aboutKafka whether their place shows that a lone {@code group.id} is Kafka's
    */
-  static List<ClientRole> rolesOf(List<Setting> settings) {
+  static List<ClientRole> rolesOf(List<Setting> settings, boolean aboutKafka) {
     Set<String> keys = settings.stream().map(Setting::key).collect(Collectors.toSet());
     List<ClientRole> roles = new ArrayList<>();
     // Kafka Streams configures its own clients.
@@ -54,7 +56,9 @@ record UnusedSettings(Site site, ClientConfig config, boolean isClientFile) {
     }
     if (CONSUMER_KEYS.stream().anyMatch(keys::contains)
         || (keys.contains(GROUP_ID)
-            && (keys.contains("bootstrap.servers") || keys.contains(TRANSACTIONAL_ID)))) {
+            && (aboutKafka
+                || keys.contains("bootstrap.servers")
+                || keys.contains(TRANSACTIONAL_ID)))) {
       roles.add(ClientRole.CONSUMER);
     }
     return roles;

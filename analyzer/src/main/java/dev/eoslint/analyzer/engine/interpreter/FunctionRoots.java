@@ -74,4 +74,10 @@ public record FunctionRoots(Interpreter interpreter) {
             inputs.parameters(factory, state, frame),
             new ExecutionContext(state, frame, Exits.uncaught()));
   }
+
+  /** Gives a static field the value that it has once its class is loaded. */
+  public void initialize(TypeSymbol.FieldSymbol field, State state) {
+    Frame frame = frameIn(field.owner(), Optional.empty(), List.of());
+    interpreter.staticFields().read(field, new ExecutionContext(state, frame, Exits.uncaught()));
+  }
 }

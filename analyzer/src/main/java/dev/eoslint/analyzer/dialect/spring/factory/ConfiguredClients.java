@@ -10,7 +10,10 @@ import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ConsumerFactoryFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.Framework;
+import dev.eoslint.analyzer.model.KeyNaming;
+import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.source.FileKind;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +35,12 @@ public record ConfiguredClients(
             .isEmpty()
         && !beans.mentions("DefaultKafkaConsumerFactoryCustomizer")) {
       addConsumerFactory(environment).ifPresent(ignored::addTo);
+    }
+    // Beside code that uses Kafka, such a file counts only if the application loads it.
+    if (module.project().mattering().isEmpty() && !BootSettings.hasManager(environment)) {
+      new ServiceFiles(module.configurations().standaloneFiles())
+          .transactional()
+          .forEach(this::addService);
     }
     List<ClientConfig> streams = BootSettings.streams(environment);
     if (!streams.isEmpty()
@@ -93,5 +102,34 @@ public record ConfiguredClients(
                             BootSettings.consumers(environment), environment)));
     consumer.map(ConsumerFactoryFact::new).ifPresent(module.facts()::see);
     return consumer;
+  }
+
+  private void addService(String file, SpringEnvironment environment) {
+    List<ClientConfig> configs = inFile(file, BootSettings.producers(environment));
+    List<TransactionalIdentity> prefixes = ProducerFactories.identitiesIn(configs);
+    if (prefixes.isEmpty()) {
+      return;
+    }
+    ClientFact producer = AutoConfiguration.client(prefixes.get(0).site(), configs);
+    producer.replaceIdentities(prefixes);
+    producer.setCopies(new Copies.Unclear());
+    module.facts().addProducer(producer);
+    addConsumerFactory(environment)
+        .ifPresent(consumer -> consumer.configure(inFile(file, consumer.configs())));
+  }
+
+  /** Returns configurations whose missing settings belong in {@code file}. */
+  private static List<ClientConfig> inFile(String file, List<ClientConfig> configs) {
+    return configs.stream()
+        .map(
+            config ->
+                config
+                    .naming()
+                    .map(
+                        boot ->
+                            config.withNaming(
+                                new KeyNaming(file, boot.prefix(), boot.dedicatedKeys())))
+                    .orElse(config))
+        .toList();
   }
 }
