@@ -43,10 +43,23 @@ record Stakes(List<Flow> flows, Predicate<Flow> isPromised, Predicate<Site> isLo
   /** The place alone tells local use, so no rule has to. */
   private Optional<Mitigation> mitigationOf(Problem problem) {
     return isLocalSetting.test(problem.site())
-            || Environments.isLocalFile(problem.site())
+            || isInLocalFile(problem.site())
             || isOfLoadGenerator(problem)
         ? Optional.of(Mitigation.LOCAL_USE)
         : problem.mitigation();
+  }
+
+  /**
+   * A Compose file weakens brokers to fit one machine, which is no reason to break the consumer of
+   * a transaction.
+   */
+  private boolean isInLocalFile(Site place) {
+    return Environments.isExampleOrTest(place)
+        || (Environments.isLocalFile(place)
+            && flows.stream()
+                .filter(Stakes::isTransactional)
+                .flatMap(flow -> flow.consumer().stream())
+                .noneMatch(consumer -> FlowPlaces.setsUp(place, consumer)));
   }
 
   private boolean isOfLoadGenerator(Problem problem) {

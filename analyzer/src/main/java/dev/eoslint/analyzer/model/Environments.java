@@ -115,7 +115,12 @@ public final class Environments {
 
   /** Returns whether a place is in an example, a test, or a Compose file for local use. */
   public static boolean isLocalFile(Site place) {
-    return Stream.of(COMPOSE_FILE, TEST_SCRIPT, IN_EXAMPLES)
+    return isExampleOrTest(place) || COMPOSE_FILE.matcher(place.file()).find();
+  }
+
+  /** Returns whether a place is in an example or a test. */
+  public static boolean isExampleOrTest(Site place) {
+    return Stream.of(TEST_SCRIPT, IN_EXAMPLES)
         .anyMatch(files -> files.matcher(place.file()).find());
   }
 

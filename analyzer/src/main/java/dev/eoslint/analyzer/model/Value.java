@@ -87,10 +87,19 @@ public sealed interface Value {
    * @param name the name of the variable or property
    * @param defaultValue what holds when the environment is silent, if it is known
    * @param origins the places that show it
+   * @param example what a deployment file sets it to that may only serve development, and so proves
+   *     nothing
    */
-  record External(String name, Optional<Value> defaultValue, List<Site> origins) implements Value {
+  record External(
+      String name, Optional<Value> defaultValue, List<Site> origins, Optional<String> example)
+      implements Value {
     public External {
       origins = List.copyOf(origins);
+    }
+
+    /** Creates a value without an example. */
+    public External(String name, Optional<Value> defaultValue, List<Site> origins) {
+      this(name, defaultValue, origins, Optional.empty());
     }
   }
 
@@ -259,7 +268,7 @@ public sealed interface Value {
     } else if (this instanceof OneOf oneOf) {
       return new OneOf(oneOf.alternatives, extended);
     } else if (this instanceof External external) {
-      return new External(external.name, external.defaultValue, extended);
+      return new External(external.name, external.defaultValue, extended, external.example);
     } else if (this instanceof PerInstance perInstance) {
       return new PerInstance(perInstance.evidence, perInstance.nameOfPod, extended);
     } else if (this instanceof Random random) {

@@ -92,7 +92,7 @@ public final class AutoCommitInTransactionalLoop implements Rule {
   }
 
   private static FixIntent turnOff(ConsumerSetting setting) {
-    return FixIntent.set(setting.owner(), setting.config(), Keys.AUTO_COMMIT, "false");
+    return setting.intent(Keys.AUTO_COMMIT, "false");
   }
 
   private static Problem problem(ConsumerSetting setting) {

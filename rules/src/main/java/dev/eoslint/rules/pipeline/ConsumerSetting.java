@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.FrameworkDefault;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.FixIntent;
 import dev.eoslint.rules.setting.Keys;
 import dev.eoslint.rules.setting.Stated;
@@ -52,31 +53,18 @@ record ConsumerSetting(
       source.ifPresent(
           any -> assumptions.add("the consumer gets these settings, as the module has no others"));
       if (isAssumedPipeline) {
-        assumptions.add("this consumer feeds the transactional producer, which no code shows");
+        assumptions.add("this consumer feeds the transactional producer");
       }
       if (owner.leavesToProfiles(config, key)) {
         assumptions.add("production does not activate a profile for development or tests");
       }
       Optional<Setting> setting = config.lastSetting(key);
-      Optional<String> value;
-      if (setting.isPresent()) {
-        Optional<Stated> stated = Stated.of(setting.get());
-        value = stated.map(Stated::text);
-        stated
-            .flatMap(Stated::variable)
-            .map("%s is not set"::formatted)
-            .ifPresent(assumptions::add);
-        if (setting.get().overridable()) {
-          assumptions.add("the settings that are added later do not replace it");
-        }
-      } else {
-        value = byDefault(owner, config, key, application);
-        config
-            .unreadSource()
-            .filter(any -> source.isEmpty())
-            .map("%s does not set it"::formatted)
-            .ifPresent(assumptions::add);
+      if (setting.isEmpty() && source.isEmpty()) {
+        config.unreadSource().map("%s does not set it"::formatted).ifPresent(assumptions::add);
       }
+      setting.flatMap(ConsumerSetting::assumedOf).ifPresent(assumptions::add);
+      Optional<String> value =
+          setting.isPresent() ? valueOf(setting.get()) : byDefault(owner, config, key, application);
       value.ifPresent(
           text ->
               found.add(
@@ -112,6 +100,27 @@ record ConsumerSetting(
             .anyMatch(other -> !Environments.isLocal(consumer, other, key));
   }
 
+  private static Optional<String> valueOf(Setting setting) {
+    return Stated.of(setting).map(Stated::text).or(() -> exampleOf(setting));
+  }
+
+  private static Optional<String> exampleOf(Setting setting) {
+    return !setting.conditional() && setting.value() instanceof Value.External variable
+        ? variable.example()
+        : Optional.empty();
+  }
+
+  private static Optional<String> assumedOf(Setting setting) {
+    return Stated.of(setting)
+        .flatMap(Stated::variable)
+        .map("%s is not set"::formatted)
+        .or(() -> exampleOf(setting).map(any -> "production has the value of the Compose file"))
+        .or(
+            () ->
+                Optional.of("settings that are added later do not replace it")
+                    .filter(any -> setting.overridable()));
+  }
+
   private static Optional<String> byDefault(
       Consumer consumer, ClientConfig config, String key, KafkaApplication application) {
     if (!config.complete() && config.unreadSource().isEmpty()) {
@@ -126,6 +135,23 @@ record ConsumerSetting(
                 application
                     .keys()
                     .defaultOf(config.role(), key, application.versions().at(consumer.creation())));
+  }
+
+  /** Returns the fix that gives {@code key} another value. */
+  FixIntent intent(String key, String wanted) {
+    FixIntent intent = FixIntent.set(owner, config, key, wanted);
+    boolean isUnderOwnPrefix =
+        config.naming().isPresent()
+            && owner.framework() == Framework.KAFKA_CLIENTS
+            && !owner.creation().isInCode();
+    return setting.isEmpty() && isUnderOwnPrefix
+        ? intent.withRisk("The code that reads this file must pass the new key to the consumer.")
+        : intent;
+  }
+
+  /** Returns whether the value is that of a Compose file, and no default. */
+  boolean isExample() {
+    return setting.flatMap(ConsumerSetting::exampleOf).isPresent();
   }
 
   boolean isCertain() {

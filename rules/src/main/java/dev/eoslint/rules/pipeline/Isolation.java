@@ -82,7 +82,7 @@ record Isolation(
    */
   Problem problem(String reader, String consequence) {
 
-    String verb = explicit() || unread.isPresent() ? "is" : "defaults to";
+    String verb = explicit() || level.isExample() || unread.isPresent() ? "is" : "defaults to";
     Problem problem =
         Problem.at(
                 site,
@@ -129,6 +129,6 @@ record Isolation(
 
   /** Returns the automatic fix. */
   FixIntent intent() {
-    return FixIntent.set(level.owner(), level.config(), Keys.ISOLATION_LEVEL, "read_committed");
+    return level.intent(Keys.ISOLATION_LEVEL, "read_committed");
   }
 }

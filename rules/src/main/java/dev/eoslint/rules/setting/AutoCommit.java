@@ -134,7 +134,12 @@ public record AutoCommit(Consumer consumer, ClientConfig config, Optional<Settin
   /** Returns a clause for messages. */
   public String phrase() {
     return setting
-            .map(set -> Stated.nameOf(set) + (says(set, "true") ? " is true" : " defaults to true"))
+            .map(
+                set ->
+                    Stated.nameOf(set)
+                        + (Stated.of(set).flatMap(Stated::variable).isEmpty()
+                            ? " is true"
+                            : " defaults to true"))
             .orElse("enable.auto.commit defaults to true")
         + Profiles.inProfile(config);
   }

@@ -31,7 +31,8 @@ final class BootValues {
       return new Value.External(
           external.name(),
           external.defaultValue().map(fallback -> convert(key, fallback)),
-          external.origins());
+          external.origins(),
+          external.example());
     }
     if (!(value instanceof Value.Known known)) {
       return value;
