@@ -125,6 +125,14 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
     return autoCommit.text().isEmpty() ? autoCommit.caveats() : invalid(autoCommit, AUTO_COMMIT);
   }
 
+  /** A transaction without an output still applies the effects of records that were rolled back. */
+  Grounds ofAbortedInput() {
+    Grounds isolation = isolation();
+    return flow.outputs().isEmpty() && !flow.effects().isEmpty() && isolation.shows(Harm.DUPLICATE)
+        ? isolation
+        : Grounds.NONE;
+  }
+
   /** A fenced container skips records, and with them their effects as well as their outputs. */
   Grounds ofFencedContainer() {
     return Grounds.all(

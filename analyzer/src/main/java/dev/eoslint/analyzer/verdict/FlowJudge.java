@@ -40,7 +40,10 @@ final class FlowJudge {
                 unstated(stated),
                 clients.ofInput(),
                 isTransactional()
-                    ? clients.ofTransactionalCommit().and(clients.ofFencedContainer())
+                    ? clients
+                        .ofTransactionalCommit()
+                        .and(clients.ofFencedContainer())
+                        .and(clients.ofAbortedInput())
                     : Grounds.NONE));
   }
 

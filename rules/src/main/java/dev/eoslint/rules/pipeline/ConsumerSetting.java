@@ -114,7 +114,7 @@ record ConsumerSetting(
     return Stated.of(setting)
         .flatMap(Stated::variable)
         .map("%s is not set"::formatted)
-        .or(() -> exampleOf(setting).map(any -> "production has the value of the Compose file"))
+        .or(() -> exampleOf(setting).map(any -> "production sets the same value"))
         .or(
             () ->
                 Optional.of("settings that are added later do not replace it")

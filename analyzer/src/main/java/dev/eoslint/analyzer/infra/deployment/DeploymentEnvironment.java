@@ -80,9 +80,12 @@ public final class DeploymentEnvironment {
   private static Value withoutProof(String name, Value value) {
     boolean inEnvFile =
         value.innermostOrigin().filter(site -> FileKind.DOTENV.isOf(site.file())).isPresent();
-    return inEnvFile && value.text().isPresent()
+    if (value.text().isEmpty()) {
+      return value;
+    }
+    return inEnvFile
         ? new Value.External(name, Optional.of(value), value.origins())
-        : withoutText(name, value);
+        : new Value.External(name, Optional.empty(), value.origins(), value.text());
   }
 
   private static Map<String, Value> unsure(List<Workload> workloads) {

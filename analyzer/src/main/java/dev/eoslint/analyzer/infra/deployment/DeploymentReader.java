@@ -64,6 +64,9 @@ public final class DeploymentReader {
         running.computeIfAbsent(part, unused -> new ArrayList<>()).add(workload);
       }
     }
+    withoutCode(workloads)
+        .ifPresent(
+            only -> running.putIfAbsent(modules.owning(only.declaration().file()), List.of(only)));
     List<Deployment> distinct =
         deployments.stream().distinct().sorted(Comparator.comparing(Deployment::site)).toList();
     ModuleImages images = new ModuleImages(files, modules, running);
@@ -76,6 +79,19 @@ public final class DeploymentReader {
         Stream.of(gaps(charts).stream(), envFiles.gaps(), images.gaps())
             .flatMap(each -> each)
             .toList());
+  }
+
+  /** In a tree of settings alone, the variables of the only workload are among these settings. */
+  private Optional<Workload> withoutCode(List<Workload> workloads) {
+    List<Workload> own =
+        workloads.stream()
+            .filter(
+                workload ->
+                    !workload.containers().stream().allMatch(ModuleMatching::isInfrastructure))
+            .toList();
+    return modules.withSources().isEmpty() && own.size() == 1
+        ? Optional.of(own.get(0))
+        : Optional.empty();
   }
 
   private List<CoverageGap> gaps(HelmReader charts) {
