@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.exception.Thrown;
 import dev.eoslint.analyzer.engine.interpreter.ExceptionTypes.Match;
 import dev.eoslint.analyzer.engine.query.Reporting;
-import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.engine.spi.Failure;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.State;
@@ -30,8 +29,6 @@ import java.util.stream.Collectors;
 final class Tries {
 
   private static final int KINDS_TOLD_APART = 2;
-  private static final Set<String> LOADERS =
-      Set.of("fillProperties", "load", "loadAllProperties", "loadProperties", "loadProps");
 
   private final Interpreter interpreter;
   private final Reporting reporting;
@@ -55,25 +52,12 @@ final class Tries {
     }
     close(attempt, resources, ends, inner, at);
     openings.passTo(inner);
-    if (!ends.isEmpty() && !at.state().watches(at.frame()) && loadsSettings(attempt)) {
-      inner.changeThrown(failed -> failed.adoptSettings(ends.get(0), /* certain= */ true));
-    }
+    GuardedLoads.assumeSuccess(attempt, ends, inner, at);
     Exits handled = attempt.finallyBlock().isPresent() ? Exits.caught() : at.exits().nested();
     inner.passJumpsTo(handled);
     handle(attempt, inner.thrown(), ends, at.with(handled));
     finish(attempt, ends, handled, at);
     return at.goOn(ends);
-  }
-
-  /**
-   * Java demands a handler around a load, but a client is judged by the settings that it is meant
-   * to get.
-   */
-  private static boolean loadsSettings(Statement.Try attempt) {
-    return !attempt.handlers().isEmpty()
-        && TreeWalk.find(Expression.Call.class, attempt.body())
-            .map(Expression.Call::name)
-            .anyMatch(LOADERS::contains);
   }
 
   private static Set<String> handled(Statement.Try attempt, ExecutionContext at) {

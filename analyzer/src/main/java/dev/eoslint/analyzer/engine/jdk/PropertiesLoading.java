@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** {@code Properties.load} of a file of the tree, and the helpers of libraries that call it. */
@@ -13,17 +14,25 @@ record PropertiesLoading(ResourceFiles resources) implements LibrarySemantics {
   private static final String KAFKA = "org.apache.kafka.common.utils.Utils";
   private static final String SPRING = "org.springframework.core.io.support.PropertiesLoaderUtils";
   private static final String BUNDLE = "java.util.ResourceBundle";
+  private static final Set<String> EXISTENCE_TESTS =
+      Set.of("canRead", "exists", "isFile", "isReadable", "isRegularFile");
   private static final String CONTENT = "content of the bundle";
 
   @Override
   public Optional<AbstractValue> call(Invocation call) {
     if (call.method().equals("load") || call.method().equals("loadFromXML")) {
       return call.receiver().flatMap(target -> loadInto(target, 0, call));
+    } else if (EXISTENCE_TESTS.contains(call.method())) {
+      return call.receiver()
+          .or(() -> call.argument(0))
+          .filter(handle -> handle.text().isEmpty())
+          .flatMap(handle -> file(handle, call))
+          .map(found -> AbstractValue.known("true", call.site()));
     } else if (call.calls(SPRING, "fillProperties")) {
       return loadInto(call.argumentOrOpaque(0), 1, call);
     } else if (call.calls(SPRING, "loadProperties")
         || (call.calls(KAFKA, "loadProps") && call.arguments().size() == 1)) {
-      return Optional.of(made(file(0, call), call));
+      return Optional.of(made(file(call.argumentOrOpaque(0), call), call));
     } else if (call.calls(SPRING, "loadAllProperties")) {
       return Optional.of(made(resource(name -> name, call), call));
     } else if (call.calls(BUNDLE, "getBundle") && call.arguments().size() == 1) {
@@ -55,13 +64,15 @@ record PropertiesLoading(ResourceFiles resources) implements LibrarySemantics {
     if (map.isEmpty()) {
       return Optional.empty();
     }
-    ConfigMap loaded = file(source, call).map(map.get()::withAll).orElseGet(map.get()::overwritten);
+    ConfigMap loaded =
+        file(call.argumentOrOpaque(source), call)
+            .map(map.get()::withAll)
+            .orElseGet(map.get()::overwritten);
     target.references().forEach(id -> call.state().update(id, loaded));
     return Optional.of(AbstractValue.opaque());
   }
 
-  private Optional<ConfigMap> file(int argument, Invocation call) {
-    AbstractValue source = call.argumentOrOpaque(argument);
+  private Optional<ConfigMap> file(AbstractValue source, Invocation call) {
     String scheme = FileHandles.isOnClassPath(source, call) ? ResourceFiles.CLASS_PATH : "";
     return FileHandles.nameOf(source, call)
         .flatMap(AbstractValue::text)
