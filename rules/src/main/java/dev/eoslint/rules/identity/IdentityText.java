@@ -69,6 +69,11 @@ final class IdentityText {
     } else if (!identity.prefix()) {
       return advice + "%s: \"%s\" + instanceId".formatted(inFile ? ", in code" : "", stem);
     }
+    if (identity.site().file().matches("(?i).*(?:docker|container)file[^/]*")) {
+      return advice
+          + ": %s${HOSTNAME}- (in an ENV, write \\${HOSTNAME}, or the build expands it)."
+              .formatted(stem);
+    }
     // Without the final separator, producer 10 of pod 1 and producer 0 of pod 11 would collide.
     return advice + (inFile ? ": %s${HOSTNAME}-" : ": \"%s\" + instanceId + \"-\"").formatted(stem);
   }
