@@ -31,6 +31,10 @@ record Certainty(Lives lives, BooleanSupplier withinBudget) {
         Stream.concat(
                 run.doubts().entrySet().stream()
                     .filter(doubt -> !doubt.getValue().onlyHidesHarm())
+                    .filter(
+                        doubt ->
+                            doubt.getValue() != Run.Doubt.UNKNOWN_OFFSETS
+                                || harm.blame().cause() != Cause.NOT_REWOUND)
                     .map(Map.Entry::getKey),
                 harm.history().events().stream()
                     .filter(

@@ -93,6 +93,23 @@ final class CommittedOffsets {
     return call.arguments().size() == 1 && name.matches("(?i).*(timeout|duration).*");
   }
 
+  /**
+   * Returns the offsets that the code sends to {@code transaction}. After an abort, unknown ones
+   * are taken to cover the records of the transaction: no other value would bring back what was
+   * skipped.
+   */
+  Map<Integer, Integer> offsetsFor(Transaction transaction, Val given, Site site) {
+    Map<Integer, Integer> offsets = offsetsIn(given, site);
+    if (offsets.isEmpty()
+        && machine.run.doubts().get(site) == Run.Doubt.UNKNOWN_OFFSETS
+        && machine.run.events.stream().anyMatch(event -> event.kind() == RunEvent.Kind.ABORTED)) {
+      input.records().stream()
+          .filter(record -> (transaction.records() & (1 << record.index())) != 0)
+          .forEach(record -> offsets.merge(record.partition(), record.offset() + 1, Math::max));
+    }
+    return offsets;
+  }
+
   Map<Integer, Integer> offsetsIn(Val given, Site site) {
     Map<Integer, Integer> found = new TreeMap<>();
     Values.entries(given)

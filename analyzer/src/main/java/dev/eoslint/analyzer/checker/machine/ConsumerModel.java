@@ -106,7 +106,7 @@ final class ConsumerModel {
         Transaction transaction = machine.sends.forOffsets(step);
         machine
             .commits
-            .offsetsIn(first, step.site())
+            .offsetsFor(transaction, first, step.site())
             .forEach((partition, offset) -> transaction.addOffset(partition, offset, step.site()));
       }
       case ACKNOWLEDGE, REJECT -> machine.container.answer(client, step, call);

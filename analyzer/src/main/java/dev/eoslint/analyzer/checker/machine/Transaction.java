@@ -148,7 +148,8 @@ final class Transaction {
     machine.log(new RunEvent(RunEvent.Kind.ABORTED, site, records(), null, where, begin));
   }
 
-  private int records() {
+  /** Returns the set of the records that it has work for. */
+  int records() {
     int records = 0;
     for (RunEvent each : work) {
       records |= each.records();

@@ -21,7 +21,7 @@ record References(Session session) {
 
   private static final Pattern STATIC =
       Pattern.compile(
-          "valueOf|parse\\w*|of\\w*|from\\w*|just|sum|max|min|isNull|nonNull|is(Not)?Blank");
+          "valueOf|parse\\w*|(of|from)([A-Z]\\w*)?|just|sum|max|min|isNull|nonNull|is(Not)?Blank");
 
   Routine lower(Expression.MethodReference reference, Scope scope) {
     Site site = reference.site();
