@@ -43,6 +43,16 @@ record Bystanders(Readers readers, Function<Reader, Optional<List<Setting>>> min
         .filter(setting -> Origins.all(setting).anyMatch(place::contains));
   }
 
+  /** Returns whether a client gets another setting than {@code key} by way of {@code place}. */
+  boolean feedsOtherKey(Site place, String key) {
+    return readers
+        .at(place)
+        .flatMap(reader -> reader.config().settings().stream())
+        .filter(setting -> !setting.key().equals(key))
+        .flatMap(Origins::all)
+        .anyMatch(place::contains);
+  }
+
   private boolean minds(Reader reader, Predicate<Site> places) {
     return minded.apply(reader).orElse(List.of()).stream().flatMap(Origins::all).anyMatch(places);
   }

@@ -50,13 +50,37 @@ record FixWriter(ParsedFiles files, Audience audience) {
         risk = risk.or(patch.get()::risk);
       }
     }
-    Fix fix = new Fix(intents.get(0).title(), risk, edits);
+    Fix fix = new Fix(intents.get(0).title(), risk, withLineEndsJoined(edits));
     return Optional.of(fix).filter(any -> areApart(fix.edits()));
   }
 
   private static boolean adds(Change change, boolean toProfile) {
     return change instanceof Change.AddSetting added
         && added.config().profile().isPresent() == toProfile;
+  }
+
+  /** A suffix of a value and a new line below it are inserted at one place, in this order. */
+  private static List<TextEdit> withLineEndsJoined(List<TextEdit> edits) {
+    List<TextEdit> joined = new ArrayList<>();
+    for (TextEdit edit : edits.stream().distinct().toList()) {
+      Optional<TextEdit> suffix =
+          joined.stream()
+              .filter(
+                  earlier ->
+                      earlier.site().equals(edit.site())
+                          && !startsLine(earlier)
+                          && startsLine(edit))
+              .findFirst();
+      suffix.ifPresent(joined::remove);
+      joined.add(
+          new TextEdit(
+              edit.site(), suffix.map(TextEdit::replacement).orElse("") + edit.replacement()));
+    }
+    return joined;
+  }
+
+  private static boolean startsLine(TextEdit edit) {
+    return edit.replacement().startsWith("\n") || edit.replacement().startsWith("\r");
   }
 
   /** Among sorted edits, any conflict shows between two in a row. */
@@ -90,6 +114,6 @@ record FixWriter(ParsedFiles files, Audience audience) {
           .flatMap(
               code -> new GroupMetadataEdits(code, new JavaImports(code)).pass(metadata.call()));
     }
-    return new HostNameEdits(files).append((Change.AppendHostName) change);
+    return new HostNameEdits(files, bystanders).append((Change.AppendHostName) change);
   }
 }

@@ -5,64 +5,101 @@ import dev.eoslint.analyzer.config.ValueStyle;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
+import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Change;
-import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Appends the host name to a transactional id. No edit repeats the id itself. */
-record HostNameEdits(ParsedFiles files) {
+/**
+ * Appends the host name to a transactional id where it is set, and never to a value with other
+ * readers. No edit repeats the id itself.
+ */
+record HostNameEdits(ParsedFiles files, Bystanders bystanders) {
+  private static final String KEY = "transactional.id";
+
+  /** Finds the keys and setters of ids, in each spelling. */
+  private static final Pattern OF_ID = Pattern.compile("(?i)transaction|tx");
+
+  /** The text on each side of the host name, or all of the text if the id needs no host name. */
+  private record Suffix(String before, boolean host, String after) {
+    static Suffix of(Change.AppendHostName change) {
+      Value id = change.identity().value();
+      String separator = id.textByDefault().orElseGet(id::display).matches(".*[-._]") ? "" : "-";
+      // Without the final separator, producer 10 of pod 1 and producer 0 of pod 11 would collide.
+      String end = change.identity().prefix() ? "-" : "";
+      return id.hasPart(Value.PerInstance.class)
+          ? new Suffix(separator + change.label() + end, false, "")
+          : new Suffix(
+              separator, true, (change.label().isEmpty() ? "" : "-" + change.label()) + end);
+    }
+
+    String asPlaceholder() {
+      return before + (host ? "${HOSTNAME}" : "") + after;
+    }
+  }
 
   Optional<Patch> append(Change.AppendHostName change) {
     TransactionalIdentity identity = change.identity();
-    Optional<String> id = identity.value().text();
-    if (id.isEmpty() || identity.value().origins().isEmpty()) {
-      return Optional.empty();
+    Suffix suffix = Suffix.of(change);
+    Optional<Patch> assigned =
+        files
+            .java(identity.assignment())
+            .flatMap(
+                code ->
+                    assignedId(code, identity.assignment())
+                        .map(value -> appendTo(value, code, suffix)));
+    if (assigned.isPresent() || bystanders.feedsOtherKey(identity.site(), KEY)) {
+      return assigned;
     }
-    String before = id.get().matches(".*[-._]") ? "" : "-";
-    // Without the final separator, producer 10 of pod 1 and producer 0 of pod 11 would collide.
-    String after = identity.prefix() ? "-" : "";
-    List<Site> origins = identity.value().origins();
-    return Stream.of(origins.get(origins.size() - 1), identity.site())
-        .flatMap(
-            site -> files.java(site).flatMap(code -> inCode(code, site, before, after)).stream())
-        .findFirst()
-        .or(() -> byPlaceholder(change, before + "${HOSTNAME}" + after).map(Patch::of))
+    return byPlaceholder(change, suffix.asPlaceholder())
+        .map(Patch::of)
         .or(
             () ->
                 files
                     .java(identity.site())
-                    .flatMap(code -> inConstant(code, identity.site(), before, after)));
+                    .flatMap(code -> inConstant(code, identity.site(), suffix)));
   }
 
-  private static Optional<Patch> inCode(JavaCode code, Site site, String before, String after) {
+  private static Optional<Expression> assignedId(JavaCode code, Site site) {
     return JavaEntry.at(code, site)
         .filter(JavaEntry::hasConstantKey)
+        .or(
+            () ->
+                code.at(site, Expression.Call.class).stream()
+                    .flatMap(call -> JavaEntry.in(call).stream())
+                    .filter(
+                        entry ->
+                            code.text().at(entry.key().site()).matches("(?is).*transactional.id.*"))
+                    .findFirst())
         .map(JavaEntry::value)
-        .or(() -> argumentOfSetter(code, site))
-        .map(id -> appendTo(id, code, before, after));
+        .or(() -> argumentOfSetter(code, site));
   }
 
   /** The field is no compile-time constant afterwards, which another use may need. */
-  private Optional<Patch> inConstant(JavaCode code, Site site, String before, String after) {
+  private Optional<Patch> inConstant(JavaCode code, Site site, Suffix suffix) {
     return code.variables()
         .filter(variable -> variable.site().equals(site) && files.isUsedOnce(variable, code))
         .flatMap(variable -> variable.initialiser().stream())
         .findFirst()
-        .map(id -> appendTo(id, code, before, after));
+        .map(id -> appendTo(id, code, suffix));
   }
 
-  private static Patch appendTo(Expression id, JavaCode code, String separator, String after) {
-    String host = " + System.getenv(\"HOSTNAME\")" + (after.isEmpty() ? "" : " + \"" + after + '"');
+  private static Patch appendTo(Expression id, JavaCode code, Suffix suffix) {
+    String rest = (suffix.host() ? " + System.getenv(\"HOSTNAME\")" : "") + plus(suffix.after());
     int end = code.text().end(id.site());
     return code.text().at(id.site()).matches("\"[^\"]*\"")
-        ? Patch.of(code.text().replace(end - 1, end, separator + '"' + host))
-        : Patch.of(code.append(id, (separator.isEmpty() ? "" : " + \"" + separator + '"') + host));
+        ? Patch.of(code.text().replace(end - 1, end, suffix.before() + '"' + rest))
+        : Patch.of(code.append(id, plus(suffix.before()) + rest));
+  }
+
+  private static String plus(String text) {
+    return text.isEmpty() ? "" : " + \"" + text + '"';
   }
 
   private static Optional<Expression> argumentOfSetter(JavaCode code, Site site) {
     return code.around(site, Expression.Call.class)
-        .filter(call -> call.name().startsWith("set") && call.arguments().size() == 1)
+        .filter(call -> OF_ID.matcher(call.name()).find() && call.arguments().size() == 1)
         .map(call -> call.arguments().get(0));
   }
 
@@ -81,8 +118,25 @@ record HostNameEdits(ParsedFiles files) {
         .flatMap(
             file ->
                 file.entryAt(site)
-                    .filter(entry -> !entry.value().contains("HOSTNAME"))
-                    .flatMap(entry -> append(file, entry, suffix)));
+                    .filter(
+                        entry ->
+                            !entry.value().contains("HOSTNAME")
+                                && isOnlyAnId(entry, change.identity()))
+                    .flatMap(
+                        entry ->
+                            append(file, entry, suffix)
+                                .filter(edit -> file.patch(entry, edit).risk().isEmpty())));
+  }
+
+  /** A framework reads keys such as {@code spring.application.name} without any placeholder. */
+  private boolean isOnlyAnId(ConfigEntry entry, TransactionalIdentity identity) {
+    PropertyUses uses = files.propertyUses();
+    long readers =
+        Stream.concat(
+                uses.placeholders(entry.key(), entry.site().file()), uses.lookups(entry.key()))
+            .count();
+    return OF_ID.matcher(entry.key()).find()
+        && readers <= (identity.assignment().isInCode() ? 1 : 0);
   }
 
   private static Optional<TextEdit> inAnnotation(JavaCode code, Site site, String suffix) {

@@ -21,6 +21,17 @@ public record TransactionalIdentity(Value value, Site site, boolean prefix, bool
   }
 
   /**
+   * Returns the statement or entry that makes the value an id. Unlike {@link #site}, it is never
+   * the declaration of a constant or property that code passes on, and that may have other readers.
+   */
+  public Site assignment() {
+    return value.origins().stream()
+        .reduce((inner, outer) -> outer)
+        .filter(last -> last.isInCode() && !last.file().equals(site.file()))
+        .orElse(site);
+  }
+
+  /**
    * Returns whether all that the environment adds to it is also part of the group id of a consumer
    * in {@code module}. Replicas share their group, and so this identity.
    */

@@ -43,6 +43,14 @@ public sealed interface Change {
    * Appends the host name to a constant id.
    *
    * @param byFramework whether a framework reads the id, and so resolves placeholders in it
+   * @param label what follows the host name, to tell apart the producers of one process; may be
+   *     empty. An id that already differs between instances only gets the label
    */
-  record AppendHostName(TransactionalIdentity identity, boolean byFramework) implements Change {}
+  record AppendHostName(TransactionalIdentity identity, boolean byFramework, String label)
+      implements Change {
+    /** Appends the host name alone. */
+    public AppendHostName(TransactionalIdentity identity, boolean byFramework) {
+      this(identity, byFramework, "");
+    }
+  }
 }

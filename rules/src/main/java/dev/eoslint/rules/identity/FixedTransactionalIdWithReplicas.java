@@ -24,7 +24,8 @@ import java.util.Optional;
     title = "Replicas share a hard-coded transactional id",
     since = "0.1.0",
     severity = Severity.ERROR,
-    warningIf = "the id follows the group id, or is a default that nothing overrides",
+    warningIf =
+        "the id follows the group id or the application's name, is one of several constants, or is a default that nothing overrides",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"producer", "transactions", "identity", "deployment"})

@@ -66,6 +66,7 @@ public final class HardcodedTransactionalId implements Rule {
                 .formatted(
                     IdentityText.subject(identified),
                     identified.constant().or(identified::byDefaults).isPresent()
+                            || identified.hasOnlyCommonParts()
                         ? IdentityText.unlessSet(identified)
                         : " of the consumer group"))
         .withWhy(

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.model.Service;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
+import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.rules.setting.Keys;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,6 +30,9 @@ import java.util.stream.Stream;
  * one place never gets two findings.
  */
 final class Identities {
+
+  private static final Set<String> APPLICATION_NAMES =
+      Set.of("spring.application.name", "quarkus.application.name", "micronaut.application.name");
 
   private final List<Identified> all = new ArrayList<>();
   private final Peers peers;
@@ -110,6 +114,30 @@ final class Identities {
               .anyMatch(config -> config.profile().filter(Environments::isDevelopment).isEmpty());
     }
 
+    /** Returns whether code in another file makes an id of the reported value. */
+    boolean isSetElsewhere() {
+      return !identity.assignment().equals(identity.site());
+    }
+
+    /**
+     * Returns whether it consists of nothing but choices between constants and the application's
+     * name.
+     */
+    boolean hasOnlyCommonParts() {
+      return !isOfJob() && identity.value().text().isEmpty() && isCommon(identity.value());
+    }
+
+    private static boolean isCommon(Value value) {
+      if (value instanceof Value.Composite composite) {
+        return composite.parts().stream().allMatch(Identified::isCommon);
+      } else if (value instanceof Value.OneOf choice) {
+        return choice.alternatives().stream().allMatch(Identified::isCommon);
+      }
+      return value instanceof Value.External external
+          ? APPLICATION_NAMES.contains(external.name())
+          : value.text().filter(text -> !text.isBlank()).isPresent();
+    }
+
     /** Returns whether a framework derives it, because the application sets none. */
     boolean isByDefault() {
       return configsWith(identity).findAny().isEmpty()
@@ -155,8 +183,14 @@ final class Identities {
    */
   List<Identified> sharedByReplicas() {
     Stream<Identified> fixed =
-        all.stream().filter(each -> each.constant().or(each::byDefaults).isPresent());
-    return Stream.concat(fixed, ofGroups.stream().filter(each -> each.byDefaults().isEmpty()))
+        all.stream()
+            .filter(
+                each ->
+                    each.constant().or(each::byDefaults).isPresent() || each.hasOnlyCommonParts());
+    return Stream.concat(
+            fixed,
+            ofGroups.stream()
+                .filter(each -> each.byDefaults().isEmpty() && !each.hasOnlyCommonParts()))
         .toList();
   }
 
@@ -204,8 +238,29 @@ final class Identities {
     return candidates.stream()
         .filter(earlier -> earlier.identity().value().sameMeaning(later.identity().value()))
         .filter(earlier -> earlier.identity().prefix() == later.identity().prefix())
+        .filter(earlier -> areDistinct(earlier, later))
         .filter(earlier -> bothLive(earlier.producer(), later.producer()))
         .findFirst();
+  }
+
+  /** One helper can create the factories of several beans, which then each set a prefix. */
+  private static boolean areDistinct(Identified left, Identified right) {
+    return !left.producer().creation().equals(right.producer().creation())
+        || (left.identity().site().equals(right.identity().site())
+            && !left.producer().equals(right.producer())
+            && left.isSetElsewhere()
+            && right.isSetElsewhere()
+            && !left.identity().assignment().equals(right.identity().assignment()));
+  }
+
+  /** Returns the identities of the same module that equal this one, itself included. */
+  List<Identified> equalTo(Identified identified) {
+    return all.stream()
+        .filter(
+            each ->
+                each.module().equals(identified.module())
+                    && each.identity().value().sameMeaning(identified.identity().value()))
+        .toList();
   }
 
   /** Producers that their methods close, or that belong to different programs, need not meet. */
@@ -220,7 +275,6 @@ final class Identities {
         && !onDifferentClusters(left, right)
         && !left.shortLived()
         && !right.shortLived()
-        && !left.creation().equals(right.creation())
         && !isDecidedByExecution(left, right)
         && !areCopies(left.creation().file(), right.creation().file());
   }

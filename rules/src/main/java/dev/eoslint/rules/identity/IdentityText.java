@@ -1,7 +1,9 @@
 package dev.eoslint.rules.identity;
 
 import dev.eoslint.analyzer.model.Producer;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
+import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.rules.setting.Keys;
 import dev.eoslint.rules.setting.SettingFix;
 import java.util.List;
@@ -64,6 +66,13 @@ final class IdentityText {
       return SettingFix.set(
               producer, producer.configs().get(0), Keys.TRANSACTIONAL_ID, stem + "${HOSTNAME}")
           .text();
+    } else if (identified.isSetElsewhere()) {
+      Site place = identity.assignment();
+      return "%s, where %s:%s sets the id. Leave this value as it is if anything else reads it."
+          .formatted(
+              advice, place.file().substring(place.file().lastIndexOf('/') + 1), place.startLine());
+    } else if (identity.value().hasPart(Value.OneOf.class)) {
+      return advice + ".";
     } else if (!identity.prefix() && producer.framework().resolvesPlaceholders()) {
       return advice + ": %s${HOSTNAME}".formatted(stem);
     } else if (!identity.prefix()) {

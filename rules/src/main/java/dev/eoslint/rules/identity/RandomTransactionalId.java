@@ -80,16 +80,20 @@ public final class RandomTransactionalId implements Rule {
   static boolean toleratesNewIds(
       Identities.Identified identified, Set<Site> fenced, KafkaApplication application) {
     return fenced.contains(identified.producer().creation())
-        || isFencedByContainer(identified.identity(), application)
+        || isFencedByContainer(identified, application)
         || ConfiguredClient.of(identified.producer(), application).stream()
             .anyMatch(RandomTransactionalId::isShort);
   }
 
   /** Listener containers of Spring send offsets with the metadata of their consumers. */
   private static boolean isFencedByContainer(
-      TransactionalIdentity identity, KafkaApplication application) {
-    return identity.prefix()
+      Identities.Identified identified, KafkaApplication application) {
+    return identified.identity().prefix()
         && application.transactions().stream()
+            .filter(
+                scope ->
+                    scope.producer().map(Producer::module).stream()
+                        .allMatch(identified.module()::equals))
             .anyMatch(scope -> scope.kind() == TransactionScope.Kind.LISTENER_CONTAINER);
   }
 

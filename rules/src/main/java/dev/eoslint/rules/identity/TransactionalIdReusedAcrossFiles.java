@@ -27,6 +27,7 @@ import java.util.Optional;
     errorIf = "deployment files run both services",
     infoIf = "another job of the module has the warning for the same prefix",
     confidence = Confidence.MEDIUM,
+    fixable = true,
     tags = {"producer", "transactions", "identity"})
 public final class TransactionalIdReusedAcrossFiles implements Rule {
 
@@ -51,13 +52,26 @@ public final class TransactionalIdReusedAcrossFiles implements Rule {
         boolean deployed =
             identities.isDeployed(identified.module())
                 && identities.isDeployed(other.get().module());
-        problems.add(problem(identified, other.get(), deployed));
+        Problem problem = problem(identified, other.get(), deployed);
+        problems.add(
+            takesHostName(other.get())
+                ? PerInstanceId.offer(problem, identified, identities, application)
+                : problem);
       }
       for (Peers.Fact<Service.Id> peer : identities.reusedByPeers(identified)) {
         problems.add(problem(identified, peer, identities.isDeployed(identified.module())));
       }
     }
     return problems;
+  }
+
+  /**
+   * A fix of one service alone would leave the other with a hard-coded id, as in a client's own
+   * file.
+   */
+  private static boolean takesHostName(Identities.Identified service) {
+    return service.identity().assignment().isInCode()
+        || service.producer().framework().managesClients();
   }
 
   private static Problem problem(

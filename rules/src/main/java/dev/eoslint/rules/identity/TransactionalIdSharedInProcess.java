@@ -20,19 +20,20 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
+    fixable = true,
     tags = {"producer", "transactions", "identity"})
 public final class TransactionalIdSharedInProcess implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return new Identities(application)
-        .shared().stream()
-            .map(
-                shared ->
-                    shared.identified().isOfJob()
-                        ? JobPrefixes.shared(shared, application)
-                        : problem(shared))
-            .toList();
+    Identities identities = new Identities(application);
+    return identities.shared().stream()
+        .map(
+            shared ->
+                shared.identified().isOfJob()
+                    ? JobPrefixes.shared(shared, application)
+                    : PerInstanceId.offerNumbers(problem(shared), shared.identified(), identities))
+        .toList();
   }
 
   private static Problem problem(Identities.Shared shared) {

@@ -37,6 +37,7 @@ final class BinderClients {
   private final Set<Use> uses = new LinkedHashSet<>();
   private final Set<ClientFact> transactingOutsideListeners = new HashSet<>();
   private final Set<ClientFact> transactingInListeners = new HashSet<>();
+  private final Set<String> bridgeTargets = new HashSet<>();
 
   /** What a binding does. */
   enum Role {
@@ -124,6 +125,24 @@ final class BinderClients {
     return application;
   }
 
+  void addBridgeTarget(String binding) {
+    bridgeTargets.add(binding);
+  }
+
+  /**
+   * A send to an input runs its function outside the container, where no partition is in the id.
+   */
+  private boolean isCalledByBridge(ClientFact producer) {
+    return uses.stream()
+            .anyMatch(
+                use ->
+                    use.role() == Role.INPUT
+                        && bridgeTargets.contains(use.binding().name())
+                        && isOfBinder(producer, use.binding()))
+        && uses.stream()
+            .anyMatch(use -> use.role() == Role.OUTPUT && use.client().equals(producer));
+  }
+
   boolean readsAny() {
     return uses.stream().anyMatch(use -> use.role() != Role.OUTPUT);
   }
@@ -140,7 +159,9 @@ final class BinderClients {
   void finish() {
     if (ProducerFactoryUsage.hasIdsPerPartition(module)) {
       transactingInListeners.stream()
-          .filter(producer -> !transactingOutsideListeners.contains(producer))
+          .filter(
+              producer ->
+                  !transactingOutsideListeners.contains(producer) && !isCalledByBridge(producer))
           .forEach(
               producer ->
                   producer.replaceIdentities(

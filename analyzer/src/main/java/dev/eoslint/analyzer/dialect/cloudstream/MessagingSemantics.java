@@ -62,6 +62,7 @@ final class MessagingSemantics implements LibrarySemantics {
   @Override
   public Optional<AbstractValue> call(Invocation call) {
     if (call.method().equals("send") && BRIDGES.contains(call.typeName())) {
+      call.argument(0).flatMap(AbstractValue::text).ifPresent(outputs::noteBridgeTarget);
       return binding(call).map(binding -> send(binding, call));
     } else if (call.calls(SpringTypes.MESSAGE, "getPayload")) {
       return call.type()

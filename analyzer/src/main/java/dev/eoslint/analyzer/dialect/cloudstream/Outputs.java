@@ -111,6 +111,11 @@ final class Outputs {
         && view.kafka("producer.record-metadata-channel").isEmpty();
   }
 
+  /** Records the name of a binding that code sends to, which may be an input. */
+  void noteBridgeTarget(String name) {
+    clients.addBridgeTarget(name);
+  }
+
   /** Models a send by the application's code, and returns its result. */
   AbstractValue send(Binding binding, Invocation call) {
     Output output = of(binding, call.site());
@@ -233,9 +238,17 @@ final class Outputs {
                 bridges.isEmpty()
                     ? binding.where(view -> view.transactionIdPrefix().isPresent())
                     : Optional.of(binding))
-        .filter(binding -> outputs.isEmpty())
+        .filter(binding -> outputs.isEmpty() && !isBinderUnused())
         .ifPresent(
             binding -> binders.firstSite().ifPresent(site -> clients.producer(binding, site)));
+  }
+
+  /** Only a binding starts the binder. Settings without any Kafka code may serve code elsewhere. */
+  private boolean isBinderUnused() {
+    return !clients.readsAny()
+        && binders.configuredBindings().isEmpty()
+        && !binders.code().mentions("springframework.cloud.stream")
+        && binders.code().mentions("springframework.kafka");
   }
 
   /** Its readers need {@code read_committed}, even if the send computes the binding's name. */

@@ -63,6 +63,7 @@ final class TextSemantics implements LibrarySemantics {
           "getCanonicalName",
           "stripIndent" ->
           invocation.arguments().isEmpty() ? Optional.of(Scalars.textOf(text)) : Optional.empty();
+      case "getSimpleName" -> mapped(text, name -> name.substring(name.lastIndexOf('.') + 1));
       case "longValue" -> Optional.of(Scalars.ofType(text, "long"));
       case "concat" ->
           invocation.argument(0).map(other -> Scalars.concatenation(List.of(text, other)));

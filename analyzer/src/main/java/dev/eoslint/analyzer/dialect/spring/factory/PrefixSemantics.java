@@ -124,7 +124,7 @@ public record PrefixSemantics(ProducerFactories factories, FactCollector facts)
     return call.receiver().orElseGet(AbstractValue::opaque);
   }
 
-  /** A value from another file is reported there, because that is where it must change. */
+  /** A value from another file is reported there. Its last origin is the setter. */
   static TransactionalIdentity prefix(Invocation setter) {
     Value value = setter.argumentOrOpaque(0).asValue();
     Optional<String> home =
@@ -134,6 +134,6 @@ public record PrefixSemantics(ProducerFactories factories, FactCollector facts)
             .filter(origin -> home.filter(origin.file()::equals).isPresent())
             .reduce((first, second) -> second)
             .orElse(setter.site());
-    return new TransactionalIdentity(value, site, true);
+    return new TransactionalIdentity(value.seenAt(setter.site()), site, true);
   }
 }

@@ -1,0 +1,24 @@
+package com.acme;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.ProducerFactory;
+
+@Configuration
+public class RefundsConfig {
+  @Value("${spring.kafka.producer.transaction-id-prefix}")
+  String name;
+
+  @Bean
+  ProducerFactory<String, String> refundsFactory() {
+    Map<String, Object> props = new HashMap<>();
+    props.put("bootstrap.servers", "kafka:9092");
+    DefaultKafkaProducerFactory<String, String> factory = new DefaultKafkaProducerFactory<>(props);
+    factory.setTransactionIdPrefix(name);
+    return factory;
+  }
+}

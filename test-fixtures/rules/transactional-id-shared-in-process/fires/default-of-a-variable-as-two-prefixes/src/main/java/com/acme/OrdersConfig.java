@@ -1,0 +1,25 @@
+package com.acme;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.ProducerFactory;
+
+@Configuration
+public class OrdersConfig {
+  @Value("${TX_PREFIX:orders-}")
+  String name;
+
+  @Bean
+  ProducerFactory<String, String> ordersFactory() {
+    Map<String, Object> props = new HashMap<>();
+    props.put("bootstrap.servers", "kafka:9092");
+    DefaultKafkaProducerFactory<String, String> factory = new DefaultKafkaProducerFactory<>(props);
+    // expect: hardcoded-transactional-id
+    factory.setTransactionIdPrefix(name);
+    return factory;
+  }
+}

@@ -1,0 +1,21 @@
+package com.acme;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.ProducerFactory;
+
+@Configuration
+public class OrdersConfig {
+  @Bean
+  ProducerFactory<String, String> ordersFactory() {
+    Map<String, Object> props = new HashMap<>();
+    props.put("bootstrap.servers", "kafka:9092");
+    // expect: hardcoded-transactional-id
+    props.put("transactional.id", "orders-");
+    DefaultKafkaProducerFactory<String, String> factory = new DefaultKafkaProducerFactory<>(props);
+    return factory;
+  }
+}

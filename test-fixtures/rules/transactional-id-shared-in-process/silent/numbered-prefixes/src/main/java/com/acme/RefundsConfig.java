@@ -1,0 +1,20 @@
+package com.acme;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.ProducerFactory;
+
+@Configuration
+public class RefundsConfig {
+  @Bean
+  ProducerFactory<String, String> refundsFactory() {
+    Map<String, Object> props = new HashMap<>();
+    props.put("bootstrap.servers", "kafka:9092");
+    DefaultKafkaProducerFactory<String, String> factory = new DefaultKafkaProducerFactory<>(props);
+    factory.setTransactionIdPrefix("orders-" + System.getenv("HOSTNAME") + "-2-");
+    return factory;
+  }
+}
