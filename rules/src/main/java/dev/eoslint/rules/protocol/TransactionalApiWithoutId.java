@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.ProducerCall;
+import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
@@ -29,7 +30,8 @@ import java.util.stream.Stream;
     title = "Transactions without a transactional.id",
     since = "0.1.0",
     severity = Severity.ERROR,
-    warningIf = "an environment variable can still supply the id, as for Spring Boot's factory",
+    warningIf =
+        "a condition decides on a call of a plain producer, or an environment variable can still supply the id, as for Spring Boot's factory",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "protocol"})
 public final class TransactionalApiWithoutId implements Rule {
@@ -53,7 +55,9 @@ public final class TransactionalApiWithoutId implements Rule {
     for (ProducerCall call : calls) {
       call.producer()
           .filter(producer -> TransactionalIds.isMissing(producer, application))
-          .filter(producer -> isMade(call, producer, calls))
+          .filter(
+              producer -> !call.conditional() || !hasTransactionalVariant(producer, application))
+          .filter(producer -> isMade(call, producer, calls, application))
           .ifPresent(
               producer -> firstOfEach.putIfAbsent(producer.creation(), problem(call, producer)));
     }
@@ -71,16 +75,47 @@ public final class TransactionalApiWithoutId implements Rule {
   }
 
   /** A mode can keep transactions away from the producer, or choose another one for them. */
-  private static boolean isMade(ProducerCall call, Producer producer, List<ProducerCall> calls) {
+  private static boolean isMade(
+      ProducerCall call,
+      Producer producer,
+      List<ProducerCall> calls,
+      KafkaApplication application) {
+    boolean initializes = call.kind() == ProducerCall.Kind.INITIALISE;
+    if (calls.stream()
+        .anyMatch(
+            other ->
+                isOnAnother(other, call, producer)
+                    || (!initializes && isInitialisation(other, producer)))) {
+      return false;
+    }
     return !call.conditional()
-        && calls.stream().noneMatch(other -> isOnAnother(other, call, producer))
-        && (call.kind() == ProducerCall.Kind.INITIALISE
-            || calls.stream().noneMatch(other -> isInitialisation(other, producer)));
+        || (initializes
+            ? onlySendsInTransactions(producer, application)
+            : call.kind() == ProducerCall.Kind.BEGIN);
+  }
+
+  /** The condition may tell apart the producers that one constructor call creates. */
+  private static boolean hasTransactionalVariant(Producer producer, KafkaApplication application) {
+    return application.producers().stream()
+        .anyMatch(
+            other ->
+                other.creation().equals(producer.creation())
+                    && !TransactionalIds.isMissing(other, application));
+  }
+
+  /** Such a producer has no mode in which it works without an id. */
+  private static boolean onlySendsInTransactions(Producer producer, KafkaApplication application) {
+    List<ProducerCall> sends =
+        application.protocol().calls(ProducerCall.Kind.SEND).stream()
+            .filter(send -> isOn(producer, send))
+            .toList();
+    return !sends.isEmpty()
+        && sends.stream().allMatch(send -> send.isAlways(ProducerState.InTransaction.class));
   }
 
   private static boolean isOnAnother(ProducerCall other, ProducerCall call, Producer producer) {
     return other.site().equals(call.site())
-        && other.path().equals(call.path())
+        && (call.conditional() || other.path().equals(call.path()))
         && !isOn(producer, other);
   }
 
@@ -98,6 +133,7 @@ public final class TransactionalApiWithoutId implements Rule {
             "%s() is called on a producer without transactional.id."
                 .formatted(call.kind().method()))
         .withWhy("The call throws IllegalStateException.")
+        .withSeverity(call.conditional() ? Severity.WARNING : Severity.ERROR)
         .withFix(
             SettingFix.set(
                     producer,

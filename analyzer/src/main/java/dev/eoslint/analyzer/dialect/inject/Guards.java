@@ -15,7 +15,7 @@ public final class Guards {
 
   private static final Pattern TAKING =
       Pattern.compile(
-          ".*([lL]ock|[aA]cquire|[pP]ermit|compareAnd|getAndSet|IfAbsent|[eE]xclusive).*"
+          ".*(Lock|(?<![bBcC])lock|[aA]cquire|[pP]ermit|compareAnd|getAndSet|(?<!compute)IfAbsent|[eE]xclusive).*"
               + "|take|enter");
 
   private static final Pattern EXCLUDING =

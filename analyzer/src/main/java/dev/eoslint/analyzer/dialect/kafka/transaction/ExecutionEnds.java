@@ -39,7 +39,10 @@ public record ExecutionEnds(FactCollector facts) {
             noteLeft(open, Outcome.LEFT_BY_THROW, object, state);
           }
         } else if (status instanceof ProducerTypestate.Closed closed && exception.isEmpty()) {
-          closed.discarded().ifPresent(ExecutionEnds::noteDiscarded);
+          closed
+              .discarded()
+              .filter(scope -> !PendingCallbacks.mayCommit(scope, object, state))
+              .ifPresent(ExecutionEnds::noteDiscarded);
         } else if (status instanceof FatalError failed
             && exception.filter(ExecutionEnds::isVague).isEmpty()) {
           // A guarded abort hides nothing from a caller that gets the failure anyway.
@@ -71,6 +74,9 @@ public record ExecutionEnds(FactCollector facts) {
   }
 
   private void noteLeft(InTransaction open, Outcome outcome, int producer, State state) {
+    if (PendingCallbacks.mayCommit(open.scope(), producer, state)) {
+      open.scope().leaveToCallback();
+    }
     boolean own = !isFromOutside(producer, state) && !isLent(producer, state);
     boolean kept = isLent(producer, state) || livesOn(producer, state);
     open.scope().endsWith(new TransactionEnd(outcome, Optional.empty(), open.caught(), own, kept));

@@ -29,26 +29,14 @@ public record ProtocolRecord(FactCollector facts) {
     if (kind != ProducerCall.Kind.ABORT) {
       noteSwallowedFencing(statuses, Optional.of(invocation.site()), facts);
     }
-    List<ProducerState> before =
-        statuses.isEmpty()
-            ? List.of(new ProducerState.Unseen())
-            : statuses.stream().map(ProtocolRecord::stateOf).distinct().toList();
-    if (kind == ProducerCall.Kind.BEGIN
-        && facts.client(producer).isEmpty()
-        && before.equals(List.of(new ProducerState.Unseen()))) {
-      before = neverInitialized(invocation.frame().type().project()).map(List::of).orElse(before);
-    } else if (kind == ProducerCall.Kind.BEGIN
-        && before.stream().allMatch(ProducerState.Created.class::isInstance)
-        && DeferredCalls.include(ProducerCall.Kind.INITIALISE, invocation)) {
-      before = List.of(new ProducerState.Unseen());
-    }
+    List<ProducerState> before = statesBefore(producer, kind, invocation);
     facts.see(
         new ProducerCallFact(
             invocation.site(),
             kind,
             before,
             facts.client(producer),
-            invocation.frame().isConditionalInLoop() || isOnlyOffered(kind, invocation),
+            isConditional(kind, invocation),
             invocation.frame().handlesException(),
             invocation.frame().path()));
     if (ends(kind) && !endsOwn(before, invocation.frame()) && !followsBegin(invocation)) {
@@ -56,6 +44,43 @@ public record ProtocolRecord(FactCollector facts) {
           .protocol()
           .addCompleting(invocation.frame().type().qualifiedName(), methodName(invocation.frame()));
     }
+  }
+
+  private List<ProducerState> statesBefore(int producer, ProducerCall.Kind kind, Invocation call) {
+    List<ProducerState> unseen = List.of(new ProducerState.Unseen());
+    List<ProducerState> seen =
+        call.state().statuses(producer).stream().map(ProtocolRecord::stateOf).distinct().toList();
+    boolean begins = kind == ProducerCall.Kind.BEGIN;
+    if (seen.isEmpty() || seen.equals(unseen)) {
+      return begins && facts.client(producer).isEmpty()
+          ? neverInitialized(call.frame().type().project()).map(List::of).orElse(unseen)
+          : unseen;
+    } else if (kind == ProducerCall.Kind.INITIALISE) {
+      return seen;
+    } else if (begins) {
+      boolean initializedAside =
+          seen.stream().allMatch(ProducerState.Created.class::isInstance)
+              && (DeferredCalls.include(ProducerCall.Kind.INITIALISE, call)
+                  || PendingCallbacks.mayPrecede(ProducerCall.Kind.INITIALISE, producer, call));
+      boolean committedAside =
+          seen.stream().allMatch(ProducerState.InTransaction.class::isInstance)
+              && PendingCallbacks.mayPrecede(ProducerCall.Kind.COMMIT, producer, call);
+      return initializedAside || committedAside ? unseen : seen;
+    } else if (seen.size() == 1
+        && seen.get(0) instanceof ProducerState.Initialised initialised
+        && kind != ProducerCall.Kind.ABORT
+        && PrivateProducers.isIdleOnEntry(call)) {
+      return List.of(
+          new ProducerState.Ready(
+              initialised.since(), ProducerCall.Kind.INITIALISE, Optional.empty()));
+    }
+    return seen.stream().anyMatch(ProducerState.Ready.class::isInstance)
+            && PendingCallbacks.mayPrecede(ProducerCall.Kind.BEGIN, producer, call)
+        ? seen.stream()
+            .map(state -> state instanceof ProducerState.Ready ? unseen.get(0) : state)
+            .distinct()
+            .toList()
+        : seen;
   }
 
   /**
@@ -72,6 +97,12 @@ public record ProtocolRecord(FactCollector facts) {
         .filter(project.matteringContaining(List.of("new KafkaProducer"))::contains)
         .findFirst()
         .map(file -> new ProducerState.Created(Site.startOf(file.path()), true));
+  }
+
+  private static boolean isConditional(ProducerCall.Kind kind, Invocation call) {
+    return kind == ProducerCall.Kind.COMMIT
+        ? TransactionBlocks.isCommitGuardedAlone(call)
+        : call.frame().isConditionalInLoop() || isOnlyOffered(kind, call);
   }
 
   /** A wrapper repeats the methods of its producer, whether or not anything calls them. */

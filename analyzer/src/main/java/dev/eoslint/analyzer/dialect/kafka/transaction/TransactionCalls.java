@@ -32,7 +32,10 @@ public record TransactionCalls(FactCollector facts) {
   public void begin(int producer, Invocation invocation) {
     Frame frame = invocation.frame();
     State state = invocation.state();
-    noteAbandoned(state.statuses(producer), invocation);
+    if (state.statuses(producer, InTransaction.class).stream()
+        .noneMatch(open -> PendingCallbacks.mayCommit(open.scope(), producer, state))) {
+      noteAbandoned(state.statuses(producer), invocation);
+    }
     new ShortLivedProducers(facts).note(producer, invocation);
     if (frame.locks().isEmpty()) {
       new ConcurrentBegins(facts).note(invocation.site(), producer, invocation);
@@ -59,7 +62,7 @@ public record TransactionCalls(FactCollector facts) {
             scope,
             frame.loops(),
             frame.detachments(),
-            frame.isConditionalInLoop(),
+            TransactionBlocks.isBeginGuardedAlone(invocation),
             frame.locks(),
             Optional.empty(),
             Optional.empty(),

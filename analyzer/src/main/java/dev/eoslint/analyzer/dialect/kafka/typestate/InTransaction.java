@@ -17,7 +17,8 @@ import java.util.Set;
  * @param scope the transaction
  * @param loops the loops around its begin
  * @param detachments on which thread it was begun
- * @param conditional whether a condition inside the innermost of the loops decides on the begin
+ * @param conditional whether a condition inside the innermost of the loops decides on the begin,
+ *     apart from its commit
  * @param locks the locks that were held at the begin
  * @param failed the call that failed on the way here
  * @param caught the handler that the failure came to

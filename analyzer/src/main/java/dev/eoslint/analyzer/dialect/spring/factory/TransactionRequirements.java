@@ -10,7 +10,7 @@ import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.query.CalledNames;
+import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.ClientFact;
@@ -19,6 +19,7 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.DeliveryHazard;
@@ -51,8 +52,14 @@ public final class TransactionRequirements implements CallObserver {
           "PatchMapping",
           "DeleteMapping");
 
+  private static final Set<String> RUNNERS =
+      Set.of(
+          "org.springframework.boot.CommandLineRunner",
+          "org.springframework.boot.ApplicationRunner");
+
   private final ModuleContext module;
   private final SpringBeans beans;
+  private final TemplateGuards guards;
   private final ProducerFactories factories;
   private final List<Use> sends = new ArrayList<>();
   private final List<Use> transactions = new ArrayList<>();
@@ -64,6 +71,7 @@ public final class TransactionRequirements implements CallObserver {
       ModuleContext module, SpringBeans beans, ProducerFactories factories) {
     this.module = module;
     this.beans = beans;
+    this.guards = new TemplateGuards(beans);
     this.factories = factories;
   }
 
@@ -128,13 +136,32 @@ public final class TransactionRequirements implements CallObserver {
         .flatMap(this::ofBootManager)
         .ifPresent(hazard -> firstByFactory.put(hazard.site(), hazard));
     for (Use use : transactions) {
-      if (use.frame().conditions().isEmpty()
-          && factories.isNonTransactional(use.factory())
-          && !beans.mentions("isTransactional", "transactionCapable")) {
+      if (factories.isNonTransactional(use.factory())
+          && !isOptional(use)
+          && !guards.mayDecideOn(use.frame(), "isTransactional", "transactionCapable")) {
         firstByFactory.putIfAbsent(use.factory().creation(), withoutPrefix(use));
       }
     }
     firstByFactory.values().forEach(facts::addHazard);
+  }
+
+  /**
+   * A condition is a mode if it configures a bean, or if its method can also send without a
+   * transaction.
+   */
+  private boolean isOptional(Use transaction) {
+    List<Site> conditions = transaction.frame().conditions();
+    if (transaction.frame().isStartup()
+        || ProducerFactories.beanAround(transaction.frame()).isPresent()) {
+      return !conditions.isEmpty();
+    }
+    return sends.stream()
+        .filter(
+            send ->
+                send.factory().isSameClient(transaction.factory())
+                    && Transactions.around(send.frame()).kafka().isEmpty())
+        .flatMap(send -> send.frame().entered().stream())
+        .anyMatch(method -> conditions.stream().anyMatch(method.declaration().site()::contains));
   }
 
   private Optional<DeliveryHazard> ofBootManager(ClientFact factory) {
@@ -183,18 +210,24 @@ public final class TransactionRequirements implements CallObserver {
         && Transactions.around(frame).isNone()
         && factories.isTransactional(send.factory())
         && module.configurations().springEnvironment().complete()
-        && property("spring.kafka.template.allow-non-transactional").isEmpty()
-        && !beans.mentions(
-            "setAllowNonTransactional",
+        && views()
+            .flatMap(view -> view.find("spring.kafka.template.allow-non-transactional").stream())
+            .allMatch(allowed -> allowed.value().text().equals(Optional.of("false")))
+        && !guards.allowNonTransactional()
+        && !guards.mayDecideOn(
+            frame,
             "isTransactional",
+            "transactionCapable",
             "inTransaction",
-            "TransactionInterceptor",
-            "DefaultTransactionDefinition")
+            "isActualTransactionActive")
+        && !beans.mentions("TransactionInterceptor", "DefaultTransactionDefinition")
         && frame.entered().stream().noneMatch(TransactionRequirements::mayOpenTransaction);
   }
 
   private static boolean mayOpenTransaction(MethodSymbol method) {
-    return CalledNames.in(method.declaration()).contains("getTransaction");
+    return method.declaration().body().stream()
+        .flatMap(body -> TreeWalk.find(Expression.Call.class, body))
+        .anyMatch(call -> call.name().equals("getTransaction") && call.arguments().size() == 1);
   }
 
   private Optional<DeliveryHazard> withoutTransaction(Use send) {
@@ -219,17 +252,28 @@ public final class TransactionRequirements implements CallObserver {
     }
     return send.frame().entered().stream()
         .limit(1)
-        .flatMap(root -> root.declaration().annotations().stream())
-        .filter(annotation -> ENTRY_POINTS.contains(annotation.simpleName()))
+        .flatMap(TransactionRequirements::entriesOf)
         .findFirst()
         .map(
             entry ->
                 new DeliveryHazard.SendWithoutTransaction(
                     send.site(),
-                    entry.site(),
+                    entry,
                     "Send inside executeInTransaction(), or in a @Transactional method that is"
                         + " called through its proxy.",
                     path));
+  }
+
+  /** Returns what shows that Spring itself calls {@code method}. */
+  private static Stream<Site> entriesOf(MethodSymbol method) {
+    if (method.declaration().name().equals("run")
+        && method.declaration().parameters().size() == 1
+        && method.owner().superTypeNames().stream().anyMatch(RUNNERS::contains)) {
+      return Stream.of(method.declaration().nameSite());
+    }
+    return method.declaration().annotations().stream()
+        .filter(annotation -> ENTRY_POINTS.contains(annotation.simpleName()))
+        .map(Annotation::site);
   }
 
   private Optional<SpringProperty> property(String name) {

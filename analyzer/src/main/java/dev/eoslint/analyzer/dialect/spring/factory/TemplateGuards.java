@@ -1,0 +1,105 @@
+package dev.eoslint.analyzer.dialect.spring.factory;
+
+import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.CalledNames;
+import dev.eoslint.analyzer.engine.query.Reporting;
+import dev.eoslint.analyzer.engine.query.TreeWalk;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the code that adapts to whether a template is transactional, or lifts its requirement. */
+record TemplateGuards(SpringBeans beans) {
+  private static final Set<String> SENDS = Set.of("send", "sendDefault", "executeInTransaction");
+  private static final String ALLOW = "setAllowNonTransactional";
+
+  /** Returns whether the code may let a template send outside a transaction. */
+  boolean allowNonTransactional() {
+    return beans.typesMentioning(ALLOW).stream()
+        .flatMap(type -> uses(ALLOW, type.declaration()))
+        .anyMatch(
+            use ->
+                !(use instanceof Expression.Call call
+                    && call.arguments().stream()
+                        .allMatch(
+                            flag ->
+                                flag instanceof Expression.Literal literal
+                                    && literal.text().equals("false"))));
+  }
+
+  /**
+   * Returns whether the answer to one of {@code queries} may decide on the code at {@code frame}.
+   */
+  boolean mayDecideOn(Frame frame, String... queries) {
+    return Stream.of(queries)
+        .anyMatch(
+            query ->
+                beans.typesMentioning(query).stream()
+                    .map(TypeSymbol::declaration)
+                    .anyMatch(
+                        type ->
+                            uses(query, type)
+                                .map(Expression::site)
+                                .anyMatch(
+                                    asked ->
+                                        !isOnlyLogged(asked, type)
+                                            && reaches(asked, type, frame))));
+  }
+
+  private static Stream<Expression> uses(String method, TypeDeclaration type) {
+    return TreeWalk.find(Expression.class, type)
+        .filter(
+            it ->
+                (it instanceof Expression.Call call && call.name().equals(method))
+                    || (it instanceof Expression.MethodReference reference
+                        && reference.name().equals(method)));
+  }
+
+  /** A method that sends asks for itself. Any other may pass the answer on. */
+  private static boolean reaches(Site asked, TypeDeclaration type, Frame frame) {
+    return frame.entered().stream().anyMatch(method -> method.declaration().site().contains(asked))
+        || type.methods().stream()
+            .filter(method -> method.site().contains(asked))
+            .allMatch(method -> Collections.disjoint(CalledNames.in(method), SENDS));
+  }
+
+  private static boolean isOnlyLogged(Site asked, TypeDeclaration type) {
+    List<Site> logs =
+        TreeWalk.find(Statement.class, type)
+            .filter(TemplateGuards::onlyLogs)
+            .map(Statement::site)
+            .toList();
+    Stream<Site> reads =
+        TreeWalk.find(Statement.LocalVariables.class, type)
+            .flatMap(locals -> locals.variables().stream())
+            .filter(local -> local.initialiser().map(Expression::site).equals(Optional.of(asked)))
+            .findFirst()
+            .map(
+                local ->
+                    TreeWalk.find(Expression.Name.class, type)
+                        .filter(name -> name.identifier().equals(local.name()))
+                        .map(Expression::site))
+            .orElseGet(() -> Stream.of(asked));
+    return reads.allMatch(read -> logs.stream().anyMatch(log -> log.contains(read)));
+  }
+
+  private static boolean onlyLogs(Statement statement) {
+    if (statement instanceof Statement.If decision) {
+      return onlyLogs(decision.whenTrue())
+          && decision.whenFalse().stream().allMatch(TemplateGuards::onlyLogs);
+    } else if (statement instanceof Statement.Block block) {
+      return block.statements().stream().allMatch(TemplateGuards::onlyLogs);
+    }
+    return statement instanceof Statement.ExpressionStatement only
+        && only.expression() instanceof Expression.Call call
+        && Reporting.isReport(call.name());
+  }
+}

@@ -1,0 +1,22 @@
+package com.acme;
+
+import com.vendor.Batches;
+import java.util.List;
+import java.util.Properties;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+public class Orders {
+  public static void main(String[] args) throws Exception {
+    String order = args[0];
+    Properties props = new Properties();
+    props.put("bootstrap.servers", "kafka:9092");
+    props.put("transactional.id", "orders-" + System.getenv("HOSTNAME"));
+    try (KafkaProducer<String, String> producer = new KafkaProducer<>(props)) {
+      Batches.next(List.<Runnable>of(() -> producer.initTransactions()));
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>("orders", order));
+      producer.commitTransaction();
+    }
+  }
+}

@@ -1,0 +1,24 @@
+package com.acme;
+
+import java.util.Properties;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+public class Orders {
+  private final KafkaProducer<String, String> producer;
+
+  public Orders() {
+    Properties props = new Properties();
+    props.put("bootstrap.servers", "kafka:9092");
+    producer = new KafkaProducer<>(props);
+  }
+
+  public void publish(String order) {
+    if (order.startsWith("x")) {
+      // expect: transactional-api-without-id
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>("orders", order));
+      producer.commitTransaction();
+    }
+  }
+}
