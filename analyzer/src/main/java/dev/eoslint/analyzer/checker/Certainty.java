@@ -34,7 +34,7 @@ record Certainty(Lives lives, BooleanSupplier withinBudget) {
                     .filter(
                         doubt ->
                             doubt.getValue() != Run.Doubt.UNKNOWN_OFFSETS
-                                || harm.blame().cause() != Cause.NOT_REWOUND)
+                                || !skipsWhateverIsCommitted(harm))
                     .map(Map.Entry::getKey),
                 harm.history().events().stream()
                     .filter(
@@ -63,6 +63,12 @@ record Certainty(Lives lives, BooleanSupplier withinBudget) {
                                 && avoidsAgainst(choice, harm, scenario, new HashSet<>()))
                     .map(Choice::site)
                     .findFirst());
+  }
+
+  /** Only a seek could make the position after an abort depend on the committed offsets. */
+  private static boolean skipsWhateverIsCommitted(Harm harm) {
+    return harm.blame().cause() == Cause.NOT_REWOUND
+        && harm.history().events().stream().noneMatch(History.is(RunEvent.Kind.SOUGHT));
   }
 
   /**

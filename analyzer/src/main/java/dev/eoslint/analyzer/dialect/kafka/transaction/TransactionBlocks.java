@@ -34,6 +34,19 @@ final class TransactionBlocks {
                         .anyMatch(begin -> follows(commit.site(), begin, code)));
   }
 
+  /**
+   * Returns whether an entry point commits the transaction that it finds, and begins the next one.
+   */
+  static boolean isForNextCall(Invocation begin) {
+    return begin.frame().path().isEmpty()
+        && bodyAround(begin)
+            .anyMatch(
+                code ->
+                    calls(ProducerCall.Kind.BEGIN, code).count() == 1
+                        && calls(ProducerCall.Kind.COMMIT, code)
+                            .anyMatch(commit -> follows(begin.site(), commit, code)));
+  }
+
   private static Stream<Statement.Block> bodyAround(Invocation call) {
     return call.frame().method().flatMap(method -> method.declaration().body()).stream();
   }
@@ -49,11 +62,11 @@ final class TransactionBlocks {
         .map(Expression.Call::site);
   }
 
-  private static boolean follows(Site commit, Site begin, Statement code) {
-    return begin.compareTo(commit) < 0
-        && code.site().contains(begin)
-        && code.site().contains(commit)
-        && branches(code).allMatch(branch -> branch.contains(begin) == branch.contains(commit));
+  private static boolean follows(Site later, Site earlier, Statement code) {
+    return earlier.compareTo(later) < 0
+        && code.site().contains(earlier)
+        && code.site().contains(later)
+        && branches(code).allMatch(branch -> branch.contains(earlier) == branch.contains(later));
   }
 
   private static Stream<Site> branches(Statement code) {

@@ -48,7 +48,8 @@ public record TransactionCalls(FactCollector facts) {
             facts.client(producer));
     frame.method().ifPresent(scope::begunBy);
     scope.begunUnder(frame.conditions());
-    if (DeferredCalls.include(ProducerCall.Kind.COMMIT, invocation)) {
+    if (DeferredCalls.include(ProducerCall.Kind.COMMIT, invocation)
+        || TransactionBlocks.isForNextCall(invocation)) {
       scope.leaveToCallback();
     }
     facts.addScope(scope);

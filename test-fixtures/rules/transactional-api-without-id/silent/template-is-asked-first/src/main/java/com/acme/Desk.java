@@ -13,7 +13,7 @@ public class Desk {
   @PostMapping("/orders")
   public void place(@RequestBody String order) {
     if (kafka.isTransactional()) {
-      kafka.executeInTransaction(t -> t.send("orders", order));
+      kafka.executeInTransaction(t -> t.send("orders", order).join());
     } else {
       kafka.send("orders", order).join();
     }

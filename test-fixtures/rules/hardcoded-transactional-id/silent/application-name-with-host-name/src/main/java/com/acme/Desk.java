@@ -1,0 +1,17 @@
+package com.acme;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+public class Desk {
+  @Autowired KafkaTemplate<String, String> kafka;
+
+  @PostMapping("/orders")
+  public void place(@RequestBody String order) {
+    kafka.executeInTransaction(t -> t.send("orders", order));
+  }
+}

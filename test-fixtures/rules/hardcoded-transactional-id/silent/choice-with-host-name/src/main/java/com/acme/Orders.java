@@ -1,0 +1,21 @@
+package com.acme;
+
+import java.util.Properties;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+public class Orders {
+  public static void main(String[] args) throws Exception {
+    String order = args[0];
+    Properties props = new Properties();
+    props.put("bootstrap.servers", "kafka:9092");
+    props.put(
+        "transactional.id", (args.length > 1 ? "refunds-" : "orders-") + System.getenv("HOSTNAME"));
+    try (KafkaProducer<String, String> producer = new KafkaProducer<>(props)) {
+      producer.initTransactions();
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>("orders", order));
+      producer.commitTransaction();
+    }
+  }
+}

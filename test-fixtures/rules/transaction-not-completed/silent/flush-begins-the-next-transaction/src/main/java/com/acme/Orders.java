@@ -1,0 +1,27 @@
+package com.acme;
+
+import java.util.Properties;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+public class Orders {
+  private final KafkaProducer<String, String> producer;
+
+  public Orders() {
+    Properties props = new Properties();
+    props.put("bootstrap.servers", "kafka:9092");
+    props.put("transactional.id", "orders-" + System.getenv("HOSTNAME"));
+    producer = new KafkaProducer<>(props);
+    producer.initTransactions();
+    producer.beginTransaction();
+  }
+
+  public void flush() {
+    producer.commitTransaction();
+    producer.beginTransaction();
+  }
+
+  public void publish(String order) {
+    producer.send(new ProducerRecord<>("orders", order));
+  }
+}
