@@ -55,7 +55,15 @@ public final class Actions {
 
   static Effect copy(Effect of, List<IdempotencyEvidence> evidence, List<CallStep> path) {
     return new Effect(
-        of.site(), of.kind(), of.call(), of.repetition(), of.reason(), evidence, path);
+        of.site(),
+        of.kind(),
+        of.call(),
+        of.repetition(),
+        of.reason(),
+        evidence,
+        path,
+        of.basis(),
+        of.declarableType());
   }
 
   /** Returns the calls of {@code inner} after those that it shares with {@code outer}. */

@@ -112,7 +112,7 @@ final class ClientSettings {
       String hint = SettingsSyntax.nearestOrAll(value, DeclaredClient.kindWords());
       return item.kind.isPresent() ? Optional.empty() : Optional.of("a kind of effect." + hint);
     } else if (property.equals("type")) {
-      item.type = Optional.of(value).filter(ClientSettings::isQualified);
+      item.type = Optional.of(value).filter(ClientSettings::isTypeName);
       return item.type.isPresent()
           ? Optional.empty()
           : Optional.of("the qualified name of a class such as 'com.acme.pay.Gateway'.");
@@ -123,9 +123,9 @@ final class ClientSettings {
     return Optional.empty();
   }
 
-  private static boolean isQualified(String name) {
-    return name.contains(".")
-        && Stream.of(name.split("\\.", -1)).allMatch(IDENTIFIER.asMatchPredicate());
+  /** A class of the default package, or one that a sketch does not import, has no package. */
+  private static boolean isTypeName(String name) {
+    return Stream.of(name.split("\\.", -1)).allMatch(IDENTIFIER.asMatchPredicate());
   }
 
   /** Returns what was read; what is incomplete is complained about. */

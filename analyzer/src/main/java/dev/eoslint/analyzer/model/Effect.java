@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.model;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Something outside Kafka that happens and that no abort undoes.
@@ -12,6 +13,9 @@ import java.util.List;
  * @param reason why {@code repetition} is so, for messages, without final period
  * @param evidence what guards it against repetition
  * @param path the calls that lead to it from the scope or entry point, outermost first
+ * @param basis what {@code repetition} rests on
+ * @param declarableType the type under which the {@code effects} setting can describe the call;
+ *     empty if it is not known, or is a general client whose arguments decide what it does
  */
 public record Effect(
     Site site,
@@ -20,13 +24,27 @@ public record Effect(
     Repetition repetition,
     String reason,
     List<IdempotencyEvidence> evidence,
-    List<CallStep> path)
+    List<CallStep> path,
+    Basis basis,
+    Optional<String> declarableType)
     implements Action {
 
   /** Copies the lists. */
   public Effect {
     evidence = List.copyOf(evidence);
     path = List.copyOf(path);
+  }
+
+  /** Creates an effect that is judged by its code alone. */
+  public Effect(
+      Site site,
+      EffectKind kind,
+      String call,
+      Repetition repetition,
+      String reason,
+      List<IdempotencyEvidence> evidence,
+      List<CallStep> path) {
+    this(site, kind, call, repetition, reason, evidence, path, Basis.CODE, Optional.empty());
   }
 
   /** Returns whether a repetition does harm that nothing in view prevents. */
@@ -67,5 +85,23 @@ public record Effect(
     ADDS_OR_FAILS,
     /** The sources do not say. */
     UNDECIDED
+  }
+
+  /** What the judgement of a repetition rests on, or what it lacks. */
+  public enum Basis {
+    /** The code, the schema or the settings show all that bears on it. */
+    CODE,
+    /** The schema has the table, and no unique key that stops the insert. */
+    SCHEMA_WITHOUT_KEY,
+    /** The table of a plain insert is not in the sources. */
+    UNKNOWN_SCHEMA,
+    /** It is not known whether a saved object has a stable id. */
+    UNKNOWN_ID,
+    /** The statement, request or document is not seen in full. */
+    UNKNOWN_CONTENT,
+    /** The code that carries out a command is not in the sources. */
+    UNKNOWN_CODE,
+    /** A name or a convention suggests that a repetition is harmless, and nothing shows it. */
+    SEEMS_REPEATABLE
   }
 }

@@ -114,7 +114,7 @@ final class SettingsFileTest {
         "effects: charge ~ 1:1: 'effects' takes a list of classes, each with 'type' and 'kind'.",
         "effects:|  - com.acme.Gateway ~ 2:5: 'effects' takes a list of classes, each with 'type'"
             + " and 'kind'.",
-        "effects:|  - type: Gateway|    kind: payment|    adds: [charge] ~ 2:11: 'Gateway' is not"
+        "effects:|  - type: pay/Gateway|    kind: payment|    adds: [charge] ~ 2:11: 'pay/Gateway' is not"
             + " the qualified name of a class such as 'com.acme.pay.Gateway'.",
         "effects:|  - type: a.Gateway|    kind: paymant|    adds: [charge] ~ 3:11: 'paymant' is"
             + " not a kind of effect. Did you mean 'payment'?",

@@ -38,10 +38,7 @@ public final class DatabaseCommitInTransaction implements Rule {
     List<Problem> problems = new ArrayList<>();
     for (TransactionScope transaction : application.transactions()) {
       transaction.databaseCommits().stream()
-          .filter(commit -> !commit.remembers())
-          .filter(commit -> commit.writes().stream().noneMatch(Effect::isUnguarded))
-          .filter(
-              commit -> commit.writes().stream().anyMatch(DatabaseCommitInTransaction::isLeftOver))
+          .filter(commit -> !leftOver(commit, transaction).isEmpty())
           .map(commit -> problem(commit, transaction))
           .forEach(problems::add);
     }
@@ -49,10 +46,26 @@ public final class DatabaseCommitInTransaction implements Rule {
     return problems;
   }
 
-  /** Whether a row that an aborted transaction leaves behind is in the way of the next attempt. */
-  private static boolean isLeftOver(Effect write) {
-    return write.repetition() == Repetition.ADDS_OR_FAILS
-        && write.evidence().stream().noneMatch(IdempotencyEvidence::accepted);
+  /** Returns the inserts whose rows, left by an aborted transaction, are in the way of a retry. */
+  static List<Effect> leftOver(DatabaseCommit commit, TransactionScope transaction) {
+    if (commit.remembers() || commit.writes().stream().anyMatch(Effect::isUnguarded)) {
+      return List.of();
+    }
+    return commit.writes().stream()
+        .filter(write -> write.repetition() == Repetition.ADDS_OR_FAILS && !isGuarded(write))
+        .filter(write -> !commit.inside() || !isGuardedLater(write, transaction))
+        .toList();
+  }
+
+  /** The commit holds a write as it was judged before the mark of its duplicate check was seen. */
+  private static boolean isGuardedLater(Effect write, TransactionScope transaction) {
+    List<Effect> judged =
+        transaction.effects().stream().filter(each -> each.site().equals(write.site())).toList();
+    return !judged.isEmpty() && judged.stream().allMatch(DatabaseCommitInTransaction::isGuarded);
+  }
+
+  private static boolean isGuarded(Effect write) {
+    return write.evidence().stream().anyMatch(IdempotencyEvidence::accepted);
   }
 
   private static Problem problem(DatabaseCommit commit, TransactionScope transaction) {
@@ -60,10 +73,8 @@ public final class DatabaseCommitInTransaction implements Rule {
         (commit.inside() ? beforeKafka(commit) : afterKafka(commit))
             .withRelated(transaction.begin(), transaction.kind().phrase())
             .withPath(commit.path());
-    for (Effect write : commit.writes()) {
-      if (isLeftOver(write)) {
-        problem = problem.withRelated(write.site(), "inserts the row");
-      }
+    for (Effect write : leftOver(commit, transaction)) {
+      problem = problem.withRelated(write.site(), "inserts the row");
     }
     return problem;
   }

@@ -1,7 +1,6 @@
 package dev.eoslint.rules.effect;
 
 import dev.eoslint.analyzer.model.Effect;
-import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -24,7 +23,7 @@ import java.util.Optional;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf =
-        "a database write is deduplicated only in another system, or a remote call cannot be judged",
+        "a database write is deduplicated only in another system, or only a name suggests that a call can be repeated",
     confidence = Confidence.HIGH,
     showsFailure = true,
     tags = {"transactions", "effects", "idempotency"})
@@ -47,37 +46,17 @@ public final class ExternalEffectInTransaction implements Rule {
   }
 
   private static Optional<Problem> problem(Effect effect, TransactionScope transaction) {
-    return isInsertWithoutKey(effect, transaction)
-        ? Optional.of(EFFECTS.unguarded(effect))
-        : EFFECTS.problem(effect).or(() -> undecided(effect));
+    return EFFECTS
+        .problem(effect)
+        .or(
+            () ->
+                UnprovenEffects.problem(effect)
+                    .filter(any -> !isReportedAtCommit(effect, transaction)));
   }
 
-  /** An insert that the code commits itself is left to database-commit-in-transaction. */
-  private static boolean isInsertWithoutKey(Effect effect, TransactionScope transaction) {
-    return effect.repetition() == Effect.Repetition.ADDS_OR_FAILS
-        && effect.reason().contains("none of its columns is unique")
-        && effect.evidence().isEmpty()
-        && transaction.databaseCommits().stream()
-            .flatMap(commit -> commit.writes().stream())
-            .noneMatch(write -> write.site().equals(effect.site()));
-  }
-
-  private static Optional<Problem> undecided(Effect effect) {
-    if (effect.kind() != EffectKind.REMOTE_CALL
-        || effect.repetition() != Effect.Repetition.UNDECIDED) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        Problem.at(
-                effect.site(),
-                "Remote call '%s' inside a Kafka transaction may not be idempotent."
-                    .formatted(effect.call()))
-            .withWhy(
-                "Aborting the transaction does not undo the call, and %s."
-                    .formatted(effect.reason()))
-            .withFix(
-                "Declare the client's type under 'effects' in the settings, and list the method in 'adds', 'repeats' or 'reads'.")
-            .withPath(effect.path())
-            .withSeverity(Severity.INFO));
+  private static boolean isReportedAtCommit(Effect effect, TransactionScope transaction) {
+    return transaction.databaseCommits().stream()
+        .flatMap(commit -> DatabaseCommitInTransaction.leftOver(commit, transaction).stream())
+        .anyMatch(write -> write.site().equals(effect.site()));
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.rules.effect;
 
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.SideWork;
@@ -38,19 +39,15 @@ public record RepeatedEffects(String where, String cause) {
         .map(problem -> seemsRepeatable(effect) ? problem.withSeverity(Severity.INFO) : problem);
   }
 
-  /**
-   * HTTP lets a PATCH add to what is there, but nearly every one sets values, as does a POST that
-   * is named for it. Code that handles a conflict expects the receiver to reject a repetition.
-   */
+  /** A POST that is named for setting a state most likely does. */
   private static boolean seemsRepeatable(Effect effect) {
     return effect.kind() == EffectKind.HTTP
         && effect.evidence().isEmpty()
-        && (effect.reason().contains("PATCH")
-            || effect.reason().contains("conflict")
+        && (effect.basis() == Basis.SEEMS_REPEATABLE
             || SETS_STATE.matcher(effect.call()).matches());
   }
 
-  Problem unguarded(Effect effect) {
+  private Problem unguarded(Effect effect) {
     String fault =
         !EffectFixes.takesKey(effect.kind())
             ? "is not idempotent"
@@ -92,8 +89,7 @@ public record RepeatedEffects(String where, String cause) {
         .map(problem -> explained(problem, effect, guards));
   }
 
-  private static Problem explained(
-      Problem problem, Effect effect, List<IdempotencyEvidence> evidence) {
+  static Problem explained(Problem problem, Effect effect, List<IdempotencyEvidence> evidence) {
     Problem explained = problem.withFix(EffectFixes.of(effect)).withPath(effect.path());
     for (IdempotencyEvidence each : evidence) {
       explained = explained.withRelated(each.site(), each.description());
@@ -101,13 +97,13 @@ public record RepeatedEffects(String where, String cause) {
     return explained;
   }
 
-  private static String subject(Effect effect) {
+  static String subject(Effect effect) {
     String withArticle = effect.kind().phrase();
     return "%s '%s'"
         .formatted(capitalised(withArticle.substring(withArticle.indexOf(' ') + 1)), effect.call());
   }
 
-  private static String capitalised(String text) {
+  static String capitalised(String text) {
     return Character.toUpperCase(text.charAt(0)) + text.substring(1);
   }
 }

@@ -66,7 +66,8 @@ final class CatalogueCalls implements LibrarySemantics {
   }
 
   @Override
-  public Optional<AbstractValue> call(Invocation invocation) {
+  public Optional<AbstractValue> call(Invocation written) {
+    Invocation invocation = UntypedClients.typed(written);
     Optional<TypeRules> rules =
         invocation
             .type()

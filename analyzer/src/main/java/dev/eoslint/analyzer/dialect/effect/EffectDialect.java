@@ -46,15 +46,16 @@ public final class EffectDialect implements Dialect {
   @Override
   public DialectSession open(ModuleContext module) {
     EffectPlacement placement = new EffectPlacement(module.facts());
-    EffectReporter reporter = new EffectReporter(placement);
+    EffectReporter reporter = new EffectReporter(placement, catalogue.get());
     TableKeys keys = new TableKeys(module.project(), module.facts()::addGap);
-    LibrarySemantics effects = libraries(reporter, placement, keys, module, catalogue.get());
+    LibrarySemantics effects = libraries(reporter, keys, module, catalogue.get());
     // A reactive client sends its request on subscription, which only Reactor's semantics see.
     List<LibrarySemantics> semantics =
         List.of(
             new ReactiveSemantics(effects),
             effects,
             keys,
+            reporter,
             new StoreLog(module.facts(), reporter.ledger()));
     return new DialectSession() {
       @Override
@@ -71,11 +72,7 @@ public final class EffectDialect implements Dialect {
 
   /** What libraries do outside Kafka: requests, database writes, mail, key-value stores. */
   private static LibrarySemantics libraries(
-      EffectReporter reporter,
-      EffectPlacement placement,
-      TableKeys keys,
-      ModuleContext module,
-      Catalogue catalogue) {
+      EffectReporter reporter, TableKeys keys, ModuleContext module, Catalogue catalogue) {
     JavaProject project = module.project();
     Function<String, Optional<KafkaVersion>> versions = module.dependencies()::version;
     RequestInterceptors interceptors = new RequestInterceptors(project, catalogue);
@@ -104,6 +101,6 @@ public final class EffectDialect implements Dialect {
             new GeneratedClients(project, clients),
             statements,
             new ExternalInboxes(),
-            new UnknownClients(catalogue, reporter, placement)));
+            new UnknownClients(catalogue, reporter)));
   }
 }

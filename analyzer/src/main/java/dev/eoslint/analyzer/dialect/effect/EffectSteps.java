@@ -4,13 +4,17 @@ import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.CallOutcome;
 import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.call.StoreAccess;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
+import dev.eoslint.analyzer.dialect.effect.http.HttpJudgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
 import java.util.Optional;
 
@@ -41,9 +45,26 @@ record EffectSteps(
       case UPDATES -> store.happens(updates(step));
       case STORES ->
           store.happens(WriteJudgement.stores(stored(step), draft, step.text(), invocation));
-      case MAY_ADD -> store.happens(Judgement.undecided());
+      case MAY_ADD -> store.happens(mayAdd());
       default -> throw new IllegalStateException("No step of an effect: " + step.kind());
     }
+  }
+
+  /** Of a request that may not be sent at all, it is still known what it would do. */
+  private Judgement mayAdd() {
+    if (draft.verb().isPresent()) {
+      Judgement sent = HttpJudgement.of(draft, invocation);
+      return Judgement.undecided(
+              sent.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
+                  ? Basis.UNKNOWN_CONTENT
+                  : sent.basis())
+          .keyedBy(draft.evidence(invocation));
+    }
+    OperationName name = OperationName.of(invocation.method());
+    // What a callback does with the client is judged where it does it.
+    boolean mild = name.asks() || name.overwrites() || objects.isGivenClosure();
+    return Judgement.undecided(mild ? Basis.SEEMS_REPEATABLE : Basis.UNKNOWN_CONTENT)
+        .keyedBy(draft.evidence(invocation));
   }
 
   private void kind(String word) {
@@ -73,7 +94,9 @@ record EffectSteps(
     Optional<Draft> filter = objects.argument(step, 1).flatMap(objects::draftOf);
     return update.isPresent() && filter.isPresent()
         ? DocumentUpdates.judge(update.get(), filter.get(), invocation)
-        : Judgement.undecided();
+        : update.flatMap(Draft::accumulation).isPresent() || update.isEmpty()
+            ? Judgement.undecided(Basis.UNKNOWN_CONTENT)
+            : Judgement.undecided(Basis.SEEMS_REPEATABLE);
   }
 
   /** What is stored: an argument, or what was filled in before. */

@@ -1,24 +1,32 @@
 package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Duplicate checks whose source is not available, recognised by name. What they store is unknown,
  * so an effect that depends on their result is not reported.
  */
 final class ExternalInboxes implements LibrarySemantics {
+
+  private static final Set<String> CAN_CLAIM =
+      Set.of("add", "insert", "register", "reserve", "try", "check");
 
   private final Map<String, Boolean> judged = new HashMap<>();
 
@@ -27,13 +35,40 @@ final class ExternalInboxes implements LibrarySemantics {
     boolean outside =
         !invocation.typeName().startsWith("java.")
             && invocation.type().filter(ExternalInboxes::isOutside).isPresent();
-    if (!outside || invocation.receiver().isEmpty() || !isNamed(invocation)) {
+    if (!outside
+        || invocation.receiver().isEmpty()
+        || !isNamed(invocation)
+        || (KafkaTransactions.surround(invocation) && isNoCheck(invocation))) {
       return Optional.empty();
     }
     String call = EffectReporter.callOf(invocation);
     AbstractValue result = invocation.derivedResult();
     return Optional.of(
         Checks.resultOf(Check.Kind.UNTRACKED, call, Store.unknown(), result, invocation));
+  }
+
+  /** A flag of the payload, as in {@code order.isProcessed()}, is the same in a retry. */
+  private static boolean isNoCheck(Invocation call) {
+    boolean ofPayload =
+        call.arguments().isEmpty()
+            && Checks.among(call.derivedResult().sources(), call.state()).isEmpty();
+    return ofPayload || IdempotencyNames.handlesKey(call.method()) || isCommand(call);
+  }
+
+  /** {@code processedOrders.save(order)} is a mark only after a check, or if it answers as one. */
+  private static boolean isCommand(Invocation call) {
+    OperationName name = OperationName.of(call.method());
+    return name.changes()
+        && !name.overwrites()
+        && Checks.made(call.state()).stream()
+            .noneMatch(check -> check.store().equals(Store.unknown()))
+        && (!CAN_CLAIM.contains(name.words().get(0)) || isDropped(call));
+  }
+
+  private static boolean isDropped(Invocation call) {
+    return call.frame().method().flatMap(method -> method.declaration().body()).stream()
+        .flatMap(body -> TreeWalk.find(Statement.ExpressionStatement.class, body))
+        .anyMatch(alone -> alone.expression().site().equals(call.site()));
   }
 
   private static boolean isOutside(JavaType type) {

@@ -1,31 +1,21 @@
 package dev.eoslint.analyzer.dialect.effect;
 
-import dev.eoslint.analyzer.dialect.effect.call.EffectPlacement;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
-import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Clients that neither the sources, the tables nor the settings describe. */
-record UnknownClients(Catalogue catalogue, EffectReporter reporter, EffectPlacement placement)
-    implements LibrarySemantics {
-
-  private static final Pattern CLIENT =
-      Pattern.compile(
-          "(?!java\\.|org\\.springframework\\.|org\\.apache\\.kafka\\.|io\\.confluent\\.).+(Client|Api|Gateway|Port|PortType)");
+record UnknownClients(Catalogue catalogue, EffectReporter reporter) implements LibrarySemantics {
 
   /** How SDKs name the methods that prepare a POST, as in {@code messages().send(mail)}. */
   private static final Pattern POSTS = Pattern.compile("(post|send)([A-Z].*)?");
@@ -41,7 +31,7 @@ record UnknownClients(Catalogue catalogue, EffectReporter reporter, EffectPlacem
             .isPresent()) {
       return Optional.empty();
     }
-    Optional<String> maker =
+    Optional<Expression.Call> maker =
         invocation
             .frame()
             .method()
@@ -56,12 +46,13 @@ record UnknownClients(Catalogue catalogue, EffectReporter reporter, EffectPlacem
     if (maker.isEmpty() || IdempotencyNames.isKeyNamedIn(invocation.frame().entered())) {
       return Optional.empty();
     }
-    reporter.happens(
-        EffectKind.REMOTE_CALL, maker.get(), OperationName.of(maker.get()).judgement(), invocation);
+    String name = maker.get().name();
+    reporter.settle(maker.get().site());
+    reporter.happens(EffectKind.REMOTE_CALL, name, OperationName.of(name).judgement(), invocation);
     return Optional.of(invocation.derivedResult());
   }
 
-  private static Optional<String> makerOf(Expression request, Statement body) {
+  private static Optional<Expression.Call> makerOf(Expression request, Statement body) {
     return makerInChain(request)
         .or(
             () ->
@@ -74,7 +65,7 @@ record UnknownClients(Catalogue catalogue, EffectReporter reporter, EffectPlacem
                     .findFirst());
   }
 
-  private static Optional<String> makerInChain(Expression chain) {
+  private static Optional<Expression.Call> makerInChain(Expression chain) {
     if (!(chain instanceof Expression.Call call)) {
       return Optional.empty();
     }
@@ -83,33 +74,6 @@ record UnknownClients(Catalogue catalogue, EffectReporter reporter, EffectPlacem
         POSTS.matcher(call.name()).matches()
             && !call.arguments().isEmpty()
             && name.words().stream().noneMatch(word -> OperationName.of(word).asks());
-    return posts ? Optional.of(call.name()) : call.scope().flatMap(UnknownClients::makerInChain);
-  }
-
-  /** Notes a call in a transaction whose repetition cannot be judged. */
-  @Override
-  public void notFollowed(UnfollowedCall call) {
-    if (call.reason() != UnfollowedCall.Reason.NOT_IN_VIEW
-        || call.receiver().isEmpty()
-        || call.arguments().isEmpty()) {
-      return;
-    }
-    call.type()
-        .filter(type -> CLIENT.matcher(type.name()).matches() && !catalogue.knows(type.name()))
-        .filter(
-            type ->
-                !OperationName.of(call.method()).asks()
-                    && !call.method().matches("(set|with)[A-Z].*|close|shutdown|connect"))
-        .map(
-            type ->
-                new Effect(
-                    call.site(),
-                    EffectKind.REMOTE_CALL,
-                    type.simpleName() + "." + call.method(),
-                    Effect.Repetition.UNDECIDED,
-                    Judgement.undecided().reason(),
-                    List.of(),
-                    call.frame().path()))
-        .ifPresent(effect -> placement.placeInTransactions(effect, call.state(), call.frame()));
+    return posts ? Optional.of(call) : call.scope().flatMap(UnknownClients::makerInChain);
   }
 }

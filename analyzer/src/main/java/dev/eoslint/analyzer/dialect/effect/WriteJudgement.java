@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ final class WriteJudgement {
   /** Judges a call that adds another effect, unless what it carries is not seen. */
   static Judgement adds(String reason, Draft draft, Invocation invocation) {
     if (draft.isPartlyUnseen()) {
-      return Judgement.undecided();
+      return Judgement.undecided(Basis.UNKNOWN_CONTENT).keyedBy(draft.evidence(invocation));
     }
     List<IdempotencyEvidence> evidence = new ArrayList<>(draft.evidence(invocation));
     DuplicateKeys.evidence(invocation).ifPresent(evidence::add);
@@ -54,7 +55,14 @@ final class WriteJudgement {
   static Judgement stores(
       Optional<Draft> stored, Draft target, String reason, Invocation invocation) {
     if (stored.isEmpty() || stored.get().isPartlyUnseen()) {
-      return Judgement.undecided();
+      boolean identified =
+          reason.isEmpty()
+              || stored
+                  .flatMap(Draft::identity)
+                  .filter(id -> Randomness.of(id).isEmpty())
+                  .isPresent()
+              || DuplicateKeys.areCaught(invocation);
+      return Judgement.undecided(identified ? Basis.SEEMS_REPEATABLE : Basis.UNKNOWN_ID);
     }
     Draft draft = stored.get();
     Optional<String> random = draft.identity().flatMap(Randomness::of);
@@ -66,11 +74,12 @@ final class WriteJudgement {
       return Judgement.repeats();
     }
     if (reason.isEmpty()) {
-      return Judgement.undecided();
+      return Judgement.undecided(Basis.SEEMS_REPEATABLE);
     }
     // Indexes are not visible, so only its name suggests that a collection is keyed by the record.
     return target.name().filter(IdempotencyNames::isInbox).isPresent()
-        ? Judgement.addsOrFails()
+        ? Judgement.addsOrFails(
+            DuplicateKeys.areCaught(invocation) ? Basis.CODE : Basis.UNKNOWN_SCHEMA)
         : adds(reason, draft, invocation);
   }
 
@@ -83,7 +92,7 @@ final class WriteJudgement {
     if (random.isPresent()) {
       return underNewName(random.get(), draft, invocation);
     }
-    return draft.isPartlyUnseen() ? Judgement.undecided() : Judgement.repeats();
+    return draft.isPartlyUnseen() ? Judgement.undecided(Basis.CODE) : Judgement.repeats();
   }
 
   /** A condition that nothing is there yet holds again under the new name. */
@@ -110,7 +119,7 @@ final class WriteJudgement {
     }
     return start.isPresent() && end.isPresent() && !start.get().startsWith("-")
         ? Judgement.adds("a retry removes further elements")
-        : Judgement.undecided();
+        : Judgement.undecided(Basis.SEEMS_REPEATABLE);
   }
 
   /** Notes what the text of an update does to values that are there. */

@@ -179,7 +179,7 @@ final class CallDefaults {
         && !OF_EVERY_OBJECT.matcher(call.method()).matches();
   }
 
-  private Optional<Unlisted> unlisted(OutwardCall call) {
+  Optional<Unlisted> unlisted(OutwardCall call) {
     return call.type()
         .filter(type -> isListed(call))
         .map(type -> Unlisted.of(catalogue, type.name(), call.method(), call.arguments()));
@@ -240,7 +240,7 @@ final class CallDefaults {
   }
 
   /** As in {@code put} on a class of the project that extends {@code HashMap}. */
-  private boolean fillsOwnCollection(OutwardCall call) {
+  boolean fillsOwnCollection(OutwardCall call) {
     List<JavaType> parents =
         call.type().flatMap(JavaType::symbol).map(CallDefaults::libraryParentsOf).orElse(List.of());
     return STORES.matcher(call.method()).matches()
@@ -265,11 +265,19 @@ final class CallDefaults {
     return READS.matcher(method).matches() || QUERIES.matcher(method).matches();
   }
 
+  /** Returns whether a method is named for reading, converting or computing something. */
+  static boolean answers(String method) {
+    return isAccessor(method)
+        || isQuery(method)
+        || OF_EVERY_OBJECT.matcher(method).matches()
+        || BUILDERS.contains(method);
+  }
+
   private static boolean isAccessor(String method) {
     return READS.matcher(method).matches() || CONVERTS.matcher(method).matches();
   }
 
-  private boolean isUnderstood(String type) {
+  boolean isUnderstood(String type) {
     return understood.computeIfAbsent(
         type,
         name ->

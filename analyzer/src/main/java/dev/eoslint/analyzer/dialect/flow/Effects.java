@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.flow;
 
 import dev.eoslint.analyzer.checker.program.Step;
-import dev.eoslint.analyzer.dialect.effect.persistence.TableKeys;
 import dev.eoslint.analyzer.facts.CallMeanings;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.Event;
@@ -12,6 +11,7 @@ import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
@@ -86,7 +86,7 @@ record Effects(FlowCode code, Search search, FlowFacts flows) {
 
   /** Without a unique key, a lookup before the insert only stops a copy that comes later. */
   private Grounds races(Effect effect, Event event) {
-    if (!effect.reason().endsWith(TableKeys.NO_KEY) || effect.isUnguarded()) {
+    if (effect.basis() != Basis.SCHEMA_WITHOUT_KEY || effect.isUnguarded()) {
       return Grounds.NONE;
     }
     CallMeanings meanings = code.trace().meanings();

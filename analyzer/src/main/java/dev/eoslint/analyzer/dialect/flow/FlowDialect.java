@@ -51,12 +51,15 @@ public final class FlowDialect implements Dialect {
 
     CallDefaults defaults = new CallDefaults(harmless.get(), catalogue.get());
     ClientFallbacks fallbacks = new ClientFallbacks(module);
+    Commands commands = new Commands(defaults);
+    CommandEffects effects = new CommandEffects(commands);
     FlowSemantics semantics =
         new FlowSemantics(
             facts,
             new CallRoles(facts, fallbacks),
             new ClientCalls(facts),
-            new UnseenCalls(defaults));
+            new UnseenCalls(defaults),
+            commands);
     RetryProxies retries = new RetryProxies(facts);
     facts.flows().adviseWith(retries);
     Attachments attachments =
@@ -64,7 +67,7 @@ public final class FlowDialect implements Dialect {
     return new DialectSession() {
       @Override
       public List<LibrarySemantics> semantics() {
-        return List.of(semantics, retries, attachments);
+        return List.of(semantics, retries, attachments, effects);
       }
 
       @Override

@@ -26,7 +26,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Adds events to the trace. It answers no call and changes no state. */
-record FlowSemantics(FactCollector facts, CallRoles roles, ClientCalls clients, UnseenCalls unseen)
+record FlowSemantics(
+    FactCollector facts,
+    CallRoles roles,
+    ClientCalls clients,
+    UnseenCalls unseen,
+    Commands commands)
     implements CallObserver, FrameworkModel, FlowTracker {
 
   @Override
@@ -99,7 +104,9 @@ record FlowSemantics(FactCollector facts, CallRoles roles, ClientCalls clients, 
   public void notFollowed(UnfollowedCall call) {
     Trace trace = facts.trace();
     if (trace.mayConsume(call.frame())) {
-      unseen.describe(call).ifPresent(what -> trace.add(what, call.site(), call.frame()));
+      unseen
+          .describe(call, commands.roleOf(call) == Commands.Role.COMMAND)
+          .ifPresent(what -> trace.add(what, call.site(), call.frame()));
       HandedCode.hookOf(call).ifPresent(what -> trace.add(what, call.site(), call.frame()));
     }
     if (unseen.writesDatabase(call)) {

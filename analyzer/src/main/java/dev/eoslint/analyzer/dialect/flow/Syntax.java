@@ -148,6 +148,48 @@ final class Syntax {
         .flatMap(Variable::initialiser);
   }
 
+  /** Returns whether nothing uses the result of a call, other than to wait for it. */
+  static boolean isDropped(Site call, Frame frame) {
+    List<Expression> around = expressionsAround(call, frame);
+    Site chain =
+        around.stream()
+            .filter(
+                it ->
+                    startTogether(it.site(), call)
+                        && it instanceof Expression.Call last
+                        && (last.name().equals("subscribe") || isAwaited(call, frame)))
+            .map(Expression::site)
+            .findFirst()
+            .orElse(call);
+    Optional<Expression> function =
+        around.stream()
+            .filter(
+                it ->
+                    it instanceof Expression.Lambda lambda
+                        ? isOnly(chain, lambda.body())
+                        : it instanceof Expression.MethodReference && it.site().equals(call))
+            .findFirst();
+    if (function.isPresent()) {
+      return around.stream()
+          .anyMatch(
+              it ->
+                  it instanceof Expression.Call taker
+                      && UnseenCalls.runsForEffect(taker.name())
+                      && taker.arguments().contains(function.get()));
+    }
+    return methodAround(call, frame)
+        .or(() -> declaredAround(call, frame.type()))
+        .flatMap(method -> method.declaration().body())
+        .stream()
+        .flatMap(body -> statementsIn(body).stream())
+        .anyMatch(statement -> isOnly(chain, statement));
+  }
+
+  private static boolean isOnly(Site expression, Statement statement) {
+    return statement instanceof Statement.ExpressionStatement alone
+        && alone.expression().site().equals(expression);
+  }
+
   /** Returns what the call at {@code site} is made on. */
   static Optional<Expression> receiverAt(Site site, Frame frame) {
     return expressionsAround(site, frame).stream()
@@ -162,5 +204,12 @@ final class Syntax {
                             ? Stream.of(element.array())
                             : Stream.empty())
         .findFirst();
+  }
+
+  static List<Expression> argumentsOf(Expression code) {
+    if (code instanceof Expression.Creation creation) {
+      return creation.arguments();
+    }
+    return code instanceof Expression.Call call ? call.arguments() : List.of();
   }
 }

@@ -31,9 +31,12 @@ record UnseenCalls(CallDefaults defaults) {
   private static final Pattern SENDS =
       Pattern.compile("(send|publish|produce|emit)(?!.*(Sync|Wait|Blocking))([A-Z].*)?");
 
-  Optional<Event.Unseen> describe(UnfollowedCall call) {
+  /** A {@code command} in a Kafka transaction has a finding, so no verdict may call it harmless. */
+  Optional<Event.Unseen> describe(UnfollowedCall call, boolean command) {
     String name = call.type().map(type -> type.simpleName() + ".").orElse("") + call.method();
     return risk(call)
+        .filter(risk -> !command || risk != Risk.COMPUTES)
+        .or(() -> Optional.of(Risk.EFFECT).filter(any -> command))
         .map(risk -> risk.isWork(true) && seemsToSend(call) ? Risk.SENDS : risk)
         .map(
             risk ->
@@ -84,7 +87,7 @@ record UnseenCalls(CallDefaults defaults) {
     return new Event.Unseen(name, risk, Optional.empty(), Obstacles.UNKNOWN_FUNCTION);
   }
 
-  private static boolean runsForEffect(String method) {
+  static boolean runsForEffect(String method) {
     return LibraryMethod.FOR_EACH.has(method)
         || LibraryMethod.STARTS_TASK.has(method)
         || Set.of("ifPresent", "ifPresentOrElse", "peek", "submit").contains(method);
@@ -167,7 +170,7 @@ record UnseenCalls(CallDefaults defaults) {
   }
 
   /** Whether the result is dropped is only known once the call has returned. */
-  private static OutwardCall outward(UnfollowedCall call, boolean getsData, boolean onData) {
+  static OutwardCall outward(UnfollowedCall call, boolean getsData, boolean onData) {
     return new OutwardCall(
         call.type(),
         call.type().isPresent()
@@ -197,7 +200,7 @@ record UnseenCalls(CallDefaults defaults) {
   }
 
   /** The types along a chain of calls are not known, but its first or last link tells. */
-  private static boolean isInBuilderChain(UnfollowedCall call) {
+  static boolean isInBuilderChain(UnfollowedCall call) {
     return Syntax.expressionsAround(call.site(), call.frame()).stream()
         .filter(chain -> Syntax.startTogether(chain.site(), call.site()))
         .anyMatch(
@@ -212,7 +215,7 @@ record UnseenCalls(CallDefaults defaults) {
         : chain instanceof Expression.Creation created && created.type().name().endsWith("Builder");
   }
 
-  private static boolean isClient(AbstractValue value, State state) {
+  static boolean isClient(AbstractValue value, State state) {
     return Stream.concat(
             value.typeIfOpaque().stream(),
             state.objects(value, HeapObject.LibraryObject.class).stream()

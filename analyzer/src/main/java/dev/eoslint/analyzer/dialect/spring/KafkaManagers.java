@@ -71,6 +71,9 @@ final class KafkaManagers {
             "JdbcTemplate", "NamedParameterJdbcTemplate", "JdbcClient", "DSLContext", "ibatis");
   }
 
+  /**
+   * A method whose manager is missing never runs, so Boot's names hold without visible settings.
+   */
   private Manager named(String name) {
     return beans.named(name).stream()
         .findFirst()
@@ -78,8 +81,7 @@ final class KafkaManagers {
         .orElseGet(
             () ->
                 switch (name) {
-                  case "kafkaTransactionManager" ->
-                      bootHasManager() ? Manager.KAFKA : Manager.UNKNOWN;
+                  case "kafkaTransactionManager" -> Manager.KAFKA;
                   case "transactionManager" -> Manager.DATABASE;
                   default -> Manager.UNKNOWN;
                 });

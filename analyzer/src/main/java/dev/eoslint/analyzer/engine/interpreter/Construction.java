@@ -4,7 +4,9 @@ import dev.eoslint.analyzer.engine.dispatch.CallTargets;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Locals;
 import dev.eoslint.analyzer.engine.exception.Exits;
+import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
@@ -53,7 +55,7 @@ record Construction(Interpreter interpreter) {
       List<AbstractValue> arguments,
       ExecutionContext at) {
     if (type.declaration().kind() == TypeDeclaration.Kind.RECORD) {
-      bindComponents(type, self, arguments, at);
+      bindComponents(type, constructor, self, arguments, at);
     }
     Optional<Statement.ConstructorCall> first = constructor.flatMap(Construction::firstCall);
     if (first.isEmpty()) {
@@ -100,11 +102,34 @@ record Construction(Interpreter interpreter) {
   }
 
   private static void bindComponents(
-      TypeSymbol type, AbstractValue self, List<AbstractValue> arguments, ExecutionContext at) {
+      TypeSymbol type,
+      Optional<MethodSymbol> constructor,
+      AbstractValue self,
+      List<AbstractValue> arguments,
+      ExecutionContext at) {
     List<Variable> components = type.declaration().recordComponents();
     for (int index = 0; index < components.size() && index < arguments.size(); index++) {
-      Fields.write(self, components.get(index).name(), arguments.get(index), at.state());
+      Variable component = components.get(index);
+      AbstractValue given = arguments.get(index);
+      // A compact constructor may replace a flag or a null, which would decide branches wrongly.
+      boolean replaced =
+          (isBoolean(component) || given instanceof AbstractValue.Null)
+              && constructor.filter(each -> assigns(each, component)).isPresent();
+      Fields.write(
+          self,
+          component.name(),
+          replaced ? AbstractValue.derivedFrom(AbstractValue.union(arguments)) : given,
+          at.state());
     }
+  }
+
+  private static boolean assigns(MethodSymbol constructor, Variable parameter) {
+    return constructor.declaration().body().stream()
+        .flatMap(body -> TreeWalk.find(Expression.Assignment.class, body))
+        .anyMatch(
+            it ->
+                it.target() instanceof Expression.Name name
+                    && name.identifier().equals(parameter.name()));
   }
 
   /** Runs what {@code this(...)} or {@code super(...)} at the start of a constructor calls. */
@@ -139,7 +164,7 @@ record Construction(Interpreter interpreter) {
     ExecutionContext inside = at.with(at.frame().within(type, self));
     List<Initial> initials = new ArrayList<>();
     for (Variable field : type.declaration().fields()) {
-      if (startsFalse(field)) {
+      if (startsFalse(field) && !isSet(field, type, self, at)) {
         Fields.write(self, field.name(), AbstractValue.known("false", field.site()), at.state());
       } else if (!field.isStatic() && field.initialiser().isPresent()) {
         initials.add(new Initial(field.site(), () -> initialise(field, self, inside)));
@@ -160,8 +185,20 @@ record Construction(Interpreter interpreter) {
   private static boolean startsFalse(Variable field) {
     return !field.isStatic()
         && field.initialiser().isEmpty()
-        && field.type().simpleName().equals("boolean")
+        && isBoolean(field)
         && field.annotations().isEmpty();
+  }
+
+  private static boolean isBoolean(Variable field) {
+    return field.type().simpleName().equals("boolean") && field.type().arrayDepth() == 0;
+  }
+
+  /** A default value replaces neither a record's component nor what a super constructor has set. */
+  private static boolean isSet(
+      Variable field, TypeSymbol type, AbstractValue self, ExecutionContext at) {
+    return type.declaration().kind() == TypeDeclaration.Kind.RECORD
+        || at.state().objects(self, Instance.class).stream()
+            .anyMatch(instance -> instance.fields().containsKey(field.name()));
   }
 
   /** A field initialiser or an initialiser block; they run in the order of the source. */

@@ -41,6 +41,14 @@ final class FlowTracking {
     return labelled(value, tracker -> tracker.unknownRead(field, engine, state));
   }
 
+  AbstractValue unknownResult(Invocation call, AbstractValue unlabelled) {
+    AbstractValue result = unlabelled;
+    for (FlowTracker tracker : trackers) {
+      result = tracker.unknownResult(call, result);
+    }
+    return result;
+  }
+
   AbstractValue computed(String operator, AbstractValue result, State state) {
     return ARITHMETIC.contains(operator) && !result.sources().isEmpty()
         ? labelled(result, tracker -> tracker.computed(result, state))

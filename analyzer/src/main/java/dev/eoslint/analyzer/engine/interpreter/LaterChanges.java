@@ -42,7 +42,9 @@ record LaterChanges(FieldChanges fieldChanges, List<LibrarySemantics> semantics)
             || (value instanceof AbstractValue.Null
                 && FILLED_LATER.contains(field.declaration().type().simpleName()))
             || isPlainLibraryObject(value, state);
-    if (replaceable && fieldChanges.isAssignedLater(field)) {
+    // A flag that its class never sets is there for other code or a deserializer to set.
+    boolean unset = value.equals(AbstractValue.known("false", field.declaration().site()));
+    if (unset || (replaceable && fieldChanges.isAssignedLater(field))) {
       Fields.write(
           self, field.declaration().name(), AbstractValue.derivedFrom(value.sources()), state);
     }

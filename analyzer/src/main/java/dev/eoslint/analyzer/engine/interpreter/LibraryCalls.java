@@ -121,16 +121,7 @@ record LibraryCalls(Interpreter interpreter) {
     if (answer.isPresent()) {
       return answer;
     }
-    Invocation invocation =
-        new Invocation(
-            call.site(),
-            type,
-            receiver,
-            call.name(),
-            call.arguments(),
-            at.state(),
-            at.frame(),
-            new CallEngine(interpreter, at.exits()));
+    Invocation invocation = invocation(type, receiver, call, at);
     failures(invocation)
         .ifPresentOrElse(
             known -> known.forEach(failure -> fail(failure, invocation, at)),
@@ -246,8 +237,27 @@ record LibraryCalls(Interpreter interpreter) {
     }
     Set<Integer> sources = new TreeSet<>(AbstractValue.union(call.arguments()));
     receiver.ifPresent(value -> sources.addAll(value.sources()));
-    return new AbstractValue.Opaque(
-        type.filter(made -> call.name().equals(Method.CONSTRUCTOR)), sources);
+    Optional<JavaType> created = type.filter(made -> call.name().equals(Method.CONSTRUCTOR));
+    return interpreter
+        .flowTracking()
+        .unknownResult(
+            invocation(type, receiver, call, at), new AbstractValue.Opaque(created, sources));
+  }
+
+  private Invocation invocation(
+      Optional<JavaType> type,
+      Optional<AbstractValue> receiver,
+      EvaluatedCall call,
+      ExecutionContext at) {
+    return new Invocation(
+        call.site(),
+        type,
+        receiver,
+        call.name(),
+        call.arguments(),
+        at.state(),
+        at.frame(),
+        new CallEngine(interpreter, at.exits()));
   }
 
   /** Outside a pipeline, such a listener is run to find what it sends. */

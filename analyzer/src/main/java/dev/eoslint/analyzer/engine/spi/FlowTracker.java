@@ -23,6 +23,11 @@ public interface FlowTracker {
     return Set.of();
   }
 
+  /** Returns the result of a call that no code and no semantics answer, labelled if need be. */
+  default AbstractValue unknownResult(Invocation call, AbstractValue result) {
+    return result;
+  }
+
   /** Returns the labels of the result of an arithmetic operator. */
   default Set<Integer> computed(AbstractValue result, State state) {
     return Set.of();

@@ -97,4 +97,38 @@ class DeclaredClientTest {
                                 .filter(FailureDomain.RELATIONAL_DATABASE::equals)
                                 .isPresent()));
   }
+
+  @Test
+  void findsAClassByItsSimpleName() throws IOException {
+    assertThat(
+            new ListenerProject(folder)
+                .declaring(repeating("Gateway", "charge"))
+                .effects("vendor.pay.Gateway gateway;", "gateway.charge(record.value());"))
+        .extracting(Effect::repetition)
+        .containsExactly(Repetition.SAME_END_STATE);
+  }
+
+  @Test
+  void settlesWhatTheCodeOfAMethodLeavesOpen() throws IOException {
+    assertThat(
+            new ListenerProject(folder)
+                .with(
+                    "Sales",
+                    """
+                    class Sales {
+                      org.springframework.jdbc.core.JdbcTemplate jdbc;
+                      void store(String id) { jdbc.update("INSERT INTO sale (id) VALUES (?)", id); }
+                      void add(String id) { jdbc.update("INSERT INTO item (id) VALUES (?)", id); }
+                    }
+                    """)
+                .declaring(repeating("com.acme.Sales", "store"))
+                .effects("Sales sales;", "sales.store(record.key()); sales.add(record.key());"))
+        .extracting(Effect::basis)
+        .containsExactly(Effect.Basis.CODE, Effect.Basis.UNKNOWN_SCHEMA);
+  }
+
+  private static DeclaredClient repeating(String type, String method) {
+    return new DeclaredClient(
+        type, EffectKind.SQL, Set.of(), Set.of(method), Set.of(), Set.of(), OptionalInt.empty());
+  }
 }

@@ -22,7 +22,7 @@ public class Bookings {
         emitter -> {
           try {
             emitter.send(booking.getPayload());
-            ledger.book(booking.getPayload());
+            ledger.book(booking.getPayload()); // expect: external-effect-in-transaction
           } catch (RuntimeException e) { // expect: error-swallowed-in-transaction
             Log.errorf(e, "Booking failed");
           }

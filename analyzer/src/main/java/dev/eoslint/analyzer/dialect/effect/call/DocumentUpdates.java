@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -111,7 +112,8 @@ public final class DocumentUpdates {
   /** Judges the change of what a filter chooses. */
   public static Judgement judge(Draft update, Draft filter, Invocation invocation) {
     if (update.isPartlyUnseen() || filter.isPartlyUnseen()) {
-      return Judgement.undecided();
+      return Judgement.undecided(
+          update.accumulation().isPresent() ? Basis.UNKNOWN_CONTENT : Basis.SEEMS_REPEATABLE);
     }
     Optional<String> reason = update.accumulation();
     if (reason.isEmpty()) {
@@ -121,7 +123,7 @@ public final class DocumentUpdates {
     FieldUses changed = new FieldUses(update);
     Optional<String> guard = guard(tested, changed);
     if (guard.isEmpty() && mayGuard(tested, changed)) {
-      return Judgement.undecided();
+      return Judgement.undecided(Basis.SEEMS_REPEATABLE);
     }
     List<IdempotencyEvidence> evidence = new ArrayList<>();
     guard

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
@@ -45,6 +46,7 @@ public final class Draft {
   private static final String CONDITION = "condition";
   private static final String DEFERRED = "deferred effect";
   private static final String DEFERRED_REASON = "deferred reason";
+  private static final String DEFERRED_BASIS = "deferred basis";
   private static final String DEFERRED_REPETITION = "deferred repetition";
 
   private static final Set<String> VERBS =
@@ -333,11 +335,13 @@ public final class Draft {
   /** Returns what happens once somebody asks for the result. */
   public Optional<Deferred> deferred() {
     Optional<String> reason = text(DEFERRED_REASON);
+    Basis basis = text(DEFERRED_BASIS).map(Basis::valueOf).orElse(Basis.UNKNOWN_CONTENT);
     Judgement judgement =
         text(DEFERRED_REPETITION)
             .map(Repetition::valueOf)
-            .flatMap(repetition -> reason.map(why -> new Judgement(repetition, why, List.of())))
-            .orElseGet(Judgement::undecided);
+            .flatMap(
+                repetition -> reason.map(why -> new Judgement(repetition, why, List.of(), basis)))
+            .orElseGet(() -> Judgement.undecided(basis));
     return text(DEFERRED).map(kind -> new Deferred(EffectKind.valueOf(kind), judgement));
   }
 
@@ -345,6 +349,7 @@ public final class Draft {
   public void defer(EffectKind kind, Judgement judgement) {
     attributes.put(DEFERRED, CallObjects.constant(kind.name()));
     attributes.put(DEFERRED_REPETITION, CallObjects.constant(judgement.repetition().name()));
+    attributes.put(DEFERRED_BASIS, CallObjects.constant(judgement.basis().name()));
     attributes.put(DEFERRED_REASON, CallObjects.constant(judgement.reason()));
     if (!hasKey()) {
       judgement.evidence().stream()

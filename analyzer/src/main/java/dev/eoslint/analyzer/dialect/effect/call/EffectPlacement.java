@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
+import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ConsumerTypestate.Polled;
 import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
 import dev.eoslint.analyzer.dialect.kafka.typestate.OpenTransactions;
@@ -46,7 +47,8 @@ public final class EffectPlacement {
   void happens(Effect effect, Invocation invocation) {
     Operation.of(effect).ifPresent(operation -> facts.trace().add(operation, invocation));
 
-    for (InTransaction transaction : open(invocation.state(), invocation.frame())) {
+    for (InTransaction transaction :
+        KafkaTransactions.open(invocation.state(), invocation.frame())) {
       writtenIn.computeIfAbsent(effect, fresh -> new LinkedHashSet<>()).add(transaction.scope());
     }
   }
@@ -58,7 +60,8 @@ public final class EffectPlacement {
     facts.trace().acts(verdict, invocation);
     Frame frame = repeating(invocation.state(), invocation.frame());
     boolean enclosed = frame.isIn(ScopeFact.class) || frame.isIn(PipelineFact.class);
-    List<InTransaction> transactions = enclosed ? List.of() : open(invocation.state(), frame);
+    List<InTransaction> transactions =
+        enclosed ? List.of() : KafkaTransactions.open(invocation.state(), frame);
     List<PipelineFact> pipelines =
         enclosed || !transactions.isEmpty() ? List.of() : pollLoops(invocation.state(), frame);
     pending.add(
@@ -75,7 +78,7 @@ public final class EffectPlacement {
         waiting.detachments() != own.detachments()
             && (own.isIn(ScopeFact.class)
                 || own.isIn(PipelineFact.class)
-                || !open(state, own).isEmpty()
+                || !KafkaTransactions.open(state, own).isEmpty()
                 || !pollLoops(state, own).isEmpty());
     return standsAlone ? own : waiting;
   }
@@ -115,28 +118,20 @@ public final class EffectPlacement {
   }
 
   /** Adds an effect to the transactions around a call, and leaves the verdicts as they are. */
-  public void placeInTransactions(Effect effect, State state, Frame at) {
-    Frame frame = repeating(state, at);
+  void placeInTransactions(Supplier<Effect> verdict, Invocation call) {
+    Frame frame = repeating(call.state(), call.frame());
     if (frame.isIn(ScopeFact.class)) {
-      pending.add(() -> add(effect, frame, List.of(), List.of()));
+      pending.add(() -> add(verdict.get(), frame, List.of(), List.of()));
     } else {
-      open(state, frame)
-          .forEach(
-              each ->
-                  pending.add(() -> each.scope().add(OpenTransactions.relativeTo(effect, each))));
+      for (InTransaction each : KafkaTransactions.open(call.state(), frame)) {
+        pending.add(() -> each.scope().add(OpenTransactions.relativeTo(verdict.get(), each)));
+      }
     }
   }
 
   /** Adds the actions, now that all code has run. */
   public void finish() {
     pending.forEach(Runnable::run);
-  }
-
-  /** What is left open when its loop ends was given up by an exception or a fenced producer. */
-  private static List<InTransaction> open(State state, Frame frame) {
-    return OpenTransactions.presumedAround(state, frame).stream()
-        .filter(transaction -> frame.loops().containsAll(transaction.loops()))
-        .toList();
   }
 
   /**
@@ -148,7 +143,7 @@ public final class EffectPlacement {
     if (facts.addToEnclosing(commit, frame)) {
       return;
     }
-    List<InTransaction> open = open(invocation.state(), invocation.frame());
+    List<InTransaction> open = KafkaTransactions.open(invocation.state(), invocation.frame());
     open.forEach(
         transaction -> transaction.scope().add(OpenTransactions.relativeTo(commit, transaction)));
     if (open.isEmpty() && !OpenTransactions.mayBeOpen(invocation.state())) {

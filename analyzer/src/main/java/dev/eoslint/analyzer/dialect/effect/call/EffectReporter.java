@@ -1,31 +1,42 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
+import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.guard.DeclaredInboxes;
 import dev.eoslint.analyzer.dialect.effect.guard.GuardLedger;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
+import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.DatabaseCommit;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Reports what happens, with what guards it on the way. */
-public final class EffectReporter {
+public final class EffectReporter implements CallObserver {
 
   private final EffectPlacement placement;
+  private final Catalogue catalogue;
+  private final Set<Site> settled = new HashSet<>();
+  private final Set<Site> committed = new HashSet<>();
   private final GuardLedger ledger = new GuardLedger();
 
-  public EffectReporter(EffectPlacement placement) {
+  public EffectReporter(EffectPlacement placement, Catalogue catalogue) {
+    this.catalogue = catalogue;
     this.placement = placement;
   }
 
@@ -58,16 +69,36 @@ public final class EffectReporter {
         invocation);
   }
 
+  /**
+   * Reports an assumed effect to the Kafka transactions around it. For a verdict it stays a gap.
+   */
+  public void mayHappen(EffectKind kind, String call, Judgement judgement, Invocation invocation) {
+    placement.placeInTransactions(verdict(kind, call, judgement, invocation), invocation);
+  }
+
   private Supplier<Effect> verdict(
       EffectKind kind, String call, Judgement alone, Invocation invocation) {
     Judgement judgement = underAnnotations(kind, alone, invocation);
     boolean needsGuard =
         judgement.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
-            || judgement.repetition() == Effect.Repetition.ADDS_OR_FAILS;
+            || judgement.repetition() == Effect.Repetition.ADDS_OR_FAILS
+            || (judgement.repetition() == Effect.Repetition.UNDECIDED
+                && KafkaTransactions.surround(invocation));
     Supplier<List<IdempotencyEvidence>> guards =
         needsGuard ? ledger.evidence(kind.domain(), invocation) : List::of;
     Site site = invocation.site();
     List<CallStep> path = invocation.frame().path();
+    Basis basis =
+        judgement.repetition() != Effect.Repetition.ADDS_ANOTHER_EFFECT
+                && isInDeclaredMethod(invocation)
+            ? Basis.CODE
+            : judgement.basis();
+    Optional<String> declarable =
+        invocation
+            .type()
+            .filter(type -> !type.isVariable())
+            .map(JavaType::name)
+            .filter(type -> catalogue.isDeclared(type) || !catalogue.knows(type));
     return () ->
         new Effect(
             site,
@@ -76,7 +107,18 @@ public final class EffectReporter {
             judgement.repetition(),
             judgement.reason(),
             Stream.concat(judgement.evidence().stream(), guards.get().stream()).toList(),
-            path);
+            path,
+            settled.contains(site) && !committed.contains(site) ? Basis.CODE : basis,
+            declarable);
+  }
+
+  /** The settings answer what the code of a method leaves open. */
+  private boolean isInDeclaredMethod(Invocation call) {
+    return call.frame().entered().stream()
+        .anyMatch(
+            method ->
+                catalogue.isDeclaredRepeatable(
+                    method.owner().qualifiedName(), method.declaration().name()));
   }
 
   /** An unread duplicate check in the same transaction leaves open whether a write is repeated. */
@@ -89,7 +131,10 @@ public final class EffectReporter {
         .map(
             inbox ->
                 "only @%s, whose code is not seen, may stop a retry".formatted(inbox.simpleName()))
-        .map(reason -> new Judgement(Effect.Repetition.UNDECIDED, reason, alone.evidence()))
+        .map(
+            reason ->
+                new Judgement(
+                    Effect.Repetition.UNDECIDED, reason, alone.evidence(), Basis.SEEMS_REPEATABLE))
         .orElse(alone);
   }
 
@@ -105,6 +150,7 @@ public final class EffectReporter {
   public void commits(String call, Invocation invocation) {
     List<Effect> writes = PendingWrites.take(invocation.state());
 
+    writes.forEach(write -> committed.add(write.site()));
     if (!writes.isEmpty()) {
       placement.commits(
           new DatabaseCommit(
@@ -116,6 +162,13 @@ public final class EffectReporter {
               invocation.frame().path()),
           invocation);
     }
+  }
+
+  /**
+   * Withdraws what was assumed of a call: it only prepares a request, or its write is rolled back.
+   */
+  public void settle(Site call) {
+    settled.add(call);
   }
 
   /** Returns {@code Type.method} as the source calls it. */

@@ -1,11 +1,14 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.source.DataTable;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The name of a remote operation, where no verb tells what it does.
@@ -24,9 +27,17 @@ public record OperationName(List<String> words) {
   private static final Set<String> ADDING =
       DataTable.set(OperationName.class, "operation-words.txt", "adding");
 
+  private static final Set<String> CHANGING =
+      DataTable.set(OperationName.class, "operation-words.txt", "changing");
+  private static final Set<String> OVERWRITING =
+      DataTable.set(OperationName.class, "operation-words.txt", "overwriting");
+
   /** Words that say that something is done only once, or that it is there already. */
   private static final Set<String> ONCE =
       Set.of("if", "unless", "or", "upsert", "idempotent", "idempotently", "once", "ensure");
+
+  private static final Set<String> BEFORE_VERB =
+      Set.of("and", "then", "do", "try", "batch", "bulk", "async");
 
   /** Returns the words of {@code name}. */
   public static OperationName of(String name) {
@@ -48,7 +59,10 @@ public record OperationName(List<String> words) {
     if (asks()) {
       return Judgement.reads();
     }
-    return adds() ? Judgement.adds("a retry repeats the call") : Judgement.undecided();
+    return adds()
+        ? Judgement.adds("a retry repeats the call")
+        : Judgement.undecided(
+            changes() && !overwrites() ? Basis.UNKNOWN_CODE : Basis.SEEMS_REPEATABLE);
   }
 
   /** Returns whether something happens each time that it is called. */
@@ -56,5 +70,26 @@ public record OperationName(List<String> words) {
     return !words.isEmpty()
         && ADDING.contains(words.get(0))
         && words.stream().noneMatch(ONCE::contains);
+  }
+
+  /** Returns whether one of its verbs is known to change something. */
+  public boolean changes() {
+    return verbs().anyMatch(verb -> ADDING.contains(verb) || CHANGING.contains(verb));
+  }
+
+  /** Returns whether it is named like an upsert, a delete or the assignment of a state. */
+  public boolean overwrites() {
+    return verbs().allMatch(OVERWRITING::contains)
+        || (changes() && words.stream().anyMatch(ONCE::contains))
+        || (verbs().allMatch(Set.of("update", "change")::contains)
+            && words.stream().anyMatch(Set.of("status", "state")::contains));
+  }
+
+  /** Returns its first word, and those that {@code validateAndCharge} or {@code tryCharge} add. */
+  public Stream<String> verbs() {
+    return IntStream.range(0, words.size())
+        .filter(index -> index == 0 || BEFORE_VERB.contains(words.get(index - 1)))
+        .mapToObj(words::get)
+        .filter(word -> !BEFORE_VERB.contains(word));
   }
 }

@@ -106,12 +106,30 @@ public record Catalogue(
 
   /** Returns whether the settings say something of the type called {@code qualifiedName}. */
   public boolean isDeclared(String qualifiedName) {
-    return isMarked(DECLARED, qualifiedName);
+    return isMarked(DECLARED, keyOf(qualifiedName));
+  }
+
+  /** Returns whether the settings list a method under {@code repeats} or {@code reads}. */
+  public boolean isDeclaredRepeatable(String qualifiedName, String method) {
+    return isDeclared(qualifiedName)
+        && rulesOf(qualifiedName).flatMap(type -> type.rule(method, 0)).stream()
+            .flatMap(rule -> rule.steps().stream())
+            .anyMatch(
+                step -> step.kind() == RowStep.Kind.REPEATS || step.kind() == RowStep.Kind.READS);
+  }
+
+  /**
+   * A simple name in the settings stands for each type of that name that has no rules of its own.
+   */
+  private String keyOf(String qualifiedName) {
+    return rules.containsKey(qualifiedName) || !marks.containsKey(DECLARED)
+        ? qualifiedName
+        : qualifiedName.substring(qualifiedName.lastIndexOf('.') + 1);
   }
 
   /** Returns what the methods of the type called {@code qualifiedName} say or do. */
   public Optional<TypeRules> rulesOf(String qualifiedName) {
-    return Optional.ofNullable(rules.get(qualifiedName));
+    return Optional.ofNullable(rules.get(keyOf(qualifiedName)));
   }
 
   /** Returns the HTTP verb that the annotation called {@code qualifiedName} stands for. */

@@ -29,6 +29,8 @@ public record Check(
     LOOKUP,
     /** A read by status or version: an update can make the row appear or disappear. */
     STATE_LOOKUP,
+    /** A read of a collaborator without source: it differs once that one has got a command. */
+    UNSEEN_LOOKUP,
     /** A write that succeeds only once, such as an insert-if-absent. */
     CLAIM,
     /** The writes cannot be followed, so they are assumed to happen. */

@@ -1,12 +1,17 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
+import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The exceptions by which stores reject a duplicate, and the handlers that catch them. */
 public final class DuplicateKeys {
@@ -27,6 +32,10 @@ public final class DuplicateKeys {
           "software.amazon.awssdk.services.dynamodb.model.ConditionalCheckFailedException",
           "com.couchbase.client.core.error.DocumentExistsException",
           "org.jooq.exception.IntegrityConstraintViolationException");
+
+  /** The SQL states of a violated constraint, and the error numbers of MySQL and SQL Server. */
+  private static final Set<String> ERROR_CODES =
+      Set.of("23", "23000", "23505", "1062", "2601", "2627");
 
   private DuplicateKeys() {}
 
@@ -60,6 +69,27 @@ public final class DuplicateKeys {
   }
 
   private static Optional<String> caught(Invocation write) {
-    return write.frame().handled().stream().filter(EXCEPTIONS::contains).min(String::compareTo);
+    return write.frame().handled().stream()
+        .filter(EXCEPTIONS::contains)
+        .min(String::compareTo)
+        .or(
+            () ->
+                Stream.of("java.sql.SQLException", "SQLException")
+                    .filter(write.frame().handled()::contains)
+                    .findFirst()
+                    .filter(any -> KafkaTransactions.surround(write) && testsErrorCode(write)));
+  }
+
+  /** Some drivers, such as PostgreSQL's, tell a duplicate only by the code of the exception. */
+  private static boolean testsErrorCode(Invocation write) {
+    return write.frame().entered().stream()
+        .flatMap(method -> method.declaration().body().stream())
+        .flatMap(body -> TreeWalk.find(Statement.Try.class, body))
+        .filter(attempt -> attempt.site().contains(write.site()))
+        .flatMap(attempt -> attempt.handlers().stream())
+        .flatMap(handler -> TreeWalk.find(Expression.class, handler.body()))
+        .filter(code -> code instanceof Expression.Literal || code instanceof Expression.Name)
+        .flatMap(code -> write.evaluate(code, write.frame().type()).text().stream())
+        .anyMatch(ERROR_CODES::contains);
   }
 }

@@ -29,6 +29,7 @@ public final class GuardLedger {
 
   private final Map<Check, Set<Entry>> writesAfter = new HashMap<>();
   private final Set<Store> written = new HashSet<>();
+  private final Set<Store> commanded = new HashSet<>();
   private final Set<Guard> taken = new HashSet<>();
   private final Map<UnitOfWork, IdempotencyEvidence> rolledBackBy = new HashMap<>();
 
@@ -48,6 +49,11 @@ public final class GuardLedger {
         writesAfter.computeIfAbsent(check, key -> new LinkedHashSet<>()).add(entry);
       }
     }
+  }
+
+  /** Records a command to a collaborator without source, which only its own lookups can see. */
+  public void addCommand(Store collaborator) {
+    commanded.add(collaborator);
   }
 
   private void rejectsRetry(Write write, String call, Invocation insert) {
@@ -94,6 +100,12 @@ public final class GuardLedger {
 
   private Optional<IdempotencyEvidence> evidence(Guard guard) {
     Check check = guard.check();
+    if (check.kind() == Check.Kind.UNSEEN_LOOKUP) {
+      return Optional.of(
+              new IdempotencyEvidence(
+                  check.site(), "'%s' checks for a duplicate".formatted(check.call()), true))
+          .filter(any -> !guard.found().orElse(true) && commanded.contains(check.store()));
+    }
     // A test of what rows of an unknown table hold may be any validation.
     boolean vague =
         guard.found().isEmpty()

@@ -2,10 +2,13 @@ package dev.eoslint.analyzer.dialect.effect.http;
 
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.Value;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +18,7 @@ import java.util.Set;
  * Judges HTTP requests by their verb (RFC 9110, 9.2: safe and idempotent methods), the path of a
  * POST that only asks, and the key that they carry.
  */
-final class HttpJudgement {
+public final class HttpJudgement {
 
   private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
   private static final Set<String> IDEMPOTENT = Set.of("PUT", "DELETE");
@@ -45,10 +48,10 @@ final class HttpJudgement {
   private HttpJudgement() {}
 
   /** Judges the request that {@code draft} describes and {@code request} sends. */
-  static Judgement of(Draft draft, Invocation request) {
+  public static Judgement of(Draft draft, Invocation request) {
     Optional<String> verb = draft.verb();
     if (verb.isEmpty()) {
-      return Judgement.undecided();
+      return unseen(draft, request);
     } else if (SAFE.contains(verb.get())) {
       return Judgement.reads();
     } else if (IDEMPOTENT.contains(verb.get())) {
@@ -56,23 +59,49 @@ final class HttpJudgement {
     } else if (draft.asksForToken()) {
       return Judgement.reads();
     } else if (draft.mayHideKey(request)) {
-      return Judgement.undecided();
-    } else if (draft.url().filter(HttpJudgement::asks).isPresent()
+      return unseen(draft, request);
+    } else if (draft.url().filter(url -> asks(url, request)).isPresent()
         || draft.body().filter(body -> Queries.isGraphQl(body, request.state())).isPresent()) {
       return Judgement.reads();
-    } else if (Queries.isMadeByQuery(request)
+    } else if ((Queries.isMadeByQuery(request) && !isCommandInTransaction(draft, request))
         || draft.body().filter(body -> Queries.carriesNothing(body, request)).isPresent()) {
       // A method's name or shape is too little for a verdict.
-      return Judgement.undecided();
+      return Judgement.undecided(Basis.SEEMS_REPEATABLE);
     }
     String reason =
         verb.get().equals("POST")
             ? "a retry repeats the POST"
             : "a retry applies the %s again".formatted(verb.get());
-    if (request.frame().handled().stream().anyMatch(caught -> caught.endsWith("Conflict"))) {
+    boolean expectsConflict =
+        request.frame().handled().stream().anyMatch(caught -> caught.endsWith("Conflict"));
+    if (expectsConflict) {
       reason += ", unless the receiver rejects it as a conflict";
     }
-    return Judgement.adds(reason).with(draft.evidence(request));
+    // HTTP lets a PATCH add to what is there, but nearly every one sets values.
+    return Judgement.adds(reason)
+        .with(draft.evidence(request))
+        .basedOn(
+            expectsConflict || verb.get().equals("PATCH") ? Basis.SEEMS_REPEATABLE : Basis.CODE);
+  }
+
+  /** A POST to "/charges" is no query, whatever the method around it is called. */
+  private static boolean isCommandInTransaction(Draft draft, Invocation request) {
+    return KafkaTransactions.surround(request)
+        && draft
+            .url()
+            .flatMap(url -> lastSegment(url.asValue()))
+            .filter(noun -> OperationName.of(noun.replaceFirst("(ment)?s?$", "")).changes())
+            .isPresent();
+  }
+
+  /** Judges a request whose verb or headers come from code that is not seen. */
+  private static Judgement unseen(Draft draft, Invocation request) {
+    boolean mild =
+        draft.url().filter(url -> asks(url, request)).isPresent()
+            || Queries.isMadeByQuery(request)
+            || IdempotencyNames.isKeyUsedIn(request.frame().entered());
+    return Judgement.undecided(mild ? Basis.SEEMS_REPEATABLE : Basis.UNKNOWN_CONTENT)
+        .keyedBy(draft.evidence(request));
   }
 
   /** An address that is new at each execution makes another resource of each PUT. */
@@ -98,9 +127,12 @@ final class HttpJudgement {
   }
 
   /** Looks at the first and last word of the last segment of the path. */
-  private static boolean asks(AbstractValue url) {
+  private static boolean asks(AbstractValue url, Invocation request) {
     List<String> words = OperationName.of(lastSegment(url.asValue()).orElse("")).words();
+    // "/send-token" and "/validate-and-charge" do more than ask, unlike "/payment-search".
+    OperationName name = new OperationName(words);
     return !words.isEmpty()
+        && !(name.changes() && !words.contains("search") && KafkaTransactions.surround(request))
         && (ASKING.contains(words.get(0)) || ASKING.contains(words.get(words.size() - 1)));
   }
 

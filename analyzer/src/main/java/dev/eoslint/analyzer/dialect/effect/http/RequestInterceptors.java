@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine;
@@ -62,14 +63,16 @@ public final class RequestInterceptors implements LibrarySemantics {
 
   /** Returns {@code judgement} with the keys that interceptors of {@code family} add. */
   Judgement considered(Judgement judgement, Optional<String> family, Invocation request) {
+    boolean undecided =
+        judgement.repetition() == Repetition.UNDECIDED && KafkaTransactions.surround(request);
     if (family.isEmpty()
         || recording.isPresent()
-        || judgement.repetition() != Repetition.ADDS_ANOTHER_EFFECT) {
+        || !(undecided || judgement.repetition() == Repetition.ADDS_ANOTHER_EFFECT)) {
       return judgement;
     }
     List<IdempotencyEvidence> evidence = new ArrayList<>(judgement.evidence());
     evidence.addAll(keysByFamily.computeIfAbsent(family.get(), name -> keys(name, request)));
-    return judgement.with(evidence);
+    return undecided ? judgement.keyedBy(evidence) : judgement.with(evidence);
   }
 
   @Override

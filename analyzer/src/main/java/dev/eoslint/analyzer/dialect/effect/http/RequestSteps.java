@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
 import java.util.List;
 import java.util.Optional;
@@ -246,7 +247,9 @@ public record RequestSteps(
   /** Calls an operation of a service; what it is given tells its name, or else the method does. */
   private void call(RowStep step) {
     if (draft.isPartlyUnseen()) {
-      outcome.report(EffectKind.REMOTE_CALL, Judgement.undecided());
+      outcome.report(
+          EffectKind.REMOTE_CALL,
+          Judgement.undecided(Basis.UNKNOWN_CONTENT).keyedBy(draft.evidence(invocation)));
       return;
     }
     String name =
@@ -262,7 +265,9 @@ public record RequestSteps(
     outcome.report(
         EffectKind.REMOTE_CALL,
         interceptors.considered(
-            adds ? judgement.with(draft.evidence(invocation)) : judgement,
+            adds
+                ? judgement.with(draft.evidence(invocation))
+                : judgement.keyedBy(draft.evidence(invocation)),
             draft.family(),
             invocation));
   }

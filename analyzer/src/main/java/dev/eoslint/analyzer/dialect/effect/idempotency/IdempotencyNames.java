@@ -1,10 +1,14 @@
 package dev.eoslint.analyzer.dialect.effect.idempotency;
 
+import dev.eoslint.analyzer.engine.query.TreeWalk;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Names that say what something is for. */
 public final class IdempotencyNames {
@@ -35,6 +39,9 @@ public final class IdempotencyNames {
       Pattern.compile(
           "(?i)(?<!without-)idempoten(cy|ce|t)[-_]?(key|id|token|header)|dedup|if-match");
 
+  private static final Pattern KEY_METHOD =
+      Pattern.compile("(get|set|.*with|build|create|generate)?(idempot|dedup)[a-z]*(key|id|token)");
+
   private static final Pattern INBOX =
       Pattern.compile(
           "idempot|dedup|inbox|(^|_)(processed|handled|consumed|seen|duplicate|duplicates"
@@ -46,6 +53,8 @@ public final class IdempotencyNames {
       Pattern.compile(
           "(^|_)(version|revision|offset|sequence|seq|status|state|processed|handled|applied|epoch"
               + "|etag|generation|position|last|event|events)($|_)");
+
+  private static final Pattern VERSION = Pattern.compile("(row|lock)?(version|revision)");
 
   private static final Pattern STATUS =
       Pattern.compile("(^|_)(status|state|version|pending|true|false|null|not)($|_)");
@@ -93,6 +102,24 @@ public final class IdempotencyNames {
         .anyMatch(text -> KEY_IN_CODE.matcher(text).find());
   }
 
+  /** Returns whether one of {@code methods} has a variable or call that is named for such a key. */
+  public static boolean isKeyUsedIn(List<MethodSymbol> methods) {
+    return methods.stream()
+        .flatMap(method -> method.declaration().body().stream())
+        .flatMap(body -> TreeWalk.find(Expression.class, body))
+        .flatMap(
+            code ->
+                code instanceof Expression.Call call
+                    ? Stream.of(call.name())
+                    : code.simpleName().stream())
+        .anyMatch(name -> KEY_IN_CODE.matcher(name).find());
+  }
+
+  /** Returns whether a method makes, gets or takes a key, as {@code setIdempotencyKey} does. */
+  public static boolean handlesKey(String method) {
+    return KEY_METHOD.matcher(plain(method)).matches();
+  }
+
   /** Returns whether the value of such a field comes right after {@code text}. */
   static boolean endsWithKeyField(String text) {
     return holdsKeyField(
@@ -120,6 +147,15 @@ public final class IdempotencyNames {
    */
   public static boolean isState(String name) {
     return STATE.matcher(words(name)).find();
+  }
+
+  /**
+   * Returns whether counting a field up is bookkeeping, and changes no amount. In a Kafka
+   * transaction, only the version of optimistic locking is.
+   */
+  public static boolean isBookkeeping(String field, Invocation write) {
+    return isState(field)
+        && (VERSION.matcher(plain(field)).matches() || !KafkaTransactions.surround(write));
   }
 
   /** Returns whether a query condition or finder name selects rows by how far they have got. */

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.idempotency;
 
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import java.util.List;
@@ -10,8 +11,14 @@ import java.util.List;
  * @param repetition what it does
  * @param reason why, without final period
  * @param evidence what the call itself carries against repetition
+ * @param basis what it rests on
  */
-public record Judgement(Repetition repetition, String reason, List<IdempotencyEvidence> evidence) {
+public record Judgement(
+    Repetition repetition, String reason, List<IdempotencyEvidence> evidence, Basis basis) {
+
+  private Judgement(Repetition repetition, String reason, List<IdempotencyEvidence> evidence) {
+    this(repetition, reason, evidence, Basis.CODE);
+  }
 
   public static Judgement reads() {
     return new Judgement(Repetition.READS_ONLY, "it only reads", List.of());
@@ -30,19 +37,12 @@ public record Judgement(Repetition repetition, String reason, List<IdempotencyEv
     return adds("a retry applies the change to %s again".formatted(what));
   }
 
-  public static Judgement addsOrFails() {
+  public static Judgement addsOrFails(Basis basis) {
     return new Judgement(
         Repetition.ADDS_OR_FAILS,
         "a retry inserts a second row or fails on the first one",
-        List.of());
-  }
-
-  /** An insert of which no column is named like a key. */
-  public static Judgement addsUnlessUnique() {
-    return new Judgement(
-        Repetition.ADDS_OR_FAILS,
-        "a retry inserts a second row, assuming that none of its columns is unique",
-        List.of());
+        List.of(),
+        basis);
   }
 
   /** An insert under a key that is the same in a retry. */
@@ -51,12 +51,21 @@ public record Judgement(Repetition repetition, String reason, List<IdempotencyEv
         Repetition.ADDS_OR_FAILS, "a retry fails on the row of the first attempt", List.of());
   }
 
-  public static Judgement undecided() {
+  public static Judgement undecided(Basis basis) {
     return new Judgement(
-        Repetition.UNDECIDED, "the sources do not say what a retry does", List.of());
+        Repetition.UNDECIDED, "the sources do not say what a retry does", List.of(), basis);
   }
 
   public Judgement with(List<IdempotencyEvidence> carried) {
-    return new Judgement(repetition, reason, carried);
+    return new Judgement(repetition, reason, carried, basis);
+  }
+
+  public Judgement basedOn(Basis other) {
+    return new Judgement(repetition, reason, evidence, other);
+  }
+
+  /** A key on a call that is only partly seen settles the finding, though it proves no verdict. */
+  public Judgement keyedBy(List<IdempotencyEvidence> keys) {
+    return keys.stream().anyMatch(IdempotencyEvidence::accepted) ? basedOn(Basis.CODE) : this;
   }
 }

@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -207,11 +208,11 @@ public final class EntityWrites implements LibrarySemantics {
         !tracked && startsWith(operation, "persist", "insert") && !operation.contains("OrUpdate");
     WrittenEntity written = new WrittenEntity(entity, declared, persists, mappings, invocation);
     Store store = target.storeOf(declared.or(written::type));
-    Optional<Judgement> modified = loaded.saved(entity, store, invocation.state());
+    Optional<Judgement> modified = loaded.saved(entity, store, invocation);
     loaded.detached().saved(written.type().flatMap(JavaType::symbol), invocation.state());
     boolean updates = operation.startsWith("update");
     Judgement judgement =
-        modified.orElseGet(() -> updates ? Judgement.undecided() : written.judgement());
+        modified.orElseGet(() -> updates ? Judgement.undecided(Basis.CODE) : written.judgement());
     AbstractValue returned =
         happens(modified.isPresent() ? target.asUpdate() : target, judgement, result, invocation);
     if (!tracked) {

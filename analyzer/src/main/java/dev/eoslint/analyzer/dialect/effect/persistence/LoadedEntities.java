@@ -152,7 +152,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   }
 
   private void written(Check column, Invocation assignment) {
-    boolean accumulates = accumulates(column, assignment.arguments().get(0), assignment.state());
+    boolean accumulates = accumulates(column, assignment.arguments().get(0), assignment);
     if (assignment.type().flatMap(JavaType::symbol).isPresent()) {
       detached.changed(column, accumulates, atCaller(assignment));
     }
@@ -176,10 +176,9 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
     }
   }
 
-  /** Incrementing a version or sequence number is bookkeeping, which a condition can rely on. */
-  private static boolean accumulates(Check column, AbstractValue value, State state) {
-    return Computed.operandsOf(List.of(value), state).anyMatch(column::equals)
-        && !IdempotencyNames.isState(column.column().orElseThrow());
+  private static boolean accumulates(Check column, AbstractValue value, Invocation write) {
+    return Computed.operandsOf(List.of(value), write.state()).anyMatch(column::equals)
+        && !IdempotencyNames.isBookkeeping(column.column().orElseThrow(), write);
   }
 
   private static Invocation atCaller(Invocation assignment) {
@@ -209,7 +208,8 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   }
 
   /** Returns the read-modify-write that saving {@code entity} completes, if there is one. */
-  Optional<Judgement> saved(AbstractValue entity, Store store, State state) {
+  Optional<Judgement> saved(AbstractValue entity, Store store, Invocation save) {
+    State state = save.state();
     children.saved(store, state);
     List<Check> modified =
         state.allStatuses(Modified.class).stream()
@@ -232,7 +232,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
                             read ->
                                 read.store().is(store)
                                     && read.column().equals(Optional.of(field.getKey()))
-                                    && accumulates(read, field.getValue(), state)));
+                                    && accumulates(read, field.getValue(), save)));
     return Stream.concat(modified.stream(), copied).findFirst().map(LoadedEntities::judgement);
   }
 

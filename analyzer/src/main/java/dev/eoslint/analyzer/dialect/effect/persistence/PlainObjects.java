@@ -65,10 +65,11 @@ record PlainObjects(EntityMappings mappings) implements FlowTracker {
         .ifPresent(random -> state.addFact(new Generated(owner, assignment.method(), random)));
     amount(owner, assignment.method(), state)
         .filter(it -> Computed.operandsOf(assignment.arguments(), state).anyMatch(it::equals))
+        .filter(it -> !IdempotencyNames.isBookkeeping(assignment.method(), assignment))
         .ifPresent(column -> state.addFact(new Accumulated(column)));
   }
 
-  /** Returns the column of a number in a mapped row. A version is no amount. */
+  /** Returns the column of a number in a mapped row. */
   private Optional<Check> amount(AbstractValue owner, String name, State state) {
     return owner
         .typeIfOpaque()
@@ -77,7 +78,6 @@ record PlainObjects(EntityMappings mappings) implements FlowTracker {
         .flatMap(type -> type.field(name))
         .filter(field -> NUMBER.matcher(field.declaration().type().simpleName()).matches())
         .flatMap(field -> Checks.among(owner.sources(), state).stream().reduce((a, last) -> last))
-        .filter(row -> !IdempotencyNames.isState(name))
         .map(row -> row.ofColumn(name, Check.Kind.LOOKUP));
   }
 }

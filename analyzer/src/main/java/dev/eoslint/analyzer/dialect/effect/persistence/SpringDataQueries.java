@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.dialect.effect.sql.StatementShape;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -82,7 +83,7 @@ record SpringDataQueries(EffectReporter reporter) {
                 .isPresent();
     return deletes
         ? Optional.of(Judgement.repeats())
-        : annotation(method, "Procedure").map(procedure -> Judgement.undecided());
+        : annotation(method, "Procedure").map(procedure -> Judgement.undecided(Basis.UNKNOWN_CODE));
   }
 
   private static Judgement ofDocuments(

@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
 import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.dialect.effect.sql.Statement;
@@ -21,6 +22,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
@@ -28,10 +30,24 @@ import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Judges SQL statements by their text, their parameters and the handlers around them. */
-record SqlJudgement(Statement statement, StatementShape shape, Draft draft) {
+public record SqlJudgement(Statement statement, StatementShape shape, Draft draft) {
+
+  /** Judges a call of an unknown client whose first argument is recognizably SQL. */
+  public static Optional<Judgement> ofArguments(Invocation call) {
+    if (call.arguments().isEmpty()) {
+      return Optional.empty();
+    }
+    Draft draft = Draft.empty();
+    draft.sql(call.arguments().get(0));
+    draft.parameters(call.arguments().subList(1, call.arguments().size()));
+    return Optional.of(of(draft, call.state()))
+        .filter(sql -> sql.statement.table().isPresent())
+        .map(sql -> sql.judgement(call));
+  }
 
   static SqlJudgement of(Draft draft, State state) {
     List<String> texts = draft.sql().map(sql -> texts(sql, state)).orElseGet(List::of);
@@ -46,12 +62,11 @@ record SqlJudgement(Statement statement, StatementShape shape, Draft draft) {
 
   Judgement judgement(Invocation invocation) {
     Judgement judged =
-        writtenBack(invocation.state())
+        writtenBack(invocation)
             .map(column -> Judgement.readModifyWrite("'" + column + "'"))
             .orElseGet(() -> judged(invocation));
     List<IdempotencyEvidence> evidence = new ArrayList<>();
-    statement
-        .guard()
+    guard(invocation)
         .map(guard -> IdempotencyKeys.condition(guard, invocation.site()))
         .ifPresent(evidence::add);
     if (statement.insert().isPresent() || lacksKey(invocation)) {
@@ -65,15 +80,34 @@ record SqlJudgement(Statement statement, StatementShape shape, Draft draft) {
     return judged.with(evidence);
   }
 
+  /** In a Kafka transaction, a condition counts only if the statement changes what it tests. */
+  private Optional<String> guard(Invocation call) {
+    return statement
+        .guard()
+        .filter(
+            column ->
+                column.equals(Statement.NOT_EXISTS)
+                    || shape.assigns(column)
+                    || !KafkaTransactions.surround(call));
+  }
+
+  private boolean testsState(Invocation call) {
+    return KafkaTransactions.surround(call)
+        ? shape.updatedColumns().stream().anyMatch(shape::tests)
+            && IdempotencyNames.isState(shape.condition())
+        : IdempotencyNames.isState(shape.condition());
+  }
+
   /** Returns the column that is set to a value calculated from an earlier query of it. */
-  private Optional<String> writtenBack(State state) {
+  private Optional<String> writtenBack(Invocation invocation) {
+    State state = invocation.state();
     Store table = Store.of(FailureDomain.RELATIONAL_DATABASE, table());
     return Stream.concat(
             Computed.operandsOf(draft.attributes().values(), state)
                 .filter(read -> read.store().is(table)),
             PlainObjects.accumulated(state).filter(read -> read.store().mayBe(table)))
         .flatMap(read -> read.column().stream())
-        .filter(column -> shape.assigns(column) && !IdempotencyNames.isState(shape.condition()))
+        .filter(column -> shape.assigns(column) && !testsState(invocation))
         .findFirst();
   }
 
@@ -102,7 +136,7 @@ record SqlJudgement(Statement statement, StatementShape shape, Draft draft) {
     }
     Store store = Store.of(domain, table());
     AbstractValue count =
-        claim(invocation.state())
+        claim(invocation)
             .filter(kind -> !lacksKey(invocation))
             .map(kind -> Checks.resultOf(kind, call, store, result, invocation))
             .orElse(result);
@@ -122,26 +156,27 @@ record SqlJudgement(Statement statement, StatementShape shape, Draft draft) {
   }
 
   /** Returns in what way the update count tells the first attempt from a retry, if it does. */
-  private Optional<Check.Kind> claim(State state) {
+  private Optional<Check.Kind> claim(Invocation invocation) {
     if (shape.inserts() && statement.repetition() == Repetition.SAME_END_STATE) {
       return Optional.of(shape.updates() ? Check.Kind.UNTRACKED : Check.Kind.CLAIM)
-          .filter(kind -> randomKey(state).isEmpty());
+          .filter(kind -> randomKey(invocation.state()).isEmpty());
     }
     boolean conditional =
-        statement.guard().isPresent()
+        guard(invocation).isPresent()
             || shape.deletes()
             || (shape.endsOwnCondition() && statement.repetition() == Repetition.SAME_END_STATE)
-            || (IdempotencyNames.isState(shape.condition())
-                && statement.repetition() != Repetition.ADDS_ANOTHER_EFFECT);
+            || (testsState(invocation) && statement.repetition() != Repetition.ADDS_ANOTHER_EFFECT);
     return conditional ? Optional.of(Check.Kind.UNTRACKED) : Optional.empty();
   }
 
   private Optional<Write.Kind> writeKind(Invocation invocation) {
     Repetition repetition = judgement(invocation).repetition();
-    // The schema is not visible, so only its name suggests that a table is keyed by the record.
+    // Without a schema, only its name suggests that a table is keyed by the record.
     boolean keyed =
-        IdempotencyNames.holdsPositions(table())
-            || (repetition == Repetition.ADDS_OR_FAILS && IdempotencyNames.isInbox(table()));
+        holdsPositions(invocation)
+            || (repetition == Repetition.ADDS_OR_FAILS
+                && IdempotencyNames.isInbox(table())
+                && (hasKey(invocation) || !KafkaTransactions.surround(invocation)));
     if (shape.deletes() || shape.marksDeleted()) {
       return Optional.of(Write.Kind.DELETE);
     } else if (lacksKey(invocation)) {
@@ -175,19 +210,45 @@ record SqlJudgement(Statement statement, StatementShape shape, Draft draft) {
     List<String> columns =
         statement.insert().map(Statement.Insert::columns).orElseGet(shape::columnsOfAnyConflict);
     return !columns.isEmpty()
-        && !IdempotencyNames.holdsPositions(table())
+        && !holdsPositions(invocation)
         && invocation.engine().semantics(TableKeys.class).stream()
             .anyMatch(keys -> keys.lacksKey(table(), columns));
   }
 
-  /** Without a schema, a table that is named like an inbox is assumed to have a unique key. */
-  private Judgement inserted(Statement.Insert insert, Invocation invocation) {
-    return invocation.engine().semantics(TableKeys.class).stream()
-        .filter(
-            any -> !IdempotencyNames.isInbox(table()) && !IdempotencyNames.holdsPositions(table()))
-        .findFirst()
-        .map(keys -> keys.ofInsert(table(), insert.columns()))
-        .orElseGet(Judgement::addsOrFails);
+  private boolean hasKey(Invocation call) {
+    return statement.insert().stream()
+        .anyMatch(
+            insert ->
+                call.engine().semantics(TableKeys.class).stream()
+                    .anyMatch(keys -> keys.hasKey(table(), insert.columns())));
+  }
+
+  /** Beside a Kafka transaction, stored offsets only count if some code resumes from them. */
+  private boolean holdsPositions(Invocation call) {
+    return IdempotencyNames.holdsPositions(table())
+        && (!KafkaTransactions.surround(call) || call.frame().type().project().mentions("seek"));
+  }
+
+  private Judgement inserted(Statement.Insert insert, Invocation call) {
+    if (hasKey(call) || holdsPositions(call)) {
+      return Judgement.addsOrFails(Basis.CODE);
+    }
+    boolean storesKey =
+        IntStream.range(0, insert.columns().size())
+            .filter(index -> IdempotencyNames.isExplicitKeyHeader(insert.columns().get(index)))
+            .anyMatch(
+                index ->
+                    draft.parameter(String.valueOf(index + 1)).flatMap(Randomness::of).isEmpty());
+    return Judgement.addsOrFails(storesKey ? Basis.SEEMS_REPEATABLE : Basis.UNKNOWN_SCHEMA);
+  }
+
+  /** An update or upsert in which nothing is seen to accumulate mostly sets values. */
+  private Judgement notUnderstood() {
+    if (shape.changesNoRows()) {
+      return Judgement.undecided(Basis.CODE);
+    }
+    return Judgement.undecided(
+        shape.updates() && !shape.calculates() ? Basis.SEEMS_REPEATABLE : Basis.UNKNOWN_CONTENT);
   }
 
   private Judgement judged(Invocation invocation) {
@@ -199,7 +260,8 @@ record SqlJudgement(Statement statement, StatementShape shape, Draft draft) {
       return Judgement.adds(
           "a retry inserts a second row because '%s' generates its key".formatted(random.get()));
     } else if (statement.repetition() != Repetition.ADDS_ANOTHER_EFFECT && lacksKey(invocation)) {
-      return Judgement.adds("a retry inserts a second row because " + TableKeys.NO_KEY);
+      return Judgement.adds("a retry inserts a second row because " + TableKeys.NO_KEY)
+          .basedOn(Basis.SCHEMA_WITHOUT_KEY);
     }
     return switch (statement.repetition()) {
       case READS_ONLY -> Judgement.reads();
@@ -209,7 +271,7 @@ record SqlJudgement(Statement statement, StatementShape shape, Draft draft) {
           statement
               .insert()
               .map(plain -> inserted(plain, invocation))
-              .orElseGet(Judgement::undecided);
+              .orElseGet(this::notUnderstood);
     };
   }
 

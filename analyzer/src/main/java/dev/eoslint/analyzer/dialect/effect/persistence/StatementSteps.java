@@ -12,6 +12,8 @@ import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
 import java.util.List;
 import java.util.Optional;
@@ -44,9 +46,17 @@ public record StatementSteps(
         executeStatement();
       }
       case COMMITS -> reporter.commits(EffectReporter.callOf(invocation), invocation);
-      case ROLLS_BACK -> PendingWrites.take(invocation.state());
+      case ROLLS_BACK -> rollBack();
       case TRANSACTION -> inTransaction(step);
       default -> throw new IllegalStateException("No step of a statement: " + step.kind());
+    }
+  }
+
+  /** A rollback after a failure says nothing of the runs in which the writes succeed. */
+  private void rollBack() {
+    List<Effect> writes = PendingWrites.take(invocation.state());
+    if (invocation.method().equals("rollback") && !invocation.frame().handlesException()) {
+      writes.forEach(write -> reporter.settle(write.site()));
     }
   }
 
@@ -120,8 +130,12 @@ public record StatementSteps(
       draft.mark(Draft.Mark.GENERATED_KEY);
     }
     SqlJudgement sql = SqlJudgement.of(draft, invocation.state());
-    Judgement judgement = sql.judgement(invocation);
     EffectKind kind = outcome.kind().orElse(EffectKind.SQL);
+    Judgement judgement = sql.judgement(invocation);
+    if (kind == EffectKind.NOSQL && judgement.basis() == Basis.UNKNOWN_SCHEMA) {
+      // An insert of CQL always names the primary key, and overwrites its row.
+      judgement = judgement.basedOn(Basis.CODE);
+    }
     outcome.report(kind, judgement);
     outcome.returns(
         sql.access(kind.domain(), outcome.call(), outcome.result(), reporter, invocation));

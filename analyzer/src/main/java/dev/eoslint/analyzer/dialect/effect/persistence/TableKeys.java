@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.sql.Schema;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -18,12 +17,9 @@ import java.util.stream.Stream;
 /** Tells whether a unique key of its table can stop an insert from being repeated. */
 public final class TableKeys implements LibrarySemantics {
   /** How the reason ends for which an insert without a unique key is repeated. */
-  public static final String NO_KEY = "the schema declares no unique key on its columns";
+  static final String NO_KEY = "the schema declares no unique key on its columns";
 
   private static final Pattern GENERATION = Pattern.compile("ddl-auto[ \\t]*[:=][ \\t]*(\\S+)");
-  private static final Pattern IDENTIFYING =
-      Pattern.compile(
-          "(?i)(id|pk).*|.*(id|key|code|number|num|no|nr|ref|reference|name|mail|offset|hash|token|sku|url|day|date)");
 
   private final Deferred<Schema> schema;
   private final Deferred<Boolean> generated;
@@ -42,15 +38,11 @@ public final class TableKeys implements LibrarySemantics {
     return Optional.empty();
   }
 
-  /** Judges a plain insert that may have a key. Without a schema, the names of its columns tell. */
-  Judgement ofInsert(String table, List<String> columns) {
-    if (columns.isEmpty()) {
-      return Judgement.addsOrFails();
-    }
-    return schema.get().hasKeyWithin(table, columns).isEmpty()
-            && columns.stream().noneMatch(IDENTIFYING.asMatchPredicate())
-        ? Judgement.addsUnlessUnique()
-        : Judgement.addsOrFails();
+  /** Returns whether the schema has a unique key within {@code columns}; none stand for all. */
+  boolean hasKey(String table, List<String> columns) {
+    return columns.isEmpty()
+        ? schema.get().hasKey(table)
+        : schema.get().hasKeyWithin(table, columns).orElse(false);
   }
 
   /** Returns whether the schema has the table, and no unique key within {@code columns}. */

@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.guard.Replacements;
+import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -9,6 +11,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -61,11 +64,18 @@ final class WrittenEntity {
 
   Judgement judgement() {
     return switch (mapping.identifier()) {
-      case UNKNOWN -> Judgement.undecided();
+      case UNKNOWN ->
+          Judgement.undecided(
+              isLoaded() || DuplicateKeys.areCaught(invocation)
+                  ? Basis.SEEMS_REPEATABLE
+                  : Basis.UNKNOWN_ID);
       case GENERATED ->
           persists || isNew() || randomIdentifier().isPresent()
               ? adds("inserts a second row because '%s' has a generated id".formatted(name()))
-              : Judgement.undecided();
+              : Judgement.undecided(
+                  isLoaded() || isCreatedHere() || hasStableUniqueKey()
+                      ? Basis.CODE
+                      : Basis.UNKNOWN_ID);
       case GIVEN_IF_MISSING ->
           isNew()
               ? adds("inserts a second object because '%s' gets a new id".formatted(name()))
@@ -134,7 +144,9 @@ final class WrittenEntity {
         Replacements.evidence(
             EntityMappings.storeOf(type(), Optional.empty()), invocation.state()));
     String schema = lacksKey() ? " and " + TableKeys.NO_KEY : "";
-    return Judgement.adds("a retry " + what + schema).with(evidence);
+    return Judgement.adds("a retry " + what + schema)
+        .with(evidence)
+        .basedOn(lacksKey() ? Basis.SCHEMA_WITHOUT_KEY : Basis.CODE);
   }
 
   /** Returns whether only a key that neither the mapping nor a schema shows could stop a copy. */
@@ -179,6 +191,13 @@ final class WrittenEntity {
 
   private Optional<String> randomIdentifier() {
     return isCreatedHere() ? identifiers().findFirst().flatMap(Randomness::of) : Optional.empty();
+  }
+
+  /** Saving what a query has returned updates its row. A map or a stream can hide that origin. */
+  private boolean isLoaded() {
+    Store table = EntityMappings.storeOf(type(), Optional.empty());
+    return !Checks.among(entity.sources(), invocation.state()).isEmpty()
+        || Checks.made(invocation.state()).stream().anyMatch(query -> query.store().is(table));
   }
 
   private boolean isNew() {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The assignments of a {@code SET} clause. */
@@ -78,12 +77,11 @@ final class Assignments {
       Optional<String> operator = change(assignment.value(), assignment.target());
       if (operator.isPresent()) {
         String column = assignment.target().name();
-        Set<String> assigned =
-            all.stream().map(each -> each.target().name()).collect(Collectors.toSet());
+        List<Token> assigned = all.stream().map(Assignment::target).toList();
         return Statement.adds(
             described(column, operator.get()),
             table,
-            new UpdateCondition(column, assigned).guard(where));
+            new UpdateCondition(assignment.target(), assigned, owners).guard(where));
       }
     }
     boolean bounded =

@@ -64,6 +64,11 @@ public final class Schema {
         .filter(covered -> covered || created.contains(name));
   }
 
+  /** Returns whether the table has any unique key. */
+  public boolean hasKey(String table) {
+    return !keys.getOrDefault(plain(table), List.of()).isEmpty();
+  }
+
   /** Returns the columns of each unique key but the primary one, if the table is known. */
   public Optional<List<List<String>>> secondaryKeys(String table) {
     return Optional.of(plain(table))

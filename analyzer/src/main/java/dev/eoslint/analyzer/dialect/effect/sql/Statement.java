@@ -22,6 +22,9 @@ public record Statement(
     Optional<Insert> insert,
     Optional<String> conflictKey) {
 
+  /** The guard of a statement whose condition is a subquery, and no column. */
+  public static final String NOT_EXISTS = "NOT EXISTS";
+
   private Statement(
       Repetition repetition,
       String reason,

@@ -14,6 +14,22 @@ public final class StatementShape {
   private static final Pattern DELETION_MARK =
       Pattern.compile("\\b(is_?)?deleted(_?at)? = (?!null|false|0)");
 
+  private static final Set<String> WITHOUT_ROWS =
+      Set.of(
+          "create",
+          "alter",
+          "drop",
+          "set",
+          "use",
+          "lock",
+          "begin",
+          "start",
+          "commit",
+          "rollback",
+          "savepoint",
+          "analyze",
+          "refresh");
+
   private final List<String> words;
 
   public StatementShape(String text) {
@@ -34,6 +50,24 @@ public final class StatementShape {
 
   public boolean writes() {
     return inserts() || deletes() || words.indexOf("update") == 0;
+  }
+
+  /** Returns whether it defines tables, or controls the session or its transaction. */
+  public boolean changesNoRows() {
+    return !words.isEmpty()
+        && WITHOUT_ROWS.contains(words.get(0))
+        && !words.contains("insert")
+        && !updates();
+  }
+
+  /** Returns whether it adds or subtracts before its condition. */
+  public boolean calculates() {
+    return head().contains("+") || head().contains("-");
+  }
+
+  /** Returns whether its condition mentions {@code column}. */
+  public boolean tests(String column) {
+    return unqualified(words.subList(head().size(), words.size())).contains(column);
   }
 
   public boolean deletes() {

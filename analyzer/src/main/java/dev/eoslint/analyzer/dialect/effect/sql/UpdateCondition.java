@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -8,10 +9,11 @@ import java.util.regex.Pattern;
 /**
  * Judges the condition of an update that adds to a column.
  *
- * @param accumulated the name of that column, in lower case
- * @param assigned the names of all columns that it assigns, in lower case
+ * @param accumulated that column
+ * @param assigned all columns that it assigns
+ * @param owners the names that qualify columns of the changed row, in lower case
  */
-record UpdateCondition(String accumulated, Set<String> assigned) {
+record UpdateCondition(Token accumulated, List<Token> assigned, Set<String> owners) {
   private static final Pattern STATE =
       Pattern.compile(
           "(^|_)(version|revision|offset|sequence|seq|status|state|processed|handled|applied|epoch"
@@ -28,9 +30,18 @@ record UpdateCondition(String accumulated, Set<String> assigned) {
         : Optional.empty();
   }
 
-  /** All of these conditions must hold, so one guard among them is enough. */
+  /**
+   * All of these conditions must hold, so one guard among them is enough. An assigned one is the
+   * surest.
+   */
   private Optional<String> guardAmongAll(Tokens conditions) {
-    return conditions.split("AND").stream().flatMap(each -> guardOf(each).stream()).findFirst();
+    return conditions.split("AND").stream()
+        .flatMap(each -> guardOf(each).stream())
+        .min(
+            Comparator.comparing(
+                guard ->
+                    !guard.equals(Statement.NOT_EXISTS)
+                        && assigned.stream().map(Token::name).noneMatch(guard::equals)));
   }
 
   private Optional<String> guardOf(Tokens condition) {
@@ -38,7 +49,7 @@ record UpdateCondition(String accumulated, Set<String> assigned) {
       return guard(condition.inside(0));
     } else if (condition.find("NOT", 0).isPresent()
         && condition.findAny(List.of("EXISTS", "IN"), 0) < condition.size()) {
-      return Optional.of("NOT EXISTS");
+      return Optional.of(Statement.NOT_EXISTS);
     }
     Tokens test = condition.from(condition.isWord(0, "NOT") ? 1 : 0);
     int[] operators =
@@ -49,11 +60,20 @@ record UpdateCondition(String accumulated, Set<String> assigned) {
         .flatMap(operand -> operand.onlyName().stream())
         .filter(
             column ->
-                column.name().equals(accumulated)
+                isSame(column, accumulated)
                     ? equality
-                    : assigned.contains(column.name()) || isState(column))
+                    : assigned.stream().anyMatch(each -> isSame(column, each)) || isState(column))
         .map(Token::name)
         .findFirst();
+  }
+
+  /** The embedded fields {@code t.plate.value} and {@code t.credit.value} only end alike. */
+  private boolean isSame(Token one, Token other) {
+    return one.name().equals(other.name()) && embeddedIn(one).equals(embeddedIn(other));
+  }
+
+  private String embeddedIn(Token column) {
+    return owners.contains(column.qualifier()) ? "" : column.qualifier();
   }
 
   /** Another statement may move a status on, but a revision is stored by the one that tests it. */

@@ -75,7 +75,8 @@ public final class Batches {
         (known || invocation.type().isEmpty())
             && invocation.arguments().isEmpty()
             && ABOUT_RECORDS.contains(invocation.method());
-    if (!about || invocation.receiver().isEmpty()) {
+    // The answer of a lookup has no type either, and isEmpty() on it asks about the row.
+    if (!about || invocation.receiver().filter(it -> known || it.reply().isEmpty()).isEmpty()) {
       return Optional.empty();
     }
     Set<Integer> sources = Sources.of(invocation.receiver().get(), invocation.state());

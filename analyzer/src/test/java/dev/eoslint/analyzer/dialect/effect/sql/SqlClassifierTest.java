@@ -253,4 +253,12 @@ class SqlClassifierTest {
     assertThat(SqlClassifier.classify("INSERT INTO `inbox` (id) VALUES (?)").table())
         .contains("inbox");
   }
+
+  @Test
+  void tellsEmbeddedFieldsOfOneNameApart() {
+    String update = "update Tag t set t.credit.value = t.credit.value - :toll where ";
+    assertThat(SqlClassifier.classify(update + "t.plate.value = :plate").guard()).isEmpty();
+    assertThat(SqlClassifier.classify(update + "t.credit.value = :before").guard())
+        .contains("value");
+  }
 }

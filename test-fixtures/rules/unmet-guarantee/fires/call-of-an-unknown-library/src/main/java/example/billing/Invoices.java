@@ -17,7 +17,7 @@ public class Invoices {
   // eoslint:guarantee[exactly-once]
   @KafkaListener(topics = "orders", groupId = "billing") // expect: unmet-guarantee
   public void onOrder(String order) {
-    ledger.book(order);
+    ledger.book(order); // expect: external-effect-in-transaction
     template.send("invoices", order);
   }
 }

@@ -46,7 +46,7 @@ final class Telegraph {
         producer.beginTransaction();
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (ConsumerRecord<String, String> sale : records) {
-          line.prepareStatement("insert into sale (number) values (?)").executeUpdate();
+          line.prepareStatement("insert into sale (number) values (?)").executeUpdate(); // expect: external-effect-in-transaction
           producer.send(new ProducerRecord<>("telegraphed-sales", sale.key(), sale.value()));
           offsets.put(
               new TopicPartition(sale.topic(), sale.partition()),

@@ -60,7 +60,7 @@ final class StockRecorder {
             update.executeUpdate(); // expect: external-effect-in-transaction
             insert.setString(1, sale.key());
             insert.setString(2, sale.value());
-            insert.executeUpdate();
+            insert.executeUpdate(); // expect: external-effect-in-transaction
           }
           producer.send(new ProducerRecord<>("booked-sales", sale.key(), sale.value()));
           offsets.put(

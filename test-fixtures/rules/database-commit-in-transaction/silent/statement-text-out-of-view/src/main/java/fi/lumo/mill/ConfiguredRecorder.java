@@ -55,7 +55,7 @@ final class ConfiguredRecorder {
         for (ConsumerRecord<String, String> sale : records) {
           try (PreparedStatement statement = connection.prepareStatement(sql)) {
             statement.setString(1, sale.key());
-            statement.executeUpdate();
+            statement.executeUpdate(); // expect: external-effect-in-transaction
           }
           producer.send(new ProducerRecord<>("recorded-sales", sale.key(), sale.value()));
           offsets.put(

@@ -26,7 +26,7 @@ class OrderListener {
   void onOrder(ConsumerRecord<String, String> order) {
     inDatabase.executeWithoutResult(
         status ->
-            jdbc.update(
+            jdbc.update( // expect: external-effect-in-transaction
                 "insert into sail_order (number, cloth) values (?, ?)",
                 order.key(),
                 order.value()));

@@ -53,7 +53,7 @@ final class LedgerRecorder {
         producer.beginTransaction();
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (ConsumerRecord<String, String> sale : records) {
-          ledger.enter(sale.key(), sale.value());
+          ledger.enter(sale.key(), sale.value()); // expect: external-effect-in-transaction
           producer.send(new ProducerRecord<>("entered-sales", sale.key(), sale.value()));
           offsets.put(
               new TopicPartition(sale.topic(), sale.partition()),

@@ -34,7 +34,7 @@ public final class LodgeMeals {
                 producer.beginTransaction();
                 records.forEach(order -> {
                     try {
-                        Menu.note(order.value());
+                        Menu.note(order.value()); // expect: external-effect-in-transaction (info)
                     } catch (IllegalStateException unnoted) {
                         log.debug("The menu does not know {}", order.value(), unnoted);
                         return;

@@ -22,7 +22,7 @@ public class FindReports {
   public void report(String bog, List<String> objects) {
     finds.beginTransaction();
     objects.forEach(object -> finds.send(new ProducerRecord<>("bog-finds", bog, object)));
-    mails.send("museum", objects.size() + " finds");
+    mails.send("museum", objects.size() + " finds"); // expect: external-effect-in-transaction (info)
     finds.commitTransaction();
   }
 

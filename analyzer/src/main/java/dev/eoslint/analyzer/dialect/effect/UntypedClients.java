@@ -1,0 +1,84 @@
+package dev.eoslint.analyzer.dialect.effect;
+
+import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
+import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
+import dev.eoslint.analyzer.engine.query.TreeWalk;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Recognizes a well-known client in a Kafka transaction whose type the code does not show, as with
+ * an inherited field or the result of an unknown builder. Its calls are then judged by their
+ * arguments.
+ */
+final class UntypedClients {
+  private static final String CONNECTION = "java.sql.Connection";
+  private static final String REST_TEMPLATE = "org.springframework.web.client.RestTemplate";
+  private static final Pattern REST_METHOD =
+      Pattern.compile("(get|post|patch)For(Object|Entity|Location)");
+  private static final Map<String, String> BY_VARIABLE =
+      Map.of(
+          "restTemplate",
+          REST_TEMPLATE,
+          "restClient",
+          "org.springframework.web.client.RestClient",
+          "webClient",
+          "org.springframework.web.reactive.function.client.WebClient",
+          "jdbcTemplate",
+          "org.springframework.jdbc.core.JdbcTemplate",
+          "jdbcClient",
+          "org.springframework.jdbc.core.simple.JdbcClient",
+          "mongoTemplate",
+          "org.springframework.data.mongodb.core.MongoTemplate",
+          "jedis",
+          "redis.clients.jedis.Jedis");
+
+  private UntypedClients() {}
+
+  /** Returns the call with the type of its client, or as it is. */
+  static Invocation typed(Invocation call) {
+    if (call.type().isPresent() || call.receiver().isEmpty() || !KafkaTransactions.surround(call)) {
+      return call;
+    }
+    Optional<JavaType> type = bySignature(call).or(() -> byVariable(call)).map(JavaType::library);
+    return new Invocation(
+        call.site(),
+        type,
+        call.receiver(),
+        call.method(),
+        call.arguments(),
+        call.state(),
+        call.frame(),
+        call.engine());
+  }
+
+  private static Optional<String> bySignature(Invocation call) {
+    String method = call.method();
+    if (REST_METHOD.matcher(method).matches()
+        || (method.equals("exchange") && call.arguments().size() >= 4)) {
+      return Optional.of(REST_TEMPLATE);
+    } else if (method.equals("prepareStatement") || method.equals("createStatement")) {
+      return Optional.of(CONNECTION);
+    } else if (method.startsWith("opsFor")) {
+      return Optional.of("org.springframework.data.redis.core.RedisTemplate");
+    }
+    return call.argument(0)
+        .flatMap(new CallObjects(call)::typeOf)
+        .filter("java.net.http.HttpRequest"::equals)
+        .map(request -> "java.net.http.HttpClient");
+  }
+
+  private static Optional<String> byVariable(Invocation call) {
+    return call.frame().method().flatMap(method -> method.declaration().body()).stream()
+        .flatMap(body -> TreeWalk.find(Expression.Call.class, body))
+        .filter(written -> written.site().equals(call.site()))
+        .findFirst()
+        .flatMap(Expression.Call::scope)
+        .flatMap(Expression::simpleName)
+        .map(BY_VARIABLE::get);
+  }
+}

@@ -1,0 +1,33 @@
+package dev.eoslint.analyzer.dialect.effect.idempotency;
+
+import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
+import dev.eoslint.analyzer.dialect.kafka.typestate.OpenTransactions;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.facts.ScopeFact;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the Kafka transactions around a call. In one, a name is no evidence of idempotency. */
+public final class KafkaTransactions {
+  private KafkaTransactions() {}
+
+  /** Returns whether the abort of a transaction repeats {@code call}. */
+  public static boolean surround(Invocation call) {
+    return surround(call.state(), call.frame());
+  }
+
+  /** As above, for the code of a frame. A task that a transaction waits for counts too. */
+  public static boolean surround(State state, Frame frame) {
+    return Stream.of(frame, frame.onWaitingThread())
+        .anyMatch(each -> each.isIn(ScopeFact.class) || !open(state, each).isEmpty());
+  }
+
+  /** What is left open when its loop ends was given up by an exception or a fenced producer. */
+  public static List<InTransaction> open(State state, Frame frame) {
+    return OpenTransactions.presumedAround(state, frame).stream()
+        .filter(transaction -> frame.loops().containsAll(transaction.loops()))
+        .toList();
+  }
+}

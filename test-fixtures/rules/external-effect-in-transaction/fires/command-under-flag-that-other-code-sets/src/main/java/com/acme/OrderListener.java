@@ -1,0 +1,33 @@
+package com.acme;
+
+import com.acme.sdk.Ledger;
+import lombok.RequiredArgsConstructor;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Component;
+
+@Component
+@RequiredArgsConstructor
+class OrderListener {
+
+  private final KafkaTemplate<String, String> kafka;
+  private final Ledger ledger;
+  private final Switches switches;
+
+  @KafkaListener(topics = "orders", groupId = "billing")
+  void onOrder(ConsumerRecord<String, String> order) throws Exception {
+    if (switches.isLive()) {
+      ledger.book(order.value()); // expect: external-effect-in-transaction
+    }
+    kafka.send("receipts", order.key());
+  }
+
+  static class Switches {
+    public boolean live;
+
+    boolean isLive() {
+      return live;
+    }
+  }
+}

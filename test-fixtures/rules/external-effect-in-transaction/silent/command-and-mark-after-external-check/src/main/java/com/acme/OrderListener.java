@@ -1,0 +1,27 @@
+package com.acme;
+
+import com.acme.sdk.Ledger;
+import com.acme.sdk.ProcessedOrders;
+import lombok.RequiredArgsConstructor;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Component;
+
+@Component
+@RequiredArgsConstructor
+class OrderListener {
+
+  private final KafkaTemplate<String, String> kafka;
+  private final Ledger ledger;
+  private final ProcessedOrders done;
+
+  @KafkaListener(topics = "orders", groupId = "billing")
+  void onOrder(ConsumerRecord<String, String> order) throws Exception {
+    if (!done.contains(order.key())) {
+      ledger.book(order.value());
+      done.save(order.key());
+    }
+    kafka.send("receipts", order.key());
+  }
+}

@@ -1,0 +1,23 @@
+package com.acme;
+
+import com.acme.sdk.Ledger;
+import lombok.RequiredArgsConstructor;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Component;
+
+@Component
+@RequiredArgsConstructor
+class OrderListener {
+
+  private final KafkaTemplate<String, String> kafka;
+  private final Ledger ledger;
+
+  @KafkaListener(topics = "orders", groupId = "billing")
+  void onOrder(ConsumerRecord<String, String> order) throws Exception {
+    String id = order.topic() + "-" + order.partition() + "-" + order.offset();
+    ledger.book(order.value(), id);
+    kafka.send("receipts", order.key());
+  }
+}
