@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.TreeWalk;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ProducerCallFact;
 import dev.eoslint.analyzer.ir.Expression;
@@ -25,6 +26,12 @@ import java.util.Set;
 public record ProtocolRecord(FactCollector facts) {
 
   public void call(int producer, ProducerCall.Kind kind, Invocation invocation) {
+    if (facts
+        .client(producer)
+        .filter(client -> isForAnotherMode(client, kind, invocation))
+        .isPresent()) {
+      return;
+    }
     Set<Typestate> statuses = invocation.state().statuses(producer);
     if (kind != ProducerCall.Kind.ABORT) {
       noteSwallowedFencing(statuses, Optional.of(invocation.site()), facts);
@@ -44,6 +51,18 @@ public record ProtocolRecord(FactCollector facts) {
           .protocol()
           .addCompleting(invocation.frame().type().qualifiedName(), methodName(invocation.frame()));
     }
+  }
+
+  /**
+   * Code under a test for the id says nothing about a producer without one. Its initialization is
+   * kept, because a conditional one shows that transactions are a mode.
+   */
+  private static boolean isForAnotherMode(
+      ClientFact client, ProducerCall.Kind kind, Invocation call) {
+    return kind != ProducerCall.Kind.INITIALISE
+        && client.isComplete()
+        && client.identities().isEmpty()
+        && IdGuards.decideOn(call.frame());
   }
 
   private List<ProducerState> statesBefore(int producer, ProducerCall.Kind kind, Invocation call) {

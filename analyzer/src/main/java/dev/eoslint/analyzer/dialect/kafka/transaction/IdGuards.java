@@ -1,0 +1,73 @@
+package dev.eoslint.analyzer.dialect.kafka.transaction;
+
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.engine.query.TreeParts;
+import dev.eoslint.analyzer.engine.query.TreeWalk;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds conditions that test for a transactional id, directly or through a flag or a helper. */
+final class IdGuards {
+  private final TypeDeclaration type;
+  private final Set<String> followed = new HashSet<>();
+
+  private IdGuards(TypeDeclaration type) {
+    this.type = type;
+  }
+
+  /** Returns whether such a condition decides on the code at {@code frame}. */
+  static boolean decideOn(Frame frame) {
+    return frame.conditions().stream()
+        .anyMatch(
+            site ->
+                CallStack.methodAround(site, frame).filter(it -> isGuard(site, it)).isPresent());
+  }
+
+  private static boolean isGuard(Site condition, MethodSymbol method) {
+    return CallStack.partsOf(method, Expression.class)
+        .filter(expression -> expression.site().equals(condition))
+        .anyMatch(new IdGuards(method.owner().declaration())::namesKey);
+  }
+
+  private boolean namesKey(Expression expression) {
+    if (expression instanceof Expression.Literal literal) {
+      return literal.text().equals("transactional.id");
+    }
+    return expression.lastName().filter("TRANSACTIONAL_ID_CONFIG"::equals).isPresent()
+        || Stream.concat(TreeParts.of(expression).stream(), definitionsOf(expression))
+            .anyMatch(this::namesKey);
+  }
+
+  private Stream<Expression> definitionsOf(Expression expression) {
+    if (expression instanceof Expression.Call call
+        && CallStack.isOnSelf(call)
+        && followed.add(call.name() + "()")) {
+      return type.methods().stream()
+          .filter(method -> method.name().equals(call.name()))
+          .flatMap(method -> method.body().stream())
+          .flatMap(body -> TreeWalk.find(Statement.Return.class, body))
+          .flatMap(result -> result.value().stream());
+    }
+    return expression.variableName().filter(followed::add).stream().flatMap(this::valuesOf);
+  }
+
+  private Stream<Expression> valuesOf(String name) {
+    return Stream.concat(
+        Stream.concat(
+                type.fields().stream(),
+                TreeWalk.find(Statement.LocalVariables.class, type)
+                    .flatMap(it -> it.variables().stream()))
+            .filter(variable -> variable.name().equals(name))
+            .flatMap(variable -> variable.initialiser().stream()),
+        TreeWalk.find(Expression.Assignment.class, type)
+            .filter(it -> it.target().variableName().filter(name::equals).isPresent())
+            .map(Expression.Assignment::value));
+  }
+}
