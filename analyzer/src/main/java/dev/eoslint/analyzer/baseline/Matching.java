@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Pairs current findings with earlier ones. Each earlier one is used once, so a second instance of
@@ -31,9 +32,26 @@ public final class Matching<T> {
    * @param root the folder of the current files
    */
   public Matching(Map<T, FindingKey> earlier, Map<Finding, FindingKey> current, Path root) {
+    this(earlier, current, root, UnaryOperator.identity());
+  }
+
+  /**
+   * Matches with findings that another release may have made.
+   *
+   * @param formerRule gives the rule that may have reported the findings of a rule before
+   */
+  public Matching(
+      Map<T, FindingKey> earlier,
+      Map<Finding, FindingKey> current,
+      Path root,
+      UnaryOperator<String> formerRule) {
     this.current = current;
     this.unmatched = new LinkedHashMap<>(earlier);
     pairBy(key -> true, key -> List.of(key.rule(), key.file(), key.symbol(), key.checksum()));
+    // The same code, taken over by another rule.
+    pairBy(
+        key -> formerRule.apply(key.rule()).equals(key.rule()),
+        key -> List.of(formerRule.apply(key.rule()), key.file(), key.symbol(), key.checksum()));
     // Moved within its file, or its method was renamed.
     pairBy(key -> true, key -> List.of(key.rule(), key.file(), key.checksum()));
     // Edited in place.

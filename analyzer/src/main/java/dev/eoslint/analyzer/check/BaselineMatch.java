@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.check;
 
 import dev.eoslint.analyzer.baseline.FindingKey;
 import dev.eoslint.analyzer.baseline.Matching;
+import dev.eoslint.analyzer.lint.suppression.SiblingRules;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.Notice;
@@ -30,7 +31,7 @@ final class BaselineMatch {
       RunScope scope) {
     this.entries = entries;
     this.findings = findings;
-    this.matching = new Matching<>(entries, findings, root);
+    this.matching = new Matching<>(entries, findings, root, SiblingRules::generalOf);
     this.idleLines =
         matching.unmatched().stream().filter(line -> scope.covers(entry(line))).toList();
   }

@@ -338,9 +338,8 @@ final class LintRun {
           UnusedSuppression.in(
               suppressions,
               problems.keySet(),
-              read.lacksLibraries()
-                  .or(awaitsKotlin(sources, read))
-                  .or(OutsideSetups.of(read)::mayHideFindingsIn));
+              read.lacksLibraries().or(awaitsKotlin(sources, read)),
+              new StaleSuppressions(read.application(), sources));
       suppressions.divide(findings(UnusedSuppression.class, unused));
     }
     return suppressions;

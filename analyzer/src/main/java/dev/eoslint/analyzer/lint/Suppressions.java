@@ -50,7 +50,7 @@ final class Suppressions {
         suppressions.stream().filter(suppression -> suppression.covers(finding)).toList();
     covering.stream()
         .flatMap(suppression -> suppression.rules().stream())
-        .filter(rule -> rule.name().equals(finding.rule()))
+        .filter(rule -> rule.accepts(finding.rule()))
         .forEach(used::add);
     return covering.stream().map(Suppression::reason).findFirst();
   }

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
     title = "Unused suppression",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "other code, other settings or an upgrade may have removed the finding",
     confidence = Confidence.HIGH,
     tags = {"suppressions"})
 final class UnusedSuppression {
@@ -28,12 +29,23 @@ final class UnusedSuppression {
    * @param lacksLibraries whether a run with a class path may need the suppressions of a file
    */
   static List<Problem> in(
-      Suppressions suppressions, Set<String> judged, Predicate<String> lacksLibraries) {
+      Suppressions suppressions,
+      Set<String> judged,
+      Predicate<String> lacksLibraries,
+      StaleSuppressions stale) {
     return suppressions.all().stream()
-        .flatMap(suppression -> suppression.rules().stream())
-        .filter(rule -> judged.contains(rule.name()) && !suppressions.isUsed(rule))
-        .filter(rule -> !lacksLibraries.test(rule.site().file()))
-        .map(UnusedSuppression::problem)
+        .flatMap(
+            suppression ->
+                suppression.rules().stream()
+                    .filter(rule -> judged.contains(rule.name()) && !suppressions.isUsed(rule))
+                    .filter(rule -> !lacksLibraries.test(rule.site().file()))
+                    .map(
+                        rule ->
+                            problem(rule)
+                                .withSeverity(
+                                    stale.isCertain(rule, suppression.scope())
+                                        ? Severity.WARNING
+                                        : Severity.INFO)))
         .toList();
   }
 

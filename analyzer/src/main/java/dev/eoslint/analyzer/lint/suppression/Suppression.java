@@ -25,10 +25,10 @@ public record Suppression(Site site, List<RuleName> rules, String reason, Form f
 
   /** Returns whether it is about {@code finding}. */
   public boolean covers(Finding finding) {
-    return names(finding.rule()) && scope.contains(Scopes.start(finding.site()));
+    return accepts(finding.rule()) && scope.contains(Scopes.start(finding.site()));
   }
 
-  private boolean names(String rule) {
-    return rules.stream().anyMatch(named -> named.name().equals(rule));
+  private boolean accepts(String rule) {
+    return rules.stream().anyMatch(named -> named.accepts(rule));
   }
 }

@@ -1,0 +1,22 @@
+package dev.eoslint.analyzer.lint.suppression;
+
+import java.util.Map;
+
+/**
+ * The rules that take over a finding once its code is known to be in a transactional pipeline. The
+ * mistake and its place stay the same, so whatever accepted it before still does.
+ */
+public final class SiblingRules {
+  private static final Map<String, String> GENERAL =
+      Map.of(
+          "external-effect-in-transaction", "external-effect-without-idempotency-key",
+          "database-commit-in-transaction", "external-effect-without-idempotency-key",
+          "pipeline-reads-uncommitted", "transactional-topic-read-uncommitted");
+
+  private SiblingRules() {}
+
+  /** Returns the rule from which {@code rule} takes findings over, or else {@code rule} itself. */
+  public static String generalOf(String rule) {
+    return GENERAL.getOrDefault(rule, rule);
+  }
+}
