@@ -30,7 +30,7 @@ record Stakes(List<Flow> flows, Predicate<Flow> isPromised, Predicate<Site> isLo
         || rule.tags().contains("guarantees")) {
       return problem;
     }
-    return mitigationOf(problem)
+    return mitigationOf(problem, rule)
         .filter(mitigation -> counts(mitigation, problem))
         .map(
             mitigation ->
@@ -41,25 +41,25 @@ record Stakes(List<Flow> flows, Predicate<Flow> isPromised, Predicate<Site> isLo
   }
 
   /** The place alone tells local use, so no rule has to. */
-  private Optional<Mitigation> mitigationOf(Problem problem) {
+  private Optional<Mitigation> mitigationOf(Problem problem, RuleDescription rule) {
     return isLocalSetting.test(problem.site())
-            || isInLocalFile(problem.site())
+            || isInLocalFile(problem.site(), rule)
             || isOfLoadGenerator(problem)
         ? Optional.of(Mitigation.LOCAL_USE)
         : problem.mitigation();
   }
 
   /**
-   * A Compose file weakens brokers to fit one machine, which is no reason to break the consumer of
-   * a transaction.
+   * A Compose file weakens brokers to fit one machine, which is no reason to break the consumer or
+   * the id of a transaction.
    */
-  private boolean isInLocalFile(Site place) {
-    return Environments.isExampleOrTest(place)
-        || (Environments.isLocalFile(place)
-            && flows.stream()
-                .filter(Stakes::isTransactional)
-                .flatMap(flow -> flow.consumer().stream())
-                .noneMatch(consumer -> FlowPlaces.setsUp(place, consumer)));
+  private static boolean isInLocalFile(Site place, RuleDescription rule) {
+    boolean breaksTransaction =
+        rule.tags().contains("transactions")
+            && (rule.tags().contains("consumer") || rule.tags().contains("identity"));
+    return breaksTransaction
+        ? Environments.isExampleOrTest(place)
+        : Environments.isLocalFile(place);
   }
 
   private boolean isOfLoadGenerator(Problem problem) {

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.infra.helm.HelmReader;
 import dev.eoslint.analyzer.infra.kubernetes.KubernetesReader;
 import dev.eoslint.analyzer.infra.workload.DeployedContainer;
 import dev.eoslint.analyzer.infra.workload.EntryValues;
+import dev.eoslint.analyzer.infra.workload.ImageName;
 import dev.eoslint.analyzer.infra.workload.InstanceCount;
 import dev.eoslint.analyzer.infra.workload.ManifestScan;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
@@ -64,9 +65,14 @@ public final class DeploymentReader {
         running.computeIfAbsent(part, unused -> new ArrayList<>()).add(workload);
       }
     }
-    withoutCode(workloads)
-        .ifPresent(
-            only -> running.putIfAbsent(modules.owning(only.declaration().file()), List.of(only)));
+    for (Workload workload : withoutCode(workloads)) {
+      if (!matched.containsKey(workload)) {
+        running
+            .computeIfAbsent(
+                modules.owning(workload.declaration().file()), unused -> new ArrayList<>())
+            .add(workload);
+      }
+    }
     List<Deployment> distinct =
         deployments.stream().distinct().sorted(Comparator.comparing(Deployment::site)).toList();
     ModuleImages images = new ModuleImages(files, modules, running);
@@ -81,17 +87,21 @@ public final class DeploymentReader {
             .toList());
   }
 
-  /** In a tree of settings alone, the variables of the only workload are among these settings. */
-  private Optional<Workload> withoutCode(List<Workload> workloads) {
+  /** In a tree of settings alone, the variables of its only image are among these settings. */
+  private List<Workload> withoutCode(List<Workload> workloads) {
     List<Workload> own =
         workloads.stream()
             .filter(
                 workload ->
                     !workload.containers().stream().allMatch(ModuleMatching::isInfrastructure))
             .toList();
-    return modules.withSources().isEmpty() && own.size() == 1
-        ? Optional.of(own.get(0))
-        : Optional.empty();
+    long programs =
+        own.stream()
+            .map(
+                each -> List.of(each.build(), each.images().stream().map(ImageName::name).toList()))
+            .distinct()
+            .count();
+    return modules.withSources().isEmpty() && programs == 1 ? own : List.of();
   }
 
   private List<CoverageGap> gaps(HelmReader charts) {
