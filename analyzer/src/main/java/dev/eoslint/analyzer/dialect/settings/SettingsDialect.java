@@ -69,7 +69,11 @@ public final class SettingsDialect implements Dialect {
       module
           .configurations()
           .standaloneFiles()
-          .forEach((file, content) -> unused.addAll(files.read(file, content)));
+          .forEach(
+              (file, content) -> {
+                unused.addAll(files.read(file, content));
+                EmbeddedFiles.gaps(content).forEach(facts::addGap);
+              });
       unused.removeIf(
           settings -> !settings.isClientFile() && (isLibrary() || use.takesFrom(settings)));
 
