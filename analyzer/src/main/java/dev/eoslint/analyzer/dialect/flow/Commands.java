@@ -191,7 +191,7 @@ record Commands(CallDefaults defaults) {
 
     Role onItself() {
       if (leavesProcess() || (namesSystem() && (dropped || is(RUNS)))) {
-        return Role.COMMAND;
+        return buildsWhatIsSent() ? Role.DOUBTFUL : Role.COMMAND;
       } else if (dropped && !call.arguments().isEmpty()) {
         return changes() ? Role.COMMAND : Role.DOUBTFUL;
       }
@@ -229,6 +229,19 @@ record Commands(CallDefaults defaults) {
           || CALLBACK.end(target.name())
           || call.method().startsWith("add")
           || (!target.isExternal() && !call.method().startsWith("create"));
+    }
+
+    /** In {@code producer.send(settle(bet))}, the method is likely to convert the record. */
+    private boolean buildsWhatIsSent() {
+      return Syntax.expressionsAround(call.site(), call.frame()).stream()
+          .anyMatch(
+              code ->
+                  code instanceof Expression.Call outer
+                      && outer.name().equals("send")
+                      && outer.arguments().stream()
+                          .limit(1)
+                          .map(Expression::site)
+                          .anyMatch(call.site()::equals));
     }
 
     private boolean changes() {
