@@ -16,7 +16,7 @@ public class Orders {
       producer.initTransactions();
       producer.beginTransaction();
       producer.send(new ProducerRecord<>("orders", order));
-      Batches.next(List.<Runnable>of(() -> producer.commitTransaction()));
+      Batches.next(List.<Runnable>of(() -> producer.commitTransaction())); // expect: external-effect-in-transaction (info)
     }
   }
 }
