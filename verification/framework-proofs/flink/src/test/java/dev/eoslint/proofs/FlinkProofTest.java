@@ -46,11 +46,11 @@ final class FlinkProofTest {
   void eachMistakeIsReported() {
     Sample job = sample(UncheckpointedJob.class);
 
-    // No transactional writer of the input is in view.
-    assertThat(job.eoslint()).containsPattern(": info: .*\\[pipeline-reads-uncommitted]");
     assertThat(job.brokenRules())
         .containsExactlyInAnyOrder(
-            "exactly-once-sink-without-checkpoints", "transaction-timeout-out-of-range");
+            "exactly-once-sink-without-checkpoints",
+            "pipeline-reads-uncommitted",
+            "transaction-timeout-out-of-range");
   }
 
   @Test

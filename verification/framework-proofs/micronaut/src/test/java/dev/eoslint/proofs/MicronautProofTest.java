@@ -31,10 +31,7 @@ class MicronautProofTest {
 
   @Test
   void reportsTheWrongApplication(@TempDir Path folder) {
-    assertThat(
-            new Sample(folder)
-                .withPackageOf(dev.eoslint.proofs.micronaut.wrong.Pricing.class)
-                .brokenRules())
+    assertThat(sample(folder, dev.eoslint.proofs.micronaut.wrong.Pricing.class).brokenRules())
         .containsExactlyInAnyOrder(
             "failure-skipped-then-committed",
             "hardcoded-transactional-id",
@@ -45,11 +42,20 @@ class MicronautProofTest {
 
   @Test
   void acceptsTheFixedApplication(@TempDir Path folder) {
-    assertThat(
-            new Sample(folder)
-                .withPackageOf(dev.eoslint.proofs.micronaut.fixed.Pricing.class)
-                .brokenRules())
+    assertThat(sample(folder, dev.eoslint.proofs.micronaut.fixed.Pricing.class).brokenRules())
         .isEmpty();
+  }
+
+  /**
+   * {@link Faults} stands for a service without source, which is declared as safe to call again.
+   */
+  private static Sample sample(Path folder, Class<?> listener) {
+    return new Sample(folder)
+        .withPackageOf(listener)
+        .withFile(
+            ".eoslint.yml",
+            "effects: [{type: %s, kind: remote-service, repeats: [pass]}]"
+                .formatted(Faults.class.getName()));
   }
 
   @Test
