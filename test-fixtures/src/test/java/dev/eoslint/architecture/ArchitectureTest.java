@@ -237,6 +237,19 @@ final class ArchitectureTest {
   }
 
   @Test
+  void onlyTheLoweringOfTheEngineKnowsTheChecker() {
+    noClasses()
+        .that()
+        .resideInAPackage(withSubpackages(ENGINE))
+        .and()
+        .resideOutsideOfPackage(withSubpackages(ENGINE + ".lowering"))
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(withSubpackages(CHECKER))
+        .check(PRODUCT);
+  }
+
+  @Test
   void onlyTheRegistryNamesAFramework() {
     noClasses()
         .that()

@@ -1,13 +1,13 @@
 package dev.eoslint.analyzer.checker.library;
 
-import dev.eoslint.analyzer.checker.program.ReactiveOperator;
-import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
-import dev.eoslint.analyzer.checker.program.ReactiveOperator.Trait;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Num;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator.Kind;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator.Trait;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.checker.library;
 
-import dev.eoslint.analyzer.checker.program.LibraryNames;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.knowledge.library.LibraryNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.eoslint.analyzer.checker.library;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.eoslint.analyzer.checker.program.Exceptions;
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
-import dev.eoslint.analyzer.checker.program.LibraryNames;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Literal;
+import dev.eoslint.analyzer.knowledge.library.Exceptions;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.knowledge.library.LibraryNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

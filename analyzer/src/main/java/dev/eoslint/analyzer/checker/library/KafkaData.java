@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.checker.library;
 
-import dev.eoslint.analyzer.checker.program.LibraryNames;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Num;
 import dev.eoslint.analyzer.checker.value.Val.Offset;
 import dev.eoslint.analyzer.checker.value.Val.Partition;
 import dev.eoslint.analyzer.checker.value.Val.Rec;
+import dev.eoslint.analyzer.knowledge.library.LibraryNames;
 import org.jspecify.annotations.Nullable;
 
 /** Records, partitions and offsets. */

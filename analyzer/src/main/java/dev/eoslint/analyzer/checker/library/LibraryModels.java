@@ -1,8 +1,5 @@
 package dev.eoslint.analyzer.checker.library;
 
-import dev.eoslint.analyzer.checker.program.LibraryNames;
-import dev.eoslint.analyzer.checker.program.LibraryTypes;
-import dev.eoslint.analyzer.checker.program.ThreadApi;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Publisher;
@@ -10,6 +7,9 @@ import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Offset;
 import dev.eoslint.analyzer.checker.value.Val.Partition;
 import dev.eoslint.analyzer.checker.value.Val.Rec;
+import dev.eoslint.analyzer.knowledge.library.LibraryNames;
+import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
+import dev.eoslint.analyzer.knowledge.library.ThreadApi;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

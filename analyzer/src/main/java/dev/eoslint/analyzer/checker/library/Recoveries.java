@@ -1,9 +1,5 @@
 package dev.eoslint.analyzer.checker.library;
 
-import dev.eoslint.analyzer.checker.program.Exceptions;
-import dev.eoslint.analyzer.checker.program.ReactiveOperator;
-import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
-import dev.eoslint.analyzer.checker.program.ReactiveOperator.Trait;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.PendingResult;
@@ -11,6 +7,10 @@ import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Literal;
+import dev.eoslint.analyzer.knowledge.library.Exceptions;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator.Kind;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

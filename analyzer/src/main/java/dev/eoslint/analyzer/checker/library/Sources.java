@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.checker.library;
 
-import dev.eoslint.analyzer.checker.program.ReactiveFactory;
 import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Num;
+import dev.eoslint.analyzer.knowledge.library.ReactiveFactory;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package dev.eoslint.analyzer.checker.library;
 
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
-import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.checker.program.Op;
-import dev.eoslint.analyzer.checker.program.ThreadApi;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Literal;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
+import dev.eoslint.analyzer.knowledge.library.ThreadApi;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import java.util.List;
 import java.util.function.Supplier;

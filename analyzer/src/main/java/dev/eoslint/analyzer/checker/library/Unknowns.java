@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.checker.library;
 
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
-import dev.eoslint.analyzer.checker.program.ReactiveOperator;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

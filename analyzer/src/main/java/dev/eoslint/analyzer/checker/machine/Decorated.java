@@ -2,12 +2,12 @@ package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.program.AroundAdvice;
-import dev.eoslint.analyzer.checker.program.LibraryNames;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.knowledge.library.LibraryNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;

@@ -2,14 +2,14 @@ package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.machine.Durable.Row;
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
-import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Slot;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.Step.Change;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.library.Operands;
-import dev.eoslint.analyzer.checker.program.LibraryNames;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Num;
 import dev.eoslint.analyzer.checker.value.Val.Offset;
 import dev.eoslint.analyzer.checker.value.Val.Origin;
+import dev.eoslint.analyzer.knowledge.library.LibraryNames;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Set;
 

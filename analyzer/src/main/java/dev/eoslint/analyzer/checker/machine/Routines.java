@@ -2,13 +2,13 @@ package dev.eoslint.analyzer.checker.machine;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.checker.program.AroundAdvice;
-import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Outline;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.checker.program;
 
+import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

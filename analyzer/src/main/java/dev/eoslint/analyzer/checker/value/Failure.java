@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.checker.value;
 
-import dev.eoslint.analyzer.checker.program.Exceptions;
-import dev.eoslint.analyzer.checker.program.LibraryNames;
+import dev.eoslint.analyzer.knowledge.library.Exceptions;
+import dev.eoslint.analyzer.knowledge.library.LibraryNames;
 import java.util.Collections;
 import java.util.List;
 

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.aop;
 
 import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.AroundAdvice.Watched;
-import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
@@ -10,6 +9,7 @@ import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
 import dev.eoslint.analyzer.engine.exception.Failures;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;

@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.dialect.callback;
 
-import dev.eoslint.analyzer.checker.program.LibraryNames;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.knowledge.library.LibraryNames;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Map;

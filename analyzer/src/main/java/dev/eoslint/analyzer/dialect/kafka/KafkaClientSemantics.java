@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.dialect.inject.SingletonBeans;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaExceptions;
@@ -36,6 +35,7 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ConfigConstants;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;

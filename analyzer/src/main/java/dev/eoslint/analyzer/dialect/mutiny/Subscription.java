@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.mutiny;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -17,6 +16,7 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.Fork;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.ArrayList;

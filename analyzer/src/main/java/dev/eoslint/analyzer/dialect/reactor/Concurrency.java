@@ -1,9 +1,9 @@
 package dev.eoslint.analyzer.dialect.reactor;
 
-import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Collections;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.eoslint.analyzer.dialect.reactor;
 
-import dev.eoslint.analyzer.checker.program.ReactiveOperator;
-import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
-import dev.eoslint.analyzer.checker.program.ReactiveOperator.Trait;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator.Kind;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator.Trait;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.dialect.reactor;
 
-import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine.Raised;
 import dev.eoslint.analyzer.engine.spi.Failure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.List;

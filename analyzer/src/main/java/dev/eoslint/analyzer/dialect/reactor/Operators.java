@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.reactor;
 
-import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator.Kind;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.dialect.reactor;
 
-import dev.eoslint.analyzer.checker.program.ReactiveFactory;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
+import dev.eoslint.analyzer.knowledge.library.ReactiveFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

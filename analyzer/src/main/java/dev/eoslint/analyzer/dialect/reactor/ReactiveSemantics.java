@@ -1,7 +1,5 @@
 package dev.eoslint.analyzer.dialect.reactor;
 
-import dev.eoslint.analyzer.checker.program.ReactiveOperator;
-import dev.eoslint.analyzer.checker.program.ReactiveOperator.Trait;
 import dev.eoslint.analyzer.dialect.reactor.Path.Place;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -13,6 +11,8 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.ScopeFact;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator.Trait;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.ArrayList;
 import java.util.List;

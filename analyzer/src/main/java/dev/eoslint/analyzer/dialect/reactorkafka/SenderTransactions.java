@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.reactorkafka;
 
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.dialect.inject.Guards;
 import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.dialect.reactor.Downstream;
@@ -16,6 +15,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ScopeFact;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.ConcurrentTransaction;
 import dev.eoslint.analyzer.model.Explanation;

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.streams;
 
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.factory.Overrides;
@@ -13,6 +12,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Setting;

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.engine.exception;
 
-import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.TypeSymbol;

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.engine.jdk;
 
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
@@ -15,6 +14,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Pools;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.Sources;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.engine.jdk;
 
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
-import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Failure;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.knowledge.DataTable;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.engine.jdk;
 
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.Constants;
@@ -9,6 +8,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;

@@ -1,11 +1,11 @@
 package dev.eoslint.analyzer.engine.lowering;
 
 import dev.eoslint.analyzer.checker.program.Branch;
-import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.engine.lowering.Summaries.Summary;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.List;

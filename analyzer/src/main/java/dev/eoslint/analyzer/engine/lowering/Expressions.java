@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.engine.lowering;
 
-import dev.eoslint.analyzer.checker.program.Exceptions;
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.library.Exceptions;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.ArrayList;

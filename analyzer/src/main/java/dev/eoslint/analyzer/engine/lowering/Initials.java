@@ -1,11 +1,11 @@
 package dev.eoslint.analyzer.engine.lowering;
 
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
-import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.eoslint.analyzer.engine.lowering;
 
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
-import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.checker.program.Memory;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Slot;
 import dev.eoslint.analyzer.engine.lowering.FieldUses.Use;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;

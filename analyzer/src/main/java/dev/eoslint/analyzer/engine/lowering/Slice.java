@@ -1,13 +1,13 @@
 package dev.eoslint.analyzer.engine.lowering;
 
 import dev.eoslint.analyzer.checker.program.Branch;
-import dev.eoslint.analyzer.checker.program.LibraryTypes;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Outline;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Slot;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.pipeline.call;
 
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
@@ -9,6 +8,7 @@ import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.spi.ReportingMethods;
 import dev.eoslint.analyzer.facts.Event.Risk;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls.OutwardCall;

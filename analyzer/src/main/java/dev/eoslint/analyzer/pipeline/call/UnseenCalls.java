@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.pipeline.call;
 
-import dev.eoslint.analyzer.checker.program.ThreadApi;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.Syntax;
@@ -13,6 +12,7 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.Event.Risk;
 import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.knowledge.library.ThreadApi;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls.OutwardCall;
 import dev.eoslint.analyzer.symbols.JavaType;

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.pipeline.program;
 
-import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.Step.Binding;
 import dev.eoslint.analyzer.checker.program.Step.Client;
@@ -17,6 +16,7 @@ import dev.eoslint.analyzer.facts.LibraryCalls.Call;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.facts.Transactions;
+import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Site;

@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.pipeline.program;
 
-import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.exception.Failures;
 import dev.eoslint.analyzer.facts.LibraryCalls;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.library.ClientFailures;
+import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import java.util.List;
 import java.util.Optional;

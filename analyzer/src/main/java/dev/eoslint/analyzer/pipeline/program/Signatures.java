@@ -2,12 +2,12 @@ package dev.eoslint.analyzer.pipeline.program;
 
 import dev.eoslint.analyzer.checker.program.Container.Header;
 import dev.eoslint.analyzer.checker.program.Container.Signature;
-import dev.eoslint.analyzer.checker.program.LibraryNames;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.record.Recording.Root;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.library.LibraryNames;
 import dev.eoslint.analyzer.model.Flow;
 import java.util.HashMap;
 import java.util.List;

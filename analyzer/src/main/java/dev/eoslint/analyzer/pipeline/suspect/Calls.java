@@ -1,13 +1,13 @@
 package dev.eoslint.analyzer.pipeline.suspect;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
-import dev.eoslint.analyzer.checker.program.ReactiveFactory;
-import dev.eoslint.analyzer.checker.program.ReactiveOperator;
 import dev.eoslint.analyzer.engine.query.VariableUses;
 import dev.eoslint.analyzer.engine.record.Recording;
 import dev.eoslint.analyzer.engine.record.Visit;
 import dev.eoslint.analyzer.engine.spi.ReportingMethods;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.knowledge.library.ReactiveFactory;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Suspect;

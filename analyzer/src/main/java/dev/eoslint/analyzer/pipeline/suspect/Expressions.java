@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.pipeline.suspect;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeParts;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.pipeline.call.Origins;
 import dev.eoslint.analyzer.pipeline.call.Work;

@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.pipeline.suspect;
 
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
-import dev.eoslint.analyzer.checker.program.LibraryTypes;
-import dev.eoslint.analyzer.checker.program.ReactiveOperator;
-import dev.eoslint.analyzer.checker.program.ThreadApi;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator;
+import dev.eoslint.analyzer.knowledge.library.ThreadApi;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;

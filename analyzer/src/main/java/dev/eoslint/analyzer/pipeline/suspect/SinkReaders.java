@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.pipeline.suspect;
 
-import dev.eoslint.analyzer.checker.program.ReactiveOperator;
-import dev.eoslint.analyzer.checker.program.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator;
+import dev.eoslint.analyzer.knowledge.library.ReactiveOperator.Kind;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.LinkedHashMap;

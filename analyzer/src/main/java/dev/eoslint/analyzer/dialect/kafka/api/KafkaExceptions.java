@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.kafka.api;
 
-import dev.eoslint.analyzer.checker.program.Exceptions;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import java.util.Optional;
 import java.util.Set;
 

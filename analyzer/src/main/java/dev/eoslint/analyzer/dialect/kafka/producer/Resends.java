@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.kafka.producer;
 
-import dev.eoslint.analyzer.checker.program.LibraryMethod;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
 import dev.eoslint.analyzer.dialect.kafka.typestate.SentRecord;
@@ -8,6 +7,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Resend;
 import dev.eoslint.analyzer.model.Site;

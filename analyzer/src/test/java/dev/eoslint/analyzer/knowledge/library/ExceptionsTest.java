@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.checker.program;
+package dev.eoslint.analyzer.knowledge.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.checker.program;
+package dev.eoslint.analyzer.knowledge.library;
 
 import java.util.HashMap;
 import java.util.List;
