@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class WhyCommandTest {
 
@@ -99,6 +101,55 @@ final class WhyCommandTest {
     assertThat(why.at("/pipelines/0/suspects/0/kind").asText()).isEqualTo("handler");
     assertThat(why.at("/pipelines/0/suspects/0/outcome").asText()).isEqualTo("reported");
     assertThat(why.at("/findings/0/rule").asText()).isEqualTo("failure-skipped-then-committed");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          String rate = billing.findRate(order); | reading-method | findRate
+          billing.chargeAsync(order); | async-method | chargeAsync
+          metrics.seen(order); | instrumentation-type | com.vendor.OrderMetrics
+          try { billing.charge(order); } catch (DeclinedException e) {} | refusal-exception | DeclinedException
+          try { billing.audit(order); } catch (Exception e) {} | history-word | Billing.audit
+          """)
+  void namesTheGuessThatItUsedAtALine(String code, String id, String name) throws IOException {
+    project.write(
+        SERVICE,
+        """
+        class Invoices {
+          com.vendor.Billing billing;
+          com.vendor.OrderMetrics metrics;
+
+          void write(String order) {
+            %s
+            billing.book(order);
+          }
+        }
+        """
+            .formatted(code));
+
+    assertThat(project.run("why", SERVICE + ":6").out())
+        .contains("line 6: guess %s fits '%s'.".formatted(id, name));
+    assertThat(project.run("why", SERVICE + ":7").out()).doesNotContain("guess");
+  }
+
+  @Test
+  void writesTheGuessesOnACallInATransactionAsJson() throws IOException {
+    project.write(
+        "src/main/resources/application.properties",
+        "spring.kafka.producer.transaction-id-prefix=tx-${HOSTNAME}-");
+
+    JsonNode guesses =
+        new ObjectMapper()
+            .readTree(project.run("why", "--format=json", SERVICE + ":6").out())
+            .at("/pipelines/0/guesses");
+
+    assertThat(guesses.findValuesAsText("id")).contains("adding-verb", "command-method");
+    assertThat(guesses.at("/0/name").asText()).isEqualTo("charge");
+    assertThat(guesses.at("/0/question").asText()).endsWith("?");
+    assertThat(guesses.at("/0/location/startLine").asInt()).isEqualTo(6);
   }
 
   @Test

@@ -36,7 +36,8 @@ record Why(
                         each.suspects().stream().filter(it -> asked.test(it.site())).toList(),
                         each.deadBranches().stream()
                             .filter(it -> placesOf(it).anyMatch(asked))
-                            .toList()))
+                            .toList(),
+                        each.guesses().stream().filter(it -> asked.test(it.site())).toList()))
             .filter(
                 each ->
                     !each.code().isEmpty()

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.DeadBranch;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
+import dev.eoslint.analyzer.model.UsedGuess;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.rule.Finding;
 import java.io.IOException;
@@ -69,6 +70,7 @@ public record WhyReport(String file, OptionalInt line, boolean json, String tool
       if (each.suspects().isEmpty() && each.deadBranches().isEmpty()) {
         lines.add("  It uses this code, and nothing here can lose or repeat a record.");
       }
+      each.guesses().forEach(guess -> lines.add("  " + describe(guess)));
     }
     if (why.pipelines().isEmpty()) {
       unreached(why.searchedFrom(), lines);
@@ -121,6 +123,11 @@ public record WhyReport(String file, OptionalInt line, boolean json, String tool
             origins.isEmpty() ? "" : " That comes from " + origins + ".");
   }
 
+  private String describe(UsedGuess guess) {
+    return "%s: guess %s fits '%s'. %s"
+        .formatted(place(guess.site()), guess.id(), guess.name(), guess.question());
+  }
+
   private String place(Site site) {
     return (site.file().equals(file) ? "line " : site.file() + ":") + site.startLine();
   }
@@ -142,6 +149,7 @@ public record WhyReport(String file, OptionalInt line, boolean json, String tool
           JsonFields.objects(out, "suspects", each.suspects(), suspect -> write(suspect, out));
           JsonFields.objects(
               out, "deadBranches", each.deadBranches(), branch -> write(branch, out));
+          JsonFields.objects(out, "guesses", each.guesses(), guess -> write(guess, out));
         });
     JsonFields.objects(out, "searchedFrom", why.searchedFrom(), each -> write(each, out));
     JsonFields.objects(
@@ -174,6 +182,13 @@ public record WhyReport(String file, OptionalInt line, boolean json, String tool
     out.writeStringField("outcome", Wording.identifier(suspect.outcome()));
     out.writeStringField("reason", suspect.reason());
     JsonFields.location(out, suspect.site());
+  }
+
+  private static void write(UsedGuess guess, JsonGenerator out) throws IOException {
+    out.writeStringField("id", guess.id());
+    out.writeStringField("name", guess.name());
+    out.writeStringField("question", guess.question());
+    JsonFields.location(out, guess.site());
   }
 
   private static void write(DeadBranch branch, JsonGenerator out) throws IOException {

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Review;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
+import dev.eoslint.analyzer.model.UsedGuess;
 import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,6 +42,7 @@ public final class FlowFact implements Frame.Processing {
   private final Set<Site> walked = new TreeSet<>();
   private final Set<Suspect> suspects = new LinkedHashSet<>();
   private final Set<DeadBranch> deadBranches = new LinkedHashSet<>();
+  private final Set<UsedGuess> guesses = new LinkedHashSet<>();
   private Optional<Flow.PlugIn> plugIn = Optional.empty();
 
   /** As {@link Flow.Output}. */
@@ -210,10 +212,20 @@ public final class FlowFact implements Frame.Processing {
     deadBranches.add(branch);
   }
 
+  /** Keeps a guess of its execution, unless that is in the code of another flow. */
+  public void guessed(UsedGuess guess) {
+    if (walked.stream().anyMatch(code -> code.contains(guess.site()))) {
+      guesses.add(guess);
+    }
+  }
+
   public Review review() {
     return new Review(
         List.copyOf(walked),
         suspects.stream().sorted(Comparator.comparing(Suspect::site)).toList(),
-        List.copyOf(deadBranches));
+        List.copyOf(deadBranches),
+        guesses.stream()
+            .sorted(Comparator.comparing(UsedGuess::site).thenComparing(UsedGuess::id))
+            .toList());
   }
 }

@@ -9,9 +9,11 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.UsedGuess;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +45,7 @@ public final class Trace {
   private Optional<FlowFact> listener = Optional.empty();
   private Optional<MethodSymbol> givenUp = Optional.empty();
   private final List<Event> events = new ArrayList<>();
+  private final Set<UsedGuess> guesses = new LinkedHashSet<>();
   private final Set<List<Object>> visits = new HashSet<>();
   private final LibraryCalls calls = new LibraryCalls();
 
@@ -243,5 +247,14 @@ public final class Trace {
 
   public Handling handling() {
     return handling;
+  }
+
+  /** Returns what notes the guesses from names at {@code place}. */
+  public Guesser guesserAt(Site place) {
+    return (guess, name) -> guesses.add(new UsedGuess(place, guess.id(), name, guess.question()));
+  }
+
+  public List<UsedGuess> guesses() {
+    return List.copyOf(guesses);
   }
 }

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.DeadBranch;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
+import dev.eoslint.analyzer.model.UsedGuess;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import java.util.Comparator;
 import java.util.List;
@@ -16,18 +17,30 @@ import java.util.stream.Stream;
  * @param code the methods and functions that it runs
  * @param suspects in the order of their sites
  * @param deadBranches the code with work that it is taken never to run
+ * @param guesses what it has guessed from names, in the order of their sites
  */
 public record Inspection(
     PipelineVerdict pipeline,
     List<Site> code,
     List<Suspect> suspects,
-    List<DeadBranch> deadBranches) {
+    List<DeadBranch> deadBranches,
+    List<UsedGuess> guesses) {
 
   /** Copies the lists. */
   public Inspection {
     code = List.copyOf(code);
     suspects = List.copyOf(suspects);
     deadBranches = List.copyOf(deadBranches);
+    guesses = List.copyOf(guesses);
+  }
+
+  /** Creates one without guesses. */
+  public Inspection(
+      PipelineVerdict pipeline,
+      List<Site> code,
+      List<Suspect> suspects,
+      List<DeadBranch> deadBranches) {
+    this(pipeline, code, suspects, deadBranches, List.of());
   }
 
   /** Creates one without dead branches. */
@@ -64,6 +77,11 @@ public record Inspection(
             .flatMap(flow -> flow.review().deadBranches().stream())
             .map(branch -> branch.masked(mask))
             .distinct()
+            .toList(),
+        flows.stream()
+            .flatMap(flow -> flow.review().guesses().stream())
+            .distinct()
+            .sorted(Comparator.comparing(UsedGuess::site))
             .toList());
   }
 }

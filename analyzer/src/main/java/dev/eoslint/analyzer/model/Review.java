@@ -8,8 +8,13 @@ import java.util.List;
  * @param code the methods and functions that it has walked
  * @param suspects in the order of their sites
  * @param deadBranches the code with work that it is taken never to run
+ * @param guesses what it has guessed from names, in the order of their sites
  */
-public record Review(List<Site> code, List<Suspect> suspects, List<DeadBranch> deadBranches) {
+public record Review(
+    List<Site> code,
+    List<Suspect> suspects,
+    List<DeadBranch> deadBranches,
+    List<UsedGuess> guesses) {
 
   /** That of a flow without code. */
   public static final Review NONE = new Review(List.of(), List.of());
@@ -19,6 +24,12 @@ public record Review(List<Site> code, List<Suspect> suspects, List<DeadBranch> d
     code = List.copyOf(code);
     suspects = List.copyOf(suspects);
     deadBranches = List.copyOf(deadBranches);
+    guesses = List.copyOf(guesses);
+  }
+
+  /** Creates one without guesses. */
+  public Review(List<Site> code, List<Suspect> suspects, List<DeadBranch> deadBranches) {
+    this(code, suspects, deadBranches, List.of());
   }
 
   /** Creates one without dead branches. */

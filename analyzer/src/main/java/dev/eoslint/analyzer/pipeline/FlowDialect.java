@@ -79,7 +79,7 @@ public final class FlowDialect implements Dialect {
 
     CallDefaults defaults = new CallDefaults(harmless.get(), catalogue.get());
     ClientFallbacks fallbacks = new ClientFallbacks(module);
-    Commands commands = new Commands(defaults);
+    Commands commands = new Commands(defaults, facts);
     CommandEffects effects = new CommandEffects(commands);
     FlowSemantics semantics =
         new FlowSemantics(
@@ -195,6 +195,7 @@ public final class FlowDialect implements Dialect {
     FlowCode code = prepared.code();
     FlowFact flow = code.flow();
     new Decision(code, search, facts, flows).decide(Suspects.of(code, prepared.plans(), defaults));
+    code.trace().guesses().forEach(flow::guessed);
     DeadBranches.of(prepared, flows, defaults).forEach(flow::skips);
     new Outputs(code, search).find().forEach(flow::add);
     new Effects(code, search, facts.flows()).addTo(flow);

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -120,7 +121,14 @@ public final class Failures {
 
   /** Returns whether it is the answer of a system that is up, which a retry would get again. */
   public static boolean blamesRequest(String exception) {
-    return isOfBadRecord(exception) || Guess.REFUSAL_EXCEPTION.matches(exception);
+    return blameOf(exception).isPresent();
+  }
+
+  /** Returns the guess by which an exception blames the request. */
+  public static Optional<Guess> blameOf(String exception) {
+    return Stream.of(Guess.BAD_RECORD_EXCEPTION, Guess.DUPLICATE_EXCEPTION, Guess.REFUSAL_EXCEPTION)
+        .filter(guess -> guess.matches(exception))
+        .findFirst();
   }
 
   private static boolean shareLibrary(String client, String caught) {

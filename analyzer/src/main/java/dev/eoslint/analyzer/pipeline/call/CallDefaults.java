@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.facts.Event.Risk;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls.OutwardCall;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -78,13 +79,16 @@ public final class CallDefaults {
             .map(JavaType::name)
             .map(
                 type ->
-                    isUnderstood(type) && !type.endsWith("Exception") && !harmless.contains(type))
-            .orElseGet(() -> Reporting.isReport(call.method()));
+                    isUnderstood(type)
+                        && !type.endsWith("Exception")
+                        && !harmless.contains(type)
+                        && call.guesser().matches(Guess.INSTRUMENTATION_TYPE, type))
+            .orElseGet(() -> call.is(Guess.COUNTING_METHOD));
   }
 
   /** A call that gets record data and whose result is dropped is no read, whatever its name. */
   static boolean isUnansweredQuery(OutwardCall call) {
-    return isMadeForEffect(call) && isQuery(call.method());
+    return isMadeForEffect(call) && isQuery(call);
   }
 
   private static boolean isMadeForEffect(OutwardCall call) {
@@ -106,8 +110,10 @@ public final class CallDefaults {
   /** Returns whether a call whose result is used is work, should that result be waited for. */
   public boolean mayStartWork(OutwardCall call) {
     return of(call).equals(Optional.of(Risk.EFFECT))
-        && call.type().filter(type -> !isCalculator(type.simpleName())).isPresent()
-        && !Guess.COMPUTING_METHOD.matches(call.method());
+        && call.type()
+            .filter(type -> !call.guesser().matches(Guess.COMPUTING_TYPE, type.simpleName()))
+            .isPresent()
+        && !call.is(Guess.COMPUTING_METHOD);
   }
 
   /**
@@ -165,11 +171,11 @@ public final class CallDefaults {
     String method = call.method();
     boolean handsOver = call.getsData() && !call.onData();
     if (handsOver
-        && (Guess.CONTAINER_WRITE.matches(method) || LibraryMethod.COMPUTES.has("value", method))) {
+        && (call.is(Guess.CONTAINER_WRITE) || LibraryMethod.COMPUTES.has("value", method))) {
       return Optional.of(Risk.EFFECT_IF_DROPPED);
-    } else if (Guess.CONTAINER_METHOD.matches(method)
-        || (isAccessor(method) && !isUnansweredQuery(call))
-        || (call.onData() && Guess.CONFIGURING_METHOD.matches(method))) {
+    } else if (call.is(Guess.CONTAINER_METHOD)
+        || (isAccessor(method, call.guesser()) && !isUnansweredQuery(call))
+        || (call.onData() && call.is(Guess.CONFIGURING_METHOD))) {
       return Optional.empty();
     }
     return Optional.of(handsOver ? Risk.EFFECT : Risk.EFFECT_IF_DROPPED);
@@ -178,14 +184,14 @@ public final class CallDefaults {
   private Optional<Risk> onKnownType(OutwardCall call) {
     String method = call.method();
     if (!isUnansweredQuery(call)
-        && (isAccessor(method)
-            || isQuery(method)
-            || (Guess.CONFIGURING_METHOD.matches(method) && call.arguments() <= 1))) {
+        && (isAccessor(method, call.guesser())
+            || isQuery(call)
+            || (call.is(Guess.CONFIGURING_METHOD) && call.arguments() <= 1))) {
       return ofAccessor(call);
-    } else if (call.onBlank() && Guess.REQUEST_FILLING_METHOD.matches(method)) {
+    } else if (call.onBlank() && call.is(Guess.REQUEST_FILLING_METHOD)) {
       // A request or a document that is being filled knows no other system.
       return Optional.of(Risk.COMPUTES);
-    } else if (call.arguments() == 0 && Guess.ROW_SAVING_METHOD.matches(method)) {
+    } else if (call.arguments() == 0 && call.is(Guess.ROW_SAVING_METHOD)) {
       // An active record saves what it holds.
       return Optional.of(Risk.EFFECT);
     } else if (!call.getsData() || fillsOwnCollection(call)) {
@@ -195,8 +201,8 @@ public final class CallDefaults {
     boolean collaborator =
         ((call.onCollaborator() && !call.onData()) || isAbstract(call))
             && !type.name().startsWith("java.")
-            && !Guess.COMPUTING_METHOD.matches(method)
-            && !isCalculator(type.simpleName());
+            && !call.is(Guess.COMPUTING_METHOD)
+            && !call.guesser().matches(Guess.COMPUTING_TYPE, type.simpleName());
     return Optional.of(collaborator ? Risk.WORK : Risk.EFFECT);
   }
 
@@ -205,9 +211,10 @@ public final class CallDefaults {
     if (isMadeForEffect(call)
         && call.onCollaborator()
         && !isListed(call)
-        && call.type().filter(type -> isCalculator(type.simpleName())).isEmpty()) {
-      return Optional.of(
-          Guess.VALIDATING_METHOD.matches(call.method()) ? Risk.EFFECT_IF_DROPPED : Risk.EFFECT);
+        && call.type()
+            .filter(type -> call.guesser().matches(Guess.COMPUTING_TYPE, type.simpleName()))
+            .isEmpty()) {
+      return Optional.of(call.is(Guess.VALIDATING_METHOD) ? Risk.EFFECT_IF_DROPPED : Risk.EFFECT);
     }
     return Optional.of(Risk.COMPUTES).filter(any -> !call.onData() && call.arguments() > 0);
   }
@@ -224,39 +231,41 @@ public final class CallDefaults {
   boolean fillsOwnCollection(OutwardCall call) {
     List<JavaType> parents =
         call.type().flatMap(JavaType::symbol).map(CallDefaults::libraryParentsOf).orElse(List.of());
-    return Guess.CONTAINER_WRITE.matches(call.method())
+    return call.is(Guess.CONTAINER_WRITE)
         && !parents.isEmpty()
         && parents.stream().map(JavaType::name).allMatch(this::isUnderstood);
   }
 
   /** Returns whether a call is named like a write of rows. Files and blobs are stored too. */
   boolean savesRows(OutwardCall call) {
-    return Guess.ROW_SAVING_METHOD.matches(call.method())
-        && (call.arguments() == 0 || !Guess.FILE_STORING_METHOD.matches(call.method()))
+    return call.is(Guess.ROW_SAVING_METHOD)
+        && (call.arguments() == 0 || !call.is(Guess.FILE_STORING_METHOD))
         && call.type().filter(type -> type.symbol().isEmpty() || call.arguments() == 0).isPresent()
         && !isListed(call)
         && of(call).filter(risk -> risk.isWork(true)).isPresent();
   }
 
-  public static boolean isCalculator(String type) {
-    return Guess.COMPUTING_TYPE.matches(type);
+  public static boolean isQuery(OutwardCall call) {
+    return isQuery(call.method(), call.guesser());
   }
 
-  public static boolean isQuery(String method) {
-    return (Guess.READING_METHOD.matches(method) || Guess.QUERY_METHOD.matches(method))
+  static boolean isQuery(String method, Guesser guesser) {
+    return (guesser.matches(Guess.READING_METHOD, method)
+            || guesser.matches(Guess.QUERY_METHOD, method))
         && !alsoChanges(method);
   }
 
   /** Returns whether a method is named for reading, converting or computing something. */
-  static boolean answers(String method) {
-    return isAccessor(method)
-        || isQuery(method)
+  static boolean answers(String method, Guesser guesser) {
+    return isAccessor(method, guesser)
+        || isQuery(method, guesser)
         || LibraryName.METHOD_OF_EVERY_OBJECT.matches(method)
-        || Guess.BUILDER_FACTORY.matches(method);
+        || guesser.matches(Guess.BUILDER_FACTORY, method);
   }
 
-  private static boolean isAccessor(String method) {
-    return (Guess.READING_METHOD.matches(method) || Guess.CONVERTING_METHOD.matches(method))
+  private static boolean isAccessor(String method, Guesser guesser) {
+    return (guesser.matches(Guess.READING_METHOD, method)
+            || guesser.matches(Guess.CONVERTING_METHOD, method))
         && !alsoChanges(method);
   }
 
@@ -276,14 +285,18 @@ public final class CallDefaults {
 
   private static boolean isReport(OutwardCall call) {
     return call.method().equals("printStackTrace")
-        || (call.arguments() <= 1 && Guess.STREAM_ENDING_CALL.matches(call.name()))
+        || (call.arguments() <= 1 && call.guesser().matches(Guess.STREAM_ENDING_CALL, call.name()))
         || (Reporting.isReport(call.method())
-            && call.type().filter(type -> !Guess.LOGGER_TYPE.matches(type.simpleName())).isEmpty());
+            && call.type()
+                .filter(type -> !call.guesser().matches(Guess.LOGGER_TYPE, type.simpleName()))
+                .isEmpty());
   }
 
   private static boolean isBuilding(OutwardCall call) {
-    return Guess.BUILDER_FACTORY.matches(call.method())
-        || (call.type().filter(type -> Guess.BUILDER_TYPE.matches(type.simpleName())).isPresent()
+    return call.is(Guess.BUILDER_FACTORY)
+        || (call.type()
+                .filter(type -> call.guesser().matches(Guess.BUILDER_TYPE, type.simpleName()))
+                .isPresent()
             && !(call.onCollaborator() && isMadeForEffect(call)));
   }
 }

@@ -8,6 +8,8 @@ import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.Guesser;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Optional;
 
@@ -16,7 +18,7 @@ import java.util.Optional;
  *
  * @param name its class, or else its variable; empty for a method of the caller itself
  */
-record Collaborator(String name, Reach reach) {
+record Collaborator(String name, Reach reach, Guesser guesser) {
   /** How the code has come by it. */
   enum Reach {
     /** It outlives the record, as a field, a parameter or a class with static methods does. */
@@ -29,15 +31,15 @@ record Collaborator(String name, Reach reach) {
     DATA
   }
 
-  static Collaborator of(UnfollowedCall call) {
+  static Collaborator of(UnfollowedCall call, Guesser guesser) {
     Optional<Expression> written = Syntax.receiverAt(call.site(), call.frame());
     Optional<String> type =
         call.type().filter(known -> !known.isVariable()).map(JavaType::simpleName);
     if (written.isEmpty() || written.get() instanceof Expression.This) {
       return new Collaborator(
-          "", call.receiver().isPresent() && written.isEmpty() ? Reach.DATA : Reach.OWN);
+          "", call.receiver().isPresent() && written.isEmpty() ? Reach.DATA : Reach.OWN, guesser);
     } else if (type.isEmpty() && valueOf(written.get(), call) instanceof Expression.Call link) {
-      return chained(link, call);
+      return chained(link, call, guesser);
     }
     Optional<String> variable = Syntax.variableName(written.get());
     String name = type.or(() -> variable).orElse("");
@@ -52,9 +54,9 @@ record Collaborator(String name, Reach reach) {
         !local
             || given
             || isInterface(call)
-            || Guess.SYSTEM_WORD.ends(name)
-            || Guess.DATABASE_WORD.ends(name);
-    return new Collaborator(name, held ? Reach.HELD : Reach.DATA);
+            || guesser.ends(Guess.SYSTEM_WORD, name)
+            || guesser.ends(Guess.DATABASE_WORD, name);
+    return new Collaborator(name, held ? Reach.HELD : Reach.DATA, guesser);
   }
 
   /** Where no record is consumed, the payload is a parameter that is passed on or has getters. */
@@ -86,11 +88,11 @@ record Collaborator(String name, Reach reach) {
   }
 
   /** The types along a chain are not known, so its start names it. */
-  private static Collaborator chained(Expression.Call link, UnfollowedCall call) {
+  private static Collaborator chained(Expression.Call link, UnfollowedCall call, Guesser guesser) {
     if (link.scope().isEmpty()) {
-      return new Collaborator(link.name(), Reach.CHAINED);
+      return new Collaborator(link.name(), Reach.CHAINED, guesser);
     } else if (link.scope().get() instanceof Expression.Call earlier) {
-      return chained(earlier, call);
+      return chained(earlier, call, guesser);
     }
     Optional<String> variable = Syntax.variableName(link.scope().get());
     Optional<AbstractValue> local = variable.flatMap(call.state()::variable);
@@ -108,35 +110,46 @@ record Collaborator(String name, Reach reach) {
     boolean data =
         variable.isEmpty()
             || local.filter(value -> !value.sources().isEmpty()).isPresent()
-            || (CallDefaults.isQuery(link.name()) && !link.arguments().isEmpty());
-    return new Collaborator(name, data ? Reach.DATA : Reach.CHAINED);
+            || (CallDefaults.isQuery(link.name(), guesser) && !link.arguments().isEmpty());
+    return new Collaborator(name, data ? Reach.DATA : Reach.CHAINED, guesser);
   }
 
   /** Returns whether its name says that it stands for another system. */
   boolean isExternal() {
-    return reach != Reach.DATA && isExternal(name);
+    return reach != Reach.DATA && namesSystem(name);
   }
 
-  static boolean isExternal(String name) {
-    return Guess.SYSTEM_WORD.occursIn(name)
-        || Guess.DATABASE_WORD.occursIn(name)
-        || Guess.BUSINESS_WORD.occursIn(name);
+  boolean namesSystem(String name) {
+    return guesser.occursIn(Guess.SYSTEM_WORD, name)
+        || guesser.occursIn(Guess.DATABASE_WORD, name)
+        || guesser.occursIn(Guess.BUSINESS_WORD, name);
   }
 
   /** A repository of metrics stores what its pipeline is about, unlike a registry of them. */
   boolean observes() {
-    return Guess.INSTRUMENT_WORD.occursIn(name) && !Guess.DATABASE_WORD.ends(name);
+    return guesser.occursIn(Guess.INSTRUMENT_WORD, name)
+        && !guesser.ends(Guess.DATABASE_WORD, name);
   }
 
   boolean staysInProcess() {
-    return Guess.IN_MEMORY_WORD.ends(name)
+    return guesser.ends(Guess.IN_MEMORY_WORD, name)
         || (!name.isEmpty()
-            && CallDefaults.isCalculator(
-                Character.toUpperCase(name.charAt(0)) + name.substring(1)));
+            && guesser.matches(
+                Guess.COMPUTING_TYPE, Character.toUpperCase(name.charAt(0)) + name.substring(1)));
   }
 
   /** Returns how a finding names a call on it. */
   String describe(String method) {
     return name.isEmpty() ? method : name + "." + method;
+  }
+
+  /** Returns the words of a method that is called on it. */
+  OperationName operation(String method) {
+    return new OperationName(Words.of(method), guesser);
+  }
+
+  /** Returns whether its name ends with a word of this kind. */
+  boolean endsWith(Guess word) {
+    return guesser.ends(word, name);
   }
 }

@@ -57,7 +57,7 @@ public final class CommandEffects implements CallObserver, FlowTracker {
       return result;
     }
 
-    Collaborator target = Collaborator.of(unseen);
+    Collaborator target = commands.targetOf(unseen);
     Optional<Check.Kind> check = checkBy(call, target, role);
     if (check.isPresent()) {
       return Checks.resultOf(
@@ -88,7 +88,8 @@ public final class CommandEffects implements CallObserver, FlowTracker {
     String name = target.describe(call.method());
     Optional<Judgement> statement = SqlJudgement.ofArguments(call);
     Basis basis = role == Commands.Role.COMMAND ? Basis.UNKNOWN_CODE : Basis.SEEMS_REPEATABLE;
-    boolean database = statement.isPresent() || Guess.DATABASE_WORD.occursIn(name);
+    boolean database =
+        statement.isPresent() || target.guesser().occursIn(Guess.DATABASE_WORD, name);
     reporter.mayHappen(
         database ? EffectKind.SQL : EffectKind.REMOTE_CALL,
         name,
@@ -106,14 +107,16 @@ public final class CommandEffects implements CallObserver, FlowTracker {
         || call.arguments().stream().allMatch(key -> IdempotencyKeys.flaw(key).isPresent())
         || Syntax.isDropped(call.site(), call.frame())) {
       return Optional.empty();
-    } else if (Guess.CLAIMING_METHOD.matches(call.method())
+    } else if (target.guesser().matches(Guess.CLAIMING_METHOD, call.method())
         || (role != Commands.Role.COMMAND
             && IdempotencyNames.isInbox(target.describe(call.method())))) {
       return Optional.of(Check.Kind.UNTRACKED);
     }
     return Optional.of(Check.Kind.UNSEEN_LOOKUP)
         .filter(
-            any -> role == Commands.Role.HARMLESS && Guess.DUPLICATE_LOOKUP.matches(call.method()));
+            any ->
+                role == Commands.Role.HARMLESS
+                    && target.guesser().matches(Guess.DUPLICATE_LOOKUP, call.method()));
   }
 
   private static Store storeOf(Collaborator target) {

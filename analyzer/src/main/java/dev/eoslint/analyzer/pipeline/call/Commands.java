@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls.OutwardCall;
@@ -19,7 +20,7 @@ import dev.eoslint.analyzer.symbols.JavaType;
  * one if its result is dropped, since it can then only be made for its effect, or if its verb says
  * so.
  */
-public record Commands(CallDefaults defaults) {
+public record Commands(CallDefaults defaults, FactCollector facts) {
 
   /** What a call is taken to do. */
   enum Role {
@@ -30,6 +31,10 @@ public record Commands(CallDefaults defaults) {
     /** It may be a command, or it is named like one that can be repeated. */
     DOUBTFUL,
     COMMAND
+  }
+
+  Collaborator targetOf(UnfollowedCall call) {
+    return Collaborator.of(call, facts.trace().guesserAt(call.site()));
   }
 
   Role roleOf(UnfollowedCall call) {
@@ -47,7 +52,7 @@ public record Commands(CallDefaults defaults) {
         || (defaults.isHarmless(outward) && !OperationName.of(call.method()).changes())) {
       return Role.NONE;
     }
-    Collaborator target = Collaborator.of(call);
+    Collaborator target = targetOf(call);
     boolean getsData = !Sources.ofAll(call.arguments(), call.state()).isEmpty();
     if (staysInKafka(call, target)) {
       return Role.HARMLESS;
@@ -58,12 +63,12 @@ public record Commands(CallDefaults defaults) {
     }
     Role role = byUse(call, target);
     return role == Role.COMMAND
-            && (OperationName.of(call.method()).overwrites()
+            && (target.operation(call.method()).overwrites()
                 || maySendToKafka(call.method(), target)
-                || givesFunction(call)
-                || (CallDefaults.isQuery(call.method())
-                    && Guess.EXISTENCE_CHECK.matches(call.method()))
-                || Guess.LOCAL_WRITER.matches(target.name()))
+                || givesFunction(call, target)
+                || (CallDefaults.isQuery(call.method(), target.guesser())
+                    && target.guesser().matches(Guess.EXISTENCE_CHECK, call.method()))
+                || target.guesser().matches(Guess.LOCAL_WRITER, target.name()))
         ? Role.DOUBTFUL
         : role;
   }
@@ -72,12 +77,12 @@ public record Commands(CallDefaults defaults) {
    * Only a name excuses {@code counterService.increment(order)} and {@code till.checkOut(cart)}.
    */
   private static boolean mayChange(UnfollowedCall call, Collaborator target) {
-    OperationName name = OperationName.of(call.method());
+    OperationName name = target.operation(call.method());
     boolean changesService =
-        Guess.SYSTEM_WORD.ends(target.name()) && (name.changes() || name.overwrites());
+        target.endsWith(Guess.SYSTEM_WORD) && (name.changes() || name.overwrites());
     boolean asks =
         name.asks()
-            && !Guess.VALIDATING_METHOD.matches(call.method())
+            && !target.guesser().matches(Guess.VALIDATING_METHOD, call.method())
             && !isStatic(call)
             && !target.observes()
             && !target.staysInProcess();
@@ -86,44 +91,47 @@ public record Commands(CallDefaults defaults) {
 
   private static boolean isHarmless(UnfollowedCall call, Collaborator target, boolean unanswered) {
     String method = call.method();
-    OperationName name = OperationName.of(method);
-    if (Guess.COMMAND_METHOD.matches(method)
+    OperationName name = target.operation(method);
+    if (target.guesser().matches(Guess.COMMAND_METHOD, method)
         && !call.arguments().isEmpty()
-        && (!Guess.IN_MEMORY_WORD.ends(target.name()) || Guess.BUSINESS_WORD.occursIn(method))) {
+        && (!target.endsWith(Guess.IN_MEMORY_WORD)
+            || target.guesser().occursIn(Guess.BUSINESS_WORD, method))) {
       // An audit log that saves, or a mapper that inserts, is a table.
       return false;
     }
     return target.observes()
         || target.staysInProcess()
         || UnseenCalls.isInBuilderChain(call)
-        || (!target.isExternal() && isBookkeeping(method))
-        || (!unanswered && !name.changes() && onlyAnswers(method))
-        || (Guess.SETTING_METHOD.matches(method)
+        || (!target.isExternal() && isBookkeeping(method, target))
+        || (!unanswered && !name.changes() && onlyAnswers(method, target))
+        || (target.guesser().matches(Guess.SETTING_METHOD, method)
             && name.overwrites()
             && (call.arguments().size() <= 1 || !target.isExternal()));
   }
 
   /** As in {@code updateMetrics} and {@code addToBatch}, but not in {@code sendBatch}. */
-  private static boolean isBookkeeping(String method) {
-    return Guess.INSTRUMENT_WORD.ends(method)
-        || (Guess.IN_MEMORY_WORD.ends(method)
-            && (OperationName.of(method).hasOnly(Guess.IN_MEMORY_VERB)
-                || !OperationName.of(method).changes()));
+  private static boolean isBookkeeping(String method, Collaborator target) {
+    return target.guesser().ends(Guess.INSTRUMENT_WORD, method)
+        || (target.guesser().ends(Guess.IN_MEMORY_WORD, method)
+            && (target.operation(method).hasOnly(Guess.IN_MEMORY_VERB)
+                || !target.operation(method).changes()));
   }
 
-  private static boolean onlyAnswers(String method) {
-    return OperationName.of(method).asks()
-        || Guess.TRAILING_GET.matches(method)
-        || CallDefaults.answers(method)
-        || OperationName.of(method).hasOnly(Guess.HARMLESS_VERB);
+  private static boolean onlyAnswers(String method, Collaborator target) {
+    return target.operation(method).asks()
+        || target.guesser().matches(Guess.TRAILING_GET, method)
+        || CallDefaults.answers(method, target.guesser())
+        || target.operation(method).hasOnly(Guess.HARMLESS_VERB);
   }
 
   private static boolean staysInKafka(UnfollowedCall call, Collaborator target) {
     // A repository of topics is still a database.
     boolean named =
-        !Guess.DATABASE_WORD.ends(target.name())
-            && Guess.KAFKA_WORD.occursIn(
-                target.describe(call.method()).replace("DeadLetter", "Dlq"));
+        !target.endsWith(Guess.DATABASE_WORD)
+            && target
+                .guesser()
+                .occursIn(
+                    Guess.KAFKA_WORD, target.describe(call.method()).replace("DeadLetter", "Dlq"));
     return named
         || call.arguments().stream()
             .anyMatch(
@@ -146,15 +154,15 @@ public record Commands(CallDefaults defaults) {
 
   private static boolean maySendToKafka(String method, Collaborator target) {
     return target.reach() == Collaborator.Reach.OWN
-        ? Guess.OWN_SEND_METHOD.matches(method)
-        : Guess.RELAY_WORD.ends(target.name())
-            && !Guess.SYSTEM_WORD.occursIn(target.name())
-            && Guess.RELAY_SEND_METHOD.matches(method);
+        ? target.guesser().matches(Guess.OWN_SEND_METHOD, method)
+        : target.endsWith(Guess.RELAY_WORD)
+            && !target.guesser().occursIn(Guess.SYSTEM_WORD, target.name())
+            && target.guesser().matches(Guess.RELAY_SEND_METHOD, method);
   }
 
   /** A retry helper or an executor only runs the function, whose code is judged itself. */
-  private static boolean givesFunction(UnfollowedCall call) {
-    return !Collaborator.of(call).isExternal()
+  private static boolean givesFunction(UnfollowedCall call, Collaborator target) {
+    return !target.isExternal()
         && call.arguments().stream()
             .anyMatch(each -> call.state().object(each, HeapObject.Closure.class).isPresent());
   }
@@ -206,7 +214,7 @@ public record Commands(CallDefaults defaults) {
     Role onHeld() {
       if (leavesProcess()
           || (is(Guess.RUNNING_METHOD)
-              && Guess.BUSINESS_WORD.occursIn(target.describe(call.method())))) {
+              && target.guesser().occursIn(Guess.BUSINESS_WORD, target.describe(call.method())))) {
         return Role.COMMAND;
       } else if (call.arguments().isEmpty()) {
         return commandIf(
@@ -216,9 +224,11 @@ public record Commands(CallDefaults defaults) {
       } else if (dropped) {
         return isVague() && !namesSystem() ? Role.DOUBTFUL : Role.COMMAND;
       }
-      boolean remote = Guess.REMOTE_CLIENT_TYPE.matches(target.name());
+      boolean remote = target.guesser().matches(Guess.REMOTE_CLIENT_TYPE, target.name());
       if (changes()
-          && (remote || Guess.DATABASE_WORD.occursIn(target.name()) || !mayComputeResult())) {
+          && (remote
+              || target.guesser().occursIn(Guess.DATABASE_WORD, target.name())
+              || !mayComputeResult())) {
         return Role.COMMAND;
       }
       return remote ? Role.DOUBTFUL : Role.HARMLESS;
@@ -226,7 +236,7 @@ public record Commands(CallDefaults defaults) {
 
     /** A callback, a static helper, or an undeclared variable that is filled like a collection. */
     private boolean isVague() {
-      return Guess.CALLBACK_WORD.ends(target.name())
+      return target.endsWith(Guess.CALLBACK_WORD)
           || (isStatic(call) && !changes())
           || (call.type().isEmpty() && is(Guess.COLLECTION_FILLING_METHOD));
     }
@@ -234,7 +244,7 @@ public record Commands(CallDefaults defaults) {
     /** As in {@code Payment.create(order)} and {@code pricing.addTax(price)}. */
     private boolean mayComputeResult() {
       return isStatic(call)
-          || Guess.CALLBACK_WORD.ends(target.name())
+          || target.endsWith(Guess.CALLBACK_WORD)
           || is(Guess.SUMMING_METHOD)
           || (!target.isExternal() && !is(Guess.CREATING_METHOD));
     }
@@ -253,19 +263,19 @@ public record Commands(CallDefaults defaults) {
     }
 
     private boolean changes() {
-      return OperationName.of(call.method()).changes() && (dropped || !call.arguments().isEmpty());
+      return target.operation(call.method()).changes() && (dropped || !call.arguments().isEmpty());
     }
 
     private boolean leavesProcess() {
-      return changes() && !OperationName.of(call.method()).hasOnly(Guess.IN_MEMORY_VERB);
+      return changes() && !target.operation(call.method()).hasOnly(Guess.IN_MEMORY_VERB);
     }
 
     private boolean namesSystem() {
-      return target.isExternal() || Collaborator.isExternal(call.method());
+      return target.isExternal() || target.namesSystem(call.method());
     }
 
     private boolean is(Guess guess) {
-      return guess.matches(call.method());
+      return target.guesser().matches(guess, call.method());
     }
 
     private static Role commandIf(boolean command) {

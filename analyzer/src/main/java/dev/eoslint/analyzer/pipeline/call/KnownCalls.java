@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.engine.record.Visit;
+import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -33,6 +35,11 @@ public interface KnownCalls {
 
   /** Is told of each method that the pass follows a call into, before it walks that method. */
   default void enters(Site call, MethodSymbol method) {}
+
+  /** Returns what notes the guesses from names at {@code place}. */
+  default Guesser guesserAt(Site place) {
+    return Guesser.SILENT;
+  }
 
   /** The part that a call plays in delivery. */
   public enum Role {
@@ -91,7 +98,13 @@ public interface KnownCalls {
       boolean onData,
       boolean onCollaborator,
       boolean onBlank,
-      boolean dropped) {
+      boolean dropped,
+      Guesser guesser) {
+
+    /** Returns whether {@code guess} fits the name of its method. */
+    public boolean is(Guess guess) {
+      return guesser.matches(guess, method);
+    }
 
     /** Returns class and method, for people. */
     public String name() {

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.library.ThreadApi;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls.OutwardCall;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -166,6 +167,7 @@ public record UnseenCalls(CallDefaults defaults) {
         .isPresent();
   }
 
+  /** The suspect pass asks about the same call, and notes the guesses. */
   static OutwardCall outward(UnfollowedCall call, boolean getsData, boolean onData) {
     return new OutwardCall(
         call.type(),
@@ -179,7 +181,8 @@ public record UnseenCalls(CallDefaults defaults) {
         onData,
         getsData && isOnField(call),
         getsData && isOnBlank(call),
-        getsData && Syntax.isDropped(call.site(), call.frame()));
+        getsData && Syntax.isDropped(call.site(), call.frame()),
+        Guesser.SILENT);
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.checker.Violation.Cause;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.facts.CallMeanings;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
@@ -21,6 +22,15 @@ import java.util.stream.Stream;
 
 /** Tells which losses of a flow only concern side work, given the calls that are its work. */
 record SideLosses(FlowCode code, Set<Site> work, List<Loss> losses, List<Lead> suspects) {
+
+  private static final List<Guess> SIDE_WORDS =
+      List.of(
+          Guess.ALERT_WORD,
+          Guess.CACHE_WORD,
+          Guess.LIVE_VIEW_WORD,
+          Guess.TELEMETRY_WORD,
+          Guess.HISTORY_WORD,
+          Guess.STATISTICS_WORD);
 
   /** Returns whether only side work is lost. */
   boolean includes(Loss loss) {
@@ -44,11 +54,20 @@ record SideLosses(FlowCode code, Set<Site> work, List<Loss> losses, List<Lead> s
             .filter(kind -> kind != SideWork.CACHE || loss.cause() != Cause.BUFFERED)
             .filter(kind -> !isDomain(kind))
             .isPresent();
+    if (named) {
+      noteWords(names, code.trace().guesserAt(loss.site()));
+    }
     boolean minor = effect.map(Harms::isMinor).orElseGet(() -> !Keeping.stores(step.name()));
     return (named || (minor && effect.filter(this::isPurpose).isEmpty()))
         && loss.cause() != Cause.DROPPED
         && !(drain && SideWork.named(code.flow().origin().name()).isPresent())
         && (hasOtherWork(loss) || (named && SideWork.areDeadLetters(code.flow().inputs())));
+  }
+
+  private static void noteWords(List<String> names, Guesser guesser) {
+    for (Guess word : SIDE_WORDS) {
+      names.stream().filter(word::occursIn).forEach(name -> guesser.note(word, name));
+    }
   }
 
   /**

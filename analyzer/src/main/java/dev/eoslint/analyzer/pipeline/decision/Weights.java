@@ -6,11 +6,11 @@ import dev.eoslint.analyzer.dialect.delivery.Producers;
 import dev.eoslint.analyzer.engine.exception.Failures;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm.Stake;
 import dev.eoslint.analyzer.model.SettingValue;
 import dev.eoslint.analyzer.model.SideWork;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.pipeline.call.CallDefaults;
 import dev.eoslint.analyzer.pipeline.program.AutoCommit;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.search.Search;
@@ -157,7 +157,7 @@ record Weights(
                     unseen.risk() == Event.Risk.EFFECT_IF_DROPPED
                         && unseen
                             .type()
-                            .filter(type -> !CallDefaults.isCalculator(type))
+                            .filter(type -> !Guess.COMPUTING_TYPE.matches(type))
                             .isPresent())
         && code.trace().meanings().isDropped(loss.step().site());
   }

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.knowledge.library.ReactiveOperator;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Suspect;
+import dev.eoslint.analyzer.pipeline.call.KnownCalls;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls.Meaning;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls.OutwardCall;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls.Role;
@@ -206,7 +207,7 @@ final class Calls {
             .toList());
   }
 
-  private static OutwardCall describe(Call call, List<Visit> visits, boolean getsData) {
+  private OutwardCall describe(Call call, List<Visit> visits, boolean getsData) {
     Optional<JavaType> type =
         call.target()
             .type()
@@ -226,15 +227,16 @@ final class Calls {
         call.target().isData() && !call.target().isLastingField(),
         call.target().is(Trait.LASTING),
         call.target().is(Trait.BLANK) && !call.target().is(Trait.LASTING),
-        call.dropped());
+        call.dropped(),
+        pass.known.guesserAt(call.site()));
   }
 
   /**
    * The logger of Lombok has no type, and its {@code error} passes nothing on. Nor does an entry in
    * a map of the record itself, which is dropped with the record.
    */
-  private static boolean passesFailure(Call call) {
-    return Guess.FAILURE_PASSING_METHOD.matches(call.method())
+  private boolean passesFailure(Call call) {
+    return pass.known.guesserAt(call.site()).matches(Guess.FAILURE_PASSING_METHOD, call.method())
         && !(call.method().equals("put")
             && call.target().isData()
             && !call.target().is(Trait.LASTING)
@@ -267,6 +269,9 @@ final class Calls {
         }
         noteOutcome(call, meaning);
         if (Futures.isUnfinished(call.method(), meaning)) {
+          if (meaning.role() == KnownCalls.Role.WORK) {
+            pass.known.guesserAt(call.site()).note(Guess.ASYNC_METHOD, call.method());
+          }
           // Its failure only becomes an exception where the code waits for it.
           summary.work.putIfAbsent(call.site(), work);
         } else {

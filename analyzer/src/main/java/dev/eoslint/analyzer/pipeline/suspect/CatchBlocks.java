@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeName;
+import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.pipeline.call.Work;
@@ -145,6 +146,13 @@ final class CatchBlocks {
       lead.exempt(Exemption.STAYS_IN_BUFFER);
     }
     judge(lead, body.work.values(), reaction);
+    if (lead.exemption().equals(Optional.of(Exemption.BAD_RECORD))) {
+      Guesser guesser = pass.known.guesserAt(handler.site());
+      for (TypeName type : handler.types()) {
+        Failures.blameOf(type.simpleName())
+            .ifPresent(guess -> guesser.note(guess, type.simpleName()));
+      }
+    }
     Optional<Exemption> byControlFlow = byControlFlow(attempt, handler, body);
     byControlFlow.ifPresent(lead::exempt);
     if (byControlFlow.or(() -> exemptionOf(reaction)).isEmpty()

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.LibraryCalls;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
@@ -69,6 +70,11 @@ final class FlowCalls implements KnownCalls {
   @Override
   public Optional<Meaning> observed(Site call) {
     return Optional.ofNullable(observed.get(call));
+  }
+
+  @Override
+  public Guesser guesserAt(Site place) {
+    return trace.guesserAt(place);
   }
 
   private Optional<Meaning> meaningOf(Event event) {
@@ -157,7 +163,7 @@ final class FlowCalls implements KnownCalls {
     }
     Optional<Event.Risk> risk =
         defaults.isListedToAct(call)
-            ? Optional.of(CallDefaults.isQuery(method) ? Event.Risk.COMPUTES : Event.Risk.WORK)
+            ? Optional.of(CallDefaults.isQuery(call) ? Event.Risk.COMPUTES : Event.Risk.WORK)
             : defaults.of(call);
     if (risk.isEmpty() || code.filter(FlowCode::onlyProduces).isPresent()) {
       return Meaning.NONE;

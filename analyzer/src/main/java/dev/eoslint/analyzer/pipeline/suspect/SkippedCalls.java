@@ -109,7 +109,7 @@ public final class SkippedCalls implements KnownCalls {
    * The suspects leave out a sender's effects and those without record data, and verdicts do not.
    */
   private boolean mayAct(OutwardCall call) {
-    return !CallDefaults.isQuery(call.method())
+    return !CallDefaults.isQuery(call)
         && (defaults.isListedToAct(call)
             || defaults.of(call).filter(risk -> call.dropped() || risk.isWork(false)).isPresent());
   }

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.effect.call;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import java.util.List;
@@ -14,16 +15,16 @@ import java.util.stream.Stream;
  *
  * @param words its words in lower case
  */
-public record OperationName(List<String> words) {
+public record OperationName(List<String> words, Guesser guesser) {
 
   /** Returns the words of {@code name}. */
   public static OperationName of(String name) {
-    return new OperationName(Words.of(name));
+    return new OperationName(Words.of(name), Guesser.SILENT);
   }
 
   /** Returns whether it only asks. */
   public boolean asks() {
-    return !words.isEmpty() && Guess.ASKING_VERB.matches(words.get(0)) && !hasSecondVerb();
+    return !words.isEmpty() && guesser.matches(Guess.ASKING_VERB, words.get(0)) && !hasSecondVerb();
   }
 
   /** Returns whether a change follows its first verb, as in {@code findOrCreate}. */
@@ -57,14 +58,17 @@ public record OperationName(List<String> words) {
   /** Returns whether something happens each time that it is called. */
   public boolean adds() {
     return !words.isEmpty()
-        && Guess.ADDING_VERB.matches(words.get(0))
+        && guesser.matches(Guess.ADDING_VERB, words.get(0))
         && words.stream().noneMatch(Guess.ONLY_ONCE_WORD::matches);
   }
 
   /** Returns whether one of its verbs is known to change something. */
   public boolean changes() {
     return verbs()
-        .anyMatch(verb -> Guess.ADDING_VERB.matches(verb) || Guess.CHANGING_VERB.matches(verb));
+        .anyMatch(
+            verb ->
+                guesser.matches(Guess.ADDING_VERB, verb)
+                    || guesser.matches(Guess.CHANGING_VERB, verb));
   }
 
   /** Returns whether it is named like an upsert, a delete or the assignment of a state. */
@@ -84,6 +88,6 @@ public record OperationName(List<String> words) {
 
   /** Returns whether all of its verbs are of this kind. */
   public boolean hasOnly(Guess kind) {
-    return verbs().allMatch(kind::matches);
+    return verbs().allMatch(verb -> guesser.matches(kind, verb));
   }
 }

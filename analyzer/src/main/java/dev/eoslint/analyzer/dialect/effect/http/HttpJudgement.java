@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.Value;
 import java.util.List;
@@ -114,7 +115,7 @@ public final class HttpJudgement {
   private static boolean asks(AbstractValue url) {
     List<String> words = OperationName.of(lastSegment(url.asValue()).orElse("")).words();
     // "/send-token" and "/validate-and-charge" do more than ask, unlike "/payment-search".
-    OperationName name = new OperationName(words);
+    OperationName name = new OperationName(words, Guesser.SILENT);
     return !words.isEmpty()
         && !(name.changes() && !words.contains("search"))
         && (Guess.QUERY_PATH_WORD.matches(words.get(0))
