@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.coverage.DeclaredTypes.Written;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Map;
@@ -26,23 +27,6 @@ record Receivers(FileSyntax syntax, DeclaredTypes types) {
           "createConsumer", "org.apache.kafka.clients.consumer.Consumer",
           "createOutbound", "reactor.kafka.sender.KafkaOutbound",
           "toStream", STREAM);
-
-  /** The methods that return what a collection, map, supplier or pool holds. */
-  private static final Set<String> ACCESSORS =
-      Set.of(
-          "get",
-          "getObject",
-          "getOrDefault",
-          "computeIfAbsent",
-          "remove",
-          "take",
-          "poll",
-          "next",
-          "orElse",
-          "orElseGet",
-          "orElseThrow",
-          "getValue",
-          "borrowObject");
 
   /** The methods whose result holds the same as their receiver. */
   private static final Set<String> VIEWS = Set.of("values", "stream", "iterator", "entrySet");
@@ -177,7 +161,7 @@ record Receivers(FileSyntax syntax, DeclaredTypes types) {
     } else if (VIEWS.contains(method)) {
       return Optional.of(receiver);
     }
-    return ACCESSORS.contains(method) ? receiver.content() : Optional.empty();
+    return LibraryName.HOLDER_ACCESSOR.matches(method) ? receiver.content() : Optional.empty();
   }
 
   private Stream<Declared> owners(Expression scope, int steps) {

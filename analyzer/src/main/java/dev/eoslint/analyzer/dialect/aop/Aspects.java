@@ -23,17 +23,6 @@ public record Aspects(JavaProject project, Interception interception) {
   static final Set<String> ADVICE =
       Set.of("Around", "Before", "After", "AfterReturning", "AfterThrowing");
 
-  private static final Set<String> ADVISORS =
-      Set.of(
-          "DefaultPointcutAdvisor",
-          "NameMatchMethodPointcutAdvisor",
-          "RegexpMethodPointcutAdvisor",
-          "AspectJExpressionPointcutAdvisor",
-          "AbstractPointcutAdvisor",
-          "BeanNameAutoProxyCreator",
-          "StaticMethodMatcherPointcutAdvisor",
-          "AbstractBeanFactoryPointcutAdvisor");
-
   /**
    * Code that runs around the methods that it may apply to.
    *
@@ -119,7 +108,7 @@ public record Aspects(JavaProject project, Interception interception) {
             type.declaration().extended().stream(),
             TreeWalk.find(Expression.Creation.class, type.declaration())
                 .map(Expression.Creation::type))
-        .filter(advisor -> ADVISORS.contains(advisor.simpleName()))
+        .filter(advisor -> LibraryName.SPRING_ADVISOR.matches(advisor.simpleName()))
         .forEach(
             advisor ->
                 found.add(

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
@@ -23,27 +24,6 @@ final class TaskSemantics implements LibrarySemantics {
   /** {@code context} is a field of Connect's class, so its type is often not known. */
   private static final Set<String> OF_CONTEXT =
       Set.of("timeout", "pause", "resume", "requestCommit", "assignment", "configs");
-
-  /** The calls with which code copies offsets. Any other may wait for work, or do it. */
-  private static final Set<String> COPYING =
-      Set.of(
-          "<init>",
-          "offset",
-          "partition",
-          "topic",
-          "size",
-          "forEach",
-          "entrySet",
-          "keySet",
-          "getKey",
-          "getValue",
-          "put",
-          "putAll",
-          "emptyMap",
-          "getMessage",
-          "toString",
-          "preCommit",
-          "flush");
 
   private final Set<Site> seeks = new TreeSet<>();
   private boolean running;
@@ -76,7 +56,10 @@ final class TaskSemantics implements LibrarySemantics {
       return;
     }
     boolean flushesOther = call.method().equals("flush") && !call.isOn(PlugIns.SINK_TASK);
-    busy |= flushesOther || !(COPYING.contains(call.method()) || Reporting.isReport(call.method()));
+    busy |=
+        flushesOther
+            || !(LibraryName.OFFSET_COPYING_METHOD.matches(call.method())
+                || Reporting.isReport(call.method()));
     if (call.method().equals("offset") && !call.arguments().isEmpty() && mayBeOnContext(call)) {
       seeks.add(call.site());
     }

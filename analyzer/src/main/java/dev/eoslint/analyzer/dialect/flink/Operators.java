@@ -23,17 +23,6 @@ final class Operators {
   private static final Set<String> QUERIES =
       Set.of("getId", "getName", "getParallelism", "getType", "getExecutionConfig", "toString");
 
-  private static final Set<String> WITH_FUNCTION =
-      Set.of(
-          "apply",
-          "filter",
-          "flatMap",
-          "map",
-          "orderedWait",
-          "process",
-          "transform",
-          "unorderedWait");
-
   private final Environments environments;
   private final SourceBuilders sources;
   private final SinkBuilders sinks;
@@ -72,7 +61,8 @@ final class Operators {
       return Optional.of(AbstractValue.opaque());
     }
     List<PipelineFact> functions = code.run(call, site, inputs);
-    boolean unseen = functions.isEmpty() && WITH_FUNCTION.contains(call.method());
+    boolean unseen =
+        functions.isEmpty() && LibraryName.FLINK_OPERATOR_WITH_CODE.matches(call.method());
     Node operator = job.add(site, inputs, unseen ? new Node.Unseen() : new Node.Runs(functions));
     return Optional.of(valueOf(operator, FlinkTypes.STREAM, call));
   }

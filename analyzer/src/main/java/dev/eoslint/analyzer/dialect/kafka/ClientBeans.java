@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -41,16 +42,6 @@ final class ClientBeans implements FrameworkModel {
   private static final Set<String> INJECTING = Set.of("Autowired", "Inject", "Resource");
   private static final Set<String> NAMING =
       Set.of("Qualifier", "Named", "Identifier", "Resource", "Bean");
-  private static final Set<String> NEUTRAL =
-      Set.of(
-          "Autowired",
-          "Inject",
-          "Lazy",
-          "NonNull",
-          "Nonnull",
-          "NotNull",
-          "Getter",
-          "SuppressWarnings");
 
   private final ModuleContext module;
   private final Map<Set<String>, List<MethodSymbol>> makers = new HashMap<>();
@@ -108,7 +99,8 @@ final class ClientBeans implements FrameworkModel {
       Variable variable, TypeSymbol owner, List<MethodSymbol> all) {
     if (!variable.annotations().stream()
         .map(Annotation::simpleName)
-        .allMatch(name -> NEUTRAL.contains(name) || NAMING.contains(name))) {
+        .allMatch(
+            name -> LibraryName.NON_QUALIFYING_ANNOTATION.matches(name) || NAMING.contains(name))) {
       return Optional.empty();
     }
     List<MethodSymbol> fitting =

@@ -36,6 +36,7 @@ import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ConfigConstants;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -46,7 +47,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** What kafka-clients do, for everything that is not a producer or consumer itself. */
 public final class KafkaClientSemantics implements LibrarySemantics {
@@ -57,18 +57,6 @@ public final class KafkaClientSemantics implements LibrarySemantics {
   private static final String CONTENT = "content";
 
   private static final String CLIENTS = "org.apache.kafka.clients.";
-  private static final Set<String> BLOCKING =
-      Set.of(
-          "poll",
-          "commitSync",
-          "position",
-          "committed",
-          "partitionsFor",
-          "listTopics",
-          "offsetsForTimes",
-          "beginningOffsets",
-          "endOffsets",
-          "clientInstanceId");
 
   private final ConfigConstants constants;
   private final FactCollector facts;
@@ -175,7 +163,7 @@ public final class KafkaClientSemantics implements LibrarySemantics {
    */
   private static List<Failure> consumerFailures(Invocation invocation) {
     Failure unchecked = Failure.of(Failure.UNCHECKED);
-    return BLOCKING.contains(invocation.method())
+    return LibraryName.BLOCKING_CONSUMER_METHOD.matches(invocation.method())
         ? List.of(Failure.of(KafkaExceptions.WAKEUP), unchecked)
         : List.of(unchecked);
   }

@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.StreamsFacts;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -32,18 +33,6 @@ import java.util.TreeSet;
 record TopologyCode(StreamsFacts facts, TopologyFlows flows) {
 
   private static final String RECORDS = "records of Kafka Streams";
-
-  /** Methods that take a supplier of processors. */
-  private static final Set<String> SUPPLIED =
-      Set.of(
-          "process",
-          "processValues",
-          "transform",
-          "transformValues",
-          "flatTransform",
-          "flatTransformValues",
-          "addProcessor",
-          "addGlobalStore");
 
   /** How many arguments the functions of a method take, where that is not two. */
   private static final Map<String, List<Integer>> ARITIES =
@@ -162,7 +151,7 @@ record TopologyCode(StreamsFacts facts, TopologyFlows flows) {
             invocation.frame().elsewhere().inScope(flow).inScope(processing),
             changing);
     boolean seen;
-    if (SUPPLIED.contains(invocation.method())) {
+    if (LibraryName.PROCESSOR_SUPPLIER_METHOD.matches(invocation.method())) {
       AbstractValue processor = supplied(code, place);
       seen = isSeen(processor, List.of("process", "transform"), place.state());
       runProcessor(processor, place);

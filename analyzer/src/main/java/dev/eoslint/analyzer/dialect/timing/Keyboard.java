@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.timing;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Map;
 import java.util.Optional;
@@ -17,20 +18,6 @@ final class Keyboard {
 
   private static final Set<String> READERS =
       Set.of("java.util.Scanner", "java.io.InputStreamReader", "java.io.BufferedReader");
-  private static final Set<String> READING =
-      Set.of(
-          "read",
-          "readLine",
-          "readPassword",
-          "next",
-          "nextLine",
-          "nextInt",
-          "nextLong",
-          "nextDouble",
-          "nextBoolean",
-          "hasNext",
-          "hasNextLine",
-          "hasNextInt");
 
   private Keyboard() {}
 
@@ -64,7 +51,7 @@ final class Keyboard {
 
   /** Returns whether the call waits until the user enters input. */
   static boolean isRead(Invocation invocation) {
-    return READING.contains(invocation.method())
+    return LibraryName.INPUT_READING_METHOD.matches(invocation.method())
         && invocation.receiver().filter(from -> isTyped(from, invocation)).isPresent();
   }
 

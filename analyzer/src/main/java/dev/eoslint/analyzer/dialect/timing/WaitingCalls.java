@@ -2,10 +2,10 @@ package dev.eoslint.analyzer.dialect.timing;
 
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Wait.Length;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Optional;
-import java.util.Set;
 
 /** Which calls wait, and how long: from the Javadoc of the JDK. */
 final class WaitingCalls {
@@ -15,22 +15,10 @@ final class WaitingCalls {
   private static final String REQUEST_BUILDER = "java.net.http.HttpRequest.Builder";
   private static final String TIMEOUT = "timeout";
 
-  private static final Set<String> QUEUES =
-      Set.of(
-          "java.util.concurrent.BlockingQueue",
-          "java.util.concurrent.BlockingDeque",
-          "java.util.concurrent.TransferQueue",
-          "java.util.concurrent.ArrayBlockingQueue",
-          "java.util.concurrent.LinkedBlockingQueue",
-          "java.util.concurrent.LinkedBlockingDeque",
-          "java.util.concurrent.LinkedTransferQueue",
-          "java.util.concurrent.PriorityBlockingQueue",
-          "java.util.concurrent.SynchronousQueue");
-
   private WaitingCalls() {}
 
   static boolean knowsType(String qualifiedName) {
-    return QUEUES.contains(qualifiedName) || qualifiedName.equals(Latches.TYPE);
+    return LibraryName.BLOCKING_QUEUE.matches(qualifiedName) || qualifiedName.equals(Latches.TYPE);
   }
 
   /**
@@ -105,7 +93,7 @@ final class WaitingCalls {
   }
 
   private static boolean isOnQueue(Invocation invocation) {
-    return QUEUES.contains(invocation.typeName());
+    return LibraryName.BLOCKING_QUEUE.matches(invocation.typeName());
   }
 
   private static String nameOf(Invocation invocation) {

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashMap;
@@ -20,16 +21,6 @@ import java.util.Set;
 
 /** The topic column of a row that is read back: it holds what the project's code stores there. */
 final class OutboxTopics implements LibrarySemantics, FlowTracker {
-
-  private static final Set<String> ROWS =
-      Set.of(
-          "Entity",
-          "MappedSuperclass",
-          "Table",
-          "Document",
-          "TableName",
-          "MongoEntity",
-          "MappedEntity");
 
   private final Map<TypeSymbol.FieldSymbol, Value> topics = new HashMap<>();
 
@@ -63,7 +54,9 @@ final class OutboxTopics implements LibrarySemantics, FlowTracker {
     TypeDeclaration row = field.owner().declaration();
     return field.declaration().type().simpleName().equals("String")
         && Guess.TOPIC_COLUMN.matches(field.declaration().name())
-        && (row.annotations().stream().map(Annotation::simpleName).anyMatch(ROWS::contains)
+        && (row.annotations().stream()
+                .map(Annotation::simpleName)
+                .anyMatch(LibraryName.ENTITY_ANNOTATION::matches)
             || (Guess.OUTBOX_TYPE.matches(row.name())
                 && row.annotation("ConfigurationProperties").isEmpty()
                 && !Guess.BUILDER_TYPE.matches(row.name())));

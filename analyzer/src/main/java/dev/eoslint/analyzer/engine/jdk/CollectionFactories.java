@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;
@@ -12,27 +13,6 @@ import java.util.Set;
 
 /** The constructors and static methods of lists, sets and streams. */
 final class CollectionFactories {
-  private static final Set<String> CLASSES =
-      Set.of(
-          "java.util.ArrayList",
-          "java.util.LinkedList",
-          "java.util.HashSet",
-          "java.util.LinkedHashSet",
-          "java.util.TreeSet",
-          "java.util.ArrayDeque",
-          "java.util.concurrent.CopyOnWriteArrayList");
-
-  private static final Set<String> FACTORIES =
-      Set.of(
-          "java.util.List.of",
-          "java.util.Set.of",
-          "java.util.Arrays.asList",
-          "java.util.Arrays.stream",
-          "java.util.Collections.singletonList",
-          "java.util.Collections.singleton",
-          "java.util.Collections.emptyList",
-          "java.util.Collections.emptySet",
-          "java.util.stream.Stream.of");
 
   private static final Set<String> COPIES =
       Set.of(
@@ -55,10 +35,10 @@ final class CollectionFactories {
     } else if (MapCollectors.creates(invocation)) {
       return Optional.of(MapCollectors.create(invocation));
     } else if (invocation.method().equals("<init>")) {
-      return CLASSES.contains(type)
+      return LibraryName.MODELED_COLLECTION_CLASS.matches(type)
           ? Optional.of(invocation.state().reference(changeable(copied(invocation), type)))
           : Optional.empty();
-    } else if (FACTORIES.contains(called)) {
+    } else if (LibraryName.COLLECTION_FACTORY.matches(called)) {
       return Optional.of(ofElements(called, invocation));
     } else if (COPIES.contains(called)) {
       Sequence copy = copied(invocation);

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.engine.jdk;
 
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;
@@ -13,19 +14,6 @@ public final class GenericResults {
       Set.of(
           "get", "getOrDefault", "getIfPresent", "remove", "put", "putIfAbsent", "computeIfAbsent");
 
-  private static final Set<String> HOLDERS =
-      Set.of(
-          "Supplier",
-          "Provider",
-          "ObjectProvider",
-          "ObjectFactory",
-          "BeanProvider",
-          "Instance",
-          "Lazy",
-          "AtomicReference",
-          "ThreadLocal",
-          "Future",
-          "CompletableFuture");
   private static final Set<String> TAKING =
       Set.of("get", "getObject", "getIfAvailable", "getIfUnique", "join");
 
@@ -37,10 +25,12 @@ public final class GenericResults {
     String name = receiver.simpleName();
     if (arguments.size() == 1) {
       JavaType content = arguments.get(0);
-      if (HOLDERS.contains(name) && (method.equals("stream") || method.equals("orderedStream"))) {
+      if (LibraryName.VALUE_HOLDER.matches(name)
+          && (method.equals("stream") || method.equals("orderedStream"))) {
         return Optional.of(library("java.util.stream.Stream", content));
       }
-      return (HOLDERS.contains(name) || name.equals("List")) && TAKING.contains(method)
+      return (LibraryName.VALUE_HOLDER.matches(name) || name.equals("List"))
+              && TAKING.contains(method)
           ? known(content)
           : Optional.empty();
     } else if (arguments.size() != 2) {

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.engine.state.Escapes;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sources;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -27,42 +28,18 @@ import java.util.Set;
  */
 final class MapSemantics implements LibrarySemantics {
 
-  private static final Set<String> MAP_CLASSES =
-      Set.of(
-          "java.util.EnumMap",
-          "java.util.HashMap",
-          "java.util.LinkedHashMap",
-          "java.util.TreeMap",
-          "java.util.Hashtable",
-          "java.util.Properties",
-          "java.util.concurrent.ConcurrentHashMap",
-          "java.util.concurrent.ConcurrentSkipListMap");
-
   private static final Set<String> VIEWS = Set.of("entrySet", "keySet", "values");
 
   private static final Set<String> KEEPS_VALUES =
       Set.of("put", "setProperty", "putAll", "containsKey", "isEmpty", "size", "clear", "toString");
-  private static final Set<String> READ_ONLY =
-      Set.of(
-          "containsKey",
-          "containsValue",
-          "isEmpty",
-          "size",
-          "toString",
-          "hashCode",
-          "equals",
-          "stringPropertyNames",
-          "list",
-          "store",
-          "propertyNames",
-          "elements",
-          "keys");
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
     String type = invocation.typeName();
     if (invocation.method().equals("<init>")) {
-      return MAP_CLASSES.contains(type) ? Optional.of(create(invocation)) : Optional.empty();
+      return LibraryName.MODELED_MAP_CLASS.matches(type)
+          ? Optional.of(create(invocation))
+          : Optional.empty();
     } else if (invocation.receiver().isEmpty()) {
       return staticCall(type, invocation);
     }
@@ -247,7 +224,7 @@ final class MapSemantics implements LibrarySemantics {
       case "entrySet", "keySet", "values" -> new Effect(map.escaped(), lookups.view());
       default ->
           new Effect(
-              READ_ONLY.contains(invocation.method()) ? map : map.incomplete(),
+              LibraryName.MAP_READING_METHOD.matches(invocation.method()) ? map : map.incomplete(),
               AbstractValue.opaque());
     };
   }

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.engine.state.Pools;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,16 +23,6 @@ import java.util.Set;
  * from other threads, and is not followed.
  */
 final class QueueSemantics implements LibrarySemantics {
-
-  private static final Set<String> CLASSES =
-      Set.of(
-          "java.util.concurrent.ArrayBlockingQueue",
-          "java.util.concurrent.LinkedBlockingQueue",
-          "java.util.concurrent.LinkedBlockingDeque",
-          "java.util.concurrent.LinkedTransferQueue",
-          "java.util.concurrent.PriorityBlockingQueue",
-          "java.util.concurrent.ConcurrentLinkedQueue",
-          "java.util.concurrent.ConcurrentLinkedDeque");
 
   private static final Set<String> LOOKING =
       Set.of("peek", "peekFirst", "peekLast", "element", "getFirst", "getLast");
@@ -56,7 +47,7 @@ final class QueueSemantics implements LibrarySemantics {
   }
 
   private static boolean isQueue(JavaType type) {
-    return CLASSES.contains(type.name());
+    return LibraryName.MODELED_QUEUE_CLASS.matches(type.name());
   }
 
   private static AbstractValue create(JavaType type, Invocation invocation) {

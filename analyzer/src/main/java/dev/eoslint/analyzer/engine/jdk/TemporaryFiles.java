@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
@@ -28,18 +29,6 @@ final class TemporaryFiles implements LibrarySemantics {
   private static final String MAKER = "maker of the name";
 
   private static final Set<String> OF_FILES = Set.of("createTempFile", "createTempDirectory");
-
-  /** Methods that give a text, or the last part of a path. */
-  private static final Set<String> NAMES =
-      Set.of(
-          "getName",
-          "getFileName",
-          "getPath",
-          "getAbsolutePath",
-          "getCanonicalPath",
-          "toString",
-          "toURI",
-          "toUri");
 
   private static final Set<String> SAME =
       Set.of("toAbsolutePath", "toRealPath", "normalize", "getAbsoluteFile", "getCanonicalFile");
@@ -68,7 +57,7 @@ final class TemporaryFiles implements LibrarySemantics {
     Optional<AbstractValue> maker = file.flatMap(each -> each.attribute(MAKER));
     if (maker.isEmpty()) {
       return Optional.empty();
-    } else if (NAMES.contains(invocation.method())) {
+    } else if (LibraryName.FILE_NAME_GETTER.matches(invocation.method())) {
       return Optional.of(AbstractValue.of(maker.get().asValue().seenAt(invocation.site())));
     }
     return switch (invocation.method()) {

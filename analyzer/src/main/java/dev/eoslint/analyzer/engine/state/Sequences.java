@@ -4,27 +4,14 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /** Reads the elements of collections. */
 public final class Sequences {
-
-  private static final Set<String> COLLECTIONS =
-      Set.of(
-          "java.util.List",
-          "java.util.Set",
-          "java.util.Collection",
-          "java.util.ArrayList",
-          "java.util.Queue",
-          "java.util.Deque",
-          "java.util.Iterator",
-          "java.lang.Iterable",
-          "java.util.stream.Stream",
-          "java.util.stream.IntStream");
 
   /** Attribute of a queue: the clients that it holds, as one of them. */
   public static final String POOLED = "pooled";
@@ -43,7 +30,7 @@ public final class Sequences {
 
   /** Returns whether {@code type} is a collection, iterator or stream of the JDK. */
   public static boolean isCollection(JavaType type) {
-    return type.arrayDepth() > 0 || COLLECTIONS.contains(type.name());
+    return type.arrayDepth() > 0 || LibraryName.SEQUENCE_TYPE.matches(type.name());
   }
 
   /**

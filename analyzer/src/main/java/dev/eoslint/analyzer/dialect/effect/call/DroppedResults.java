@@ -4,22 +4,11 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
-import java.util.Set;
 
 /** Tells the calls whose answer nothing uses, and which can so only be made for their effect. */
 public final class DroppedResults {
-  /** What only finishes a request, and hands its answer to no other code. */
-  private static final Set<String> FINISHES =
-      Set.of(
-          "block",
-          "join",
-          "get",
-          "close",
-          "subscribe",
-          "await",
-          "indefinitely",
-          "toBodilessEntity");
 
   private DroppedResults() {}
 
@@ -47,7 +36,7 @@ public final class DroppedResults {
                 .noneMatch(
                     it ->
                         it instanceof Expression.Lambda || it instanceof Expression.MethodReference)
-            : FINISHES.contains(last.name())
+            : LibraryName.REQUEST_FINISHING_METHOD.matches(last.name())
                 && last.arguments().isEmpty()
                 && last.scope().filter(scope -> endsWith(call, scope)).isPresent());
   }

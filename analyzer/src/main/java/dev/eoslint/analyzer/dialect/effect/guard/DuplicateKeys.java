@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import java.util.Optional;
 import java.util.Set;
@@ -16,23 +17,6 @@ import java.util.stream.Stream;
 /** The exceptions by which stores reject a duplicate, and the handlers that catch them. */
 public final class DuplicateKeys {
 
-  private static final Set<String> EXCEPTIONS =
-      Set.of(
-          "org.springframework.dao.DuplicateKeyException",
-          "org.springframework.dao.DataIntegrityViolationException",
-          "java.sql.SQLIntegrityConstraintViolationException",
-          "org.hibernate.exception.ConstraintViolationException",
-          "jakarta.persistence.EntityExistsException",
-          "javax.persistence.EntityExistsException",
-          "jakarta.persistence.PersistenceException",
-          "javax.persistence.PersistenceException",
-          "io.r2dbc.spi.R2dbcDataIntegrityViolationException",
-          "com.mongodb.DuplicateKeyException",
-          "com.mongodb.MongoWriteException",
-          "software.amazon.awssdk.services.dynamodb.model.ConditionalCheckFailedException",
-          "com.couchbase.client.core.error.DocumentExistsException",
-          "org.jooq.exception.IntegrityConstraintViolationException");
-
   /** The SQL states of a violated constraint, and the error numbers of MySQL and SQL Server. */
   private static final Set<String> ERROR_CODES =
       Set.of("23", "23000", "23505", "1062", "2601", "2627");
@@ -40,7 +24,7 @@ public final class DuplicateKeys {
   private DuplicateKeys() {}
 
   public static boolean isException(String qualifiedName) {
-    return EXCEPTIONS.contains(qualifiedName);
+    return LibraryName.DUPLICATE_KEY_EXCEPTION.matches(qualifiedName);
   }
 
   public static boolean areCaught(Invocation write) {
@@ -70,7 +54,7 @@ public final class DuplicateKeys {
 
   private static Optional<String> caught(Invocation write) {
     return write.frame().handled().stream()
-        .filter(EXCEPTIONS::contains)
+        .filter(LibraryName.DUPLICATE_KEY_EXCEPTION::matches)
         .min(String::compareTo)
         .or(
             () ->

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -27,17 +28,6 @@ final class AnnotatedRequest {
 
   private static final Set<String> HEADER_PARAMETERS =
       Set.of("RequestHeader", "HeaderParam", "Header", "HeaderMap");
-
-  private static final Set<String> WITH_HEADERS =
-      Set.of(
-          "Headers",
-          "ClientHeaderParam",
-          "HttpExchange",
-          "PostExchange",
-          "PatchExchange",
-          "PostMapping",
-          "PatchMapping",
-          "RequestMapping");
 
   private static final List<String> HEADER_MEMBERS = List.of("headers", "name", "value");
 
@@ -109,7 +99,7 @@ final class AnnotatedRequest {
   }
 
   private void fixedHeaders(Annotation annotation) {
-    if (!WITH_HEADERS.contains(annotation.simpleName())) {
+    if (!LibraryName.HEADER_ANNOTATION.matches(annotation.simpleName())) {
       return;
     }
     HEADER_MEMBERS.stream()

@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -36,18 +37,6 @@ import java.util.function.Predicate;
  * running each interceptor on an unknown request. Clients of one family are not told apart.
  */
 public final class RequestInterceptors implements LibrarySemantics {
-
-  private static final Set<String> HEADER_SETTERS =
-      Set.of(
-          "add",
-          "addHeader",
-          "addIfAbsent",
-          "header",
-          "put",
-          "putIfAbsent",
-          "putSingle",
-          "set",
-          "setHeader");
 
   private final JavaProject project;
   private final Catalogue catalogue;
@@ -80,7 +69,7 @@ public final class RequestInterceptors implements LibrarySemantics {
     if (recording.isPresent()
         && invocation.receiver().isPresent()
         && invocation.arguments().size() == 2
-        && HEADER_SETTERS.contains(invocation.method())) {
+        && LibraryName.HEADER_SETTER.matches(invocation.method())) {
       AbstractValue key = new CallObjects(invocation).headerValue(invocation.arguments().get(1));
       invocation
           .argumentOrOpaque(0)

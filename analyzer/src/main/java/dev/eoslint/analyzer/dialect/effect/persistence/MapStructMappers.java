@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.AnnotationMembers;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -19,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -29,15 +29,6 @@ import java.util.stream.Stream;
 public record MapStructMappers(EntityMappings mappings) implements LibrarySemantics {
 
   private static final String MAPPER = "org.mapstruct.Mapper";
-
-  /** With any of these, the annotations of the method do not show all that sets the id. */
-  private static final Set<String> CUSTOMISED =
-      Set.of(
-          "AfterMapping",
-          "BeforeMapping",
-          "ObjectFactory",
-          "InheritConfiguration",
-          "InheritInverseConfiguration");
 
   @Override
   public boolean knowsType(String qualifiedName) {
@@ -65,7 +56,8 @@ public record MapStructMappers(EntityMappings mappings) implements LibrarySemant
             .isPresent()
         && type.declaration().methods().stream()
             .flatMap(method -> method.annotations().stream())
-            .noneMatch(annotation -> CUSTOMISED.contains(annotation.simpleName()));
+            .noneMatch(
+                annotation -> LibraryName.MAPSTRUCT_CUSTOMIZATION.matches(annotation.simpleName()));
   }
 
   private static Optional<MethodSymbol> only(List<MethodSymbol> overloads, Invocation invocation) {

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,18 +19,6 @@ final class Assignments {
   private static final Set<String> BOUNDING = Set.of("greatest", "least");
 
   private static final Set<String> DEFAULTING = Set.of("coalesce", "ifnull", "nvl", "isnull");
-  private static final Set<String> APPENDING =
-      Set.of(
-          "array_append",
-          "array_prepend",
-          "array_cat",
-          "list_append",
-          "concat",
-          "concat_ws",
-          "json_array_append",
-          "json_array_insert",
-          "jsonb_insert",
-          "string_agg");
 
   /** One assignment. */
   private record Assignment(Token target, Tokens value) {}
@@ -146,7 +135,7 @@ final class Assignments {
       }
     }
     List<Tokens> operands = operands(value);
-    return APPENDING.contains(function(value))
+    return LibraryName.SQL_APPENDING_FUNCTION.matches(function(value))
             && operands.stream().anyMatch(each -> isOldValue(each, target))
         ? Optional.of("||")
         : operands.stream().flatMap(each -> change(each, target).stream()).findFirst();

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -15,30 +16,6 @@ import java.util.stream.IntStream;
 /** {@code INSERT}, with or without a provision for rows that are there already. */
 final class InsertStatement {
 
-  private static final Set<String> RANDOM_FUNCTIONS =
-      Set.of(
-          "uuid",
-          "gen_random_uuid",
-          "uuid_generate_v4",
-          "newid",
-          "newsequentialid",
-          "sys_guid",
-          "random_uuid",
-          "uuid_to_bin",
-          "generateuuidv4");
-  private static final Set<String> CLOCKS =
-      Set.of(
-          "now",
-          "current_timestamp",
-          "current_date",
-          "localtimestamp",
-          "clock_timestamp",
-          "utc_timestamp",
-          "sysdate",
-          "systimestamp",
-          "sysdatetime",
-          "getdate",
-          "getutcdate");
   private static final List<String> AFTER_CONFLICT = List.of("WHERE", "RETURNING");
 
   private final Tokens tokens;
@@ -137,7 +114,7 @@ final class InsertStatement {
     return function.isWord()
         && !function.is("uuid_to_bin")
         && (makesRandomKey(function)
-            || CLOCKS.contains(function.name())
+            || LibraryName.SQL_CLOCK_FUNCTION.matches(function.name())
             || function.name().equals("nextval"));
   }
 
@@ -192,7 +169,7 @@ final class InsertStatement {
   }
 
   private boolean makesRandomKey(Token function) {
-    return function.isWord() && RANDOM_FUNCTIONS.contains(function.name());
+    return function.isWord() && LibraryName.SQL_RANDOM_FUNCTION.matches(function.name());
   }
 
   private static boolean isSequence(Tokens value) {

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -10,22 +11,6 @@ import java.util.Set;
 
 /** The outline of an SQL statement, read from its tokens in any dialect. */
 public final class StatementShape {
-
-  private static final Set<String> WITHOUT_ROWS =
-      Set.of(
-          "create",
-          "alter",
-          "drop",
-          "set",
-          "use",
-          "lock",
-          "begin",
-          "start",
-          "commit",
-          "rollback",
-          "savepoint",
-          "analyze",
-          "refresh");
 
   private final List<String> words;
 
@@ -52,7 +37,7 @@ public final class StatementShape {
   /** Returns whether it defines tables, or controls the session or its transaction. */
   public boolean changesNoRows() {
     return !words.isEmpty()
-        && WITHOUT_ROWS.contains(words.get(0))
+        && LibraryName.SQL_VERB_WITHOUT_ROWS.matches(words.get(0))
         && !words.contains("insert")
         && !updates();
   }

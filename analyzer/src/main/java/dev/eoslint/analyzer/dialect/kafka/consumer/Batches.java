@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
@@ -22,23 +23,6 @@ import java.util.TreeSet;
 public final class Batches {
 
   private static final String TYPE = "records of a poll";
-
-  /** What records say of themselves besides their content. */
-  private static final Set<String> ABOUT_RECORDS =
-      Set.of(
-          "offset",
-          "partition",
-          "partitions",
-          "topic",
-          "timestamp",
-          "timestampType",
-          "leaderEpoch",
-          "serializedKeySize",
-          "serializedValueSize",
-          "count",
-          "isEmpty",
-          "size",
-          "nextOffsets");
 
   private Batches() {}
 
@@ -74,7 +58,7 @@ public final class Batches {
     boolean about =
         (known || invocation.type().isEmpty())
             && invocation.arguments().isEmpty()
-            && ABOUT_RECORDS.contains(invocation.method());
+            && LibraryName.RECORD_METADATA_GETTER.matches(invocation.method());
     // The answer of a lookup has no type either, and isEmpty() on it asks about the row.
     if (!about || invocation.receiver().filter(it -> known || it.reply().isEmpty()).isEmpty()) {
       return Optional.empty();

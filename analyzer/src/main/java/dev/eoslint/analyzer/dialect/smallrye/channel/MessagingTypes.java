@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.smallrye.channel;
 
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -43,16 +44,6 @@ public final class MessagingTypes {
   private static final Set<String> OTHERS =
       Set.of(INCOMING, OUTGOING, ACKNOWLEDGMENT, BLOCKING, VIRTUAL_THREAD, TRANSACTIONAL_EMITTER);
 
-  private static final Set<String> STREAMS =
-      Set.of(
-          "Multi",
-          "KeyedMulti",
-          "MultiSplitter",
-          "Publisher",
-          "PublisherBuilder",
-          "Flowable",
-          "Flux");
-
   private MessagingTypes() {}
 
   /** Returns whether this is one of the types that the dialect asks for. */
@@ -81,6 +72,6 @@ public final class MessagingTypes {
 
   /** Returns whether a parameter or result of this type stands for any number of items. */
   public static boolean isStream(JavaType type) {
-    return STREAMS.contains(type.simpleName());
+    return LibraryName.MESSAGING_STREAM_TYPE.matches(type.simpleName());
   }
 }

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans.Bean;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.library.ClassPath;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -30,18 +31,6 @@ final class BackingOff {
   static final String ON_BEAN = "ConditionalOnBean";
 
   private static final String BOOTS = "KafkaAutoConfiguration";
-  private static final Set<String> OF_BOOT =
-      Set.of(
-          "KafkaTemplate",
-          "KafkaOperations",
-          "ProducerFactory",
-          "DefaultKafkaProducerFactory",
-          "ConsumerFactory",
-          "DefaultKafkaConsumerFactory",
-          "ConcurrentKafkaListenerContainerFactory",
-          "KafkaListenerContainerFactory",
-          "kafkaListenerContainerFactory",
-          "KafkaAdmin");
 
   private final List<Bean> all;
   private final ClassPath classPath;
@@ -236,7 +225,7 @@ final class BackingOff {
   }
 
   private static boolean isOfBoot(String wanted) {
-    return OF_BOOT.contains(simpleName(wanted));
+    return LibraryName.BOOT_KAFKA_BEAN.matches(simpleName(wanted));
   }
 
   private static String simpleName(String name) {

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -42,18 +43,6 @@ public record BoundSettings(SpringBeans beans, Configurations configurations) {
 
   /** Classes inside of classes beyond these are not filled. */
   private static final int DEEPEST = 4;
-
-  private static final Set<String> PLAIN =
-      Set.of(
-          "java.lang.String",
-          "java.lang.Integer",
-          "java.lang.Long",
-          "java.lang.Short",
-          "java.lang.Boolean",
-          "int",
-          "long",
-          "short",
-          "boolean");
 
   private static final Set<String> WITH_PREFIX = Set.of("ConfigurationProperties", "EachProperty");
   private static final Set<String> MAPS = Set.of("java.util.Map", "java.util.Properties");
@@ -159,7 +148,7 @@ public record BoundSettings(SpringBeans beans, Configurations configurations) {
     private AbstractValue value(JavaType type, String name, AbstractValue before, int depth) {
       if (type.arrayDepth() > 0 || SpringTypes.isBootProperties(type.name())) {
         return AbstractValue.ofType(type);
-      } else if (PLAIN.contains(type.name())) {
+      } else if (LibraryName.PLAIN_PROPERTY_TYPE.matches(type.name())) {
         return scalar(name, before);
       } else if (MAPS.contains(type.name())) {
         return map(name);

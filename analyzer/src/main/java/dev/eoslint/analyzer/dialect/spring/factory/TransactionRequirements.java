@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.DeliveryHazard;
@@ -40,17 +41,6 @@ import java.util.stream.Stream;
  * the constructor of {@code KafkaTransactionManager}.
  */
 public final class TransactionRequirements implements CallObserver {
-
-  /** Methods that Spring calls without a transaction. Any other can have a caller with one. */
-  private static final Set<String> ENTRY_POINTS =
-      Set.of(
-          "Scheduled",
-          "RequestMapping",
-          "GetMapping",
-          "PostMapping",
-          "PutMapping",
-          "PatchMapping",
-          "DeleteMapping");
 
   private static final Set<String> RUNNERS =
       Set.of(
@@ -272,7 +262,7 @@ public final class TransactionRequirements implements CallObserver {
       return Stream.of(method.declaration().nameSite());
     }
     return method.declaration().annotations().stream()
-        .filter(annotation -> ENTRY_POINTS.contains(annotation.simpleName()))
+        .filter(annotation -> LibraryName.ENTRY_POINT_ANNOTATION.matches(annotation.simpleName()))
         .map(Annotation::site);
   }
 
