@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.facts;
 
-import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Optional;
@@ -38,6 +38,5 @@ public record Delivery(
   }
 
   /** An error handler after which the container moves on to the next record. */
-  public record ErrorHandler(
-      Site site, DeliveryHazard.SwallowedFailure.Means means, boolean afterRollback) {}
+  public record ErrorHandler(Site site, FailureHandler means, boolean afterRollback) {}
 }

@@ -64,6 +64,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns what the dialects saw into the model. */
 public final class ModelAssembly {
@@ -71,6 +72,7 @@ public final class ModelAssembly {
   private final FactCollector facts;
   private final Attribution modules;
   private final ClientAssembly clients;
+  private final HarmViews harms;
   private final IdentityHashMap<ScopeFact, TransactionScope> scopes = new IdentityHashMap<>();
 
   /**
@@ -81,6 +83,7 @@ public final class ModelAssembly {
   public ModelAssembly(FactCollector facts, Attribution modules, Predicate<String> maybeSet) {
     this.facts = facts;
     this.modules = modules;
+    this.harms = new HarmViews(facts.hazards());
     this.clients = new ClientAssembly(facts, modules, maybeSet);
   }
 
@@ -114,7 +117,7 @@ public final class ModelAssembly {
             .map(this::topic)
             .toList(),
         /* brokerSettings= */ List.of(),
-        facts.hazards(),
+        harms.hazards(),
         /* externalTopics= */ List.of(),
         facts.flows().all().stream()
             .map(this::flow)
@@ -154,9 +157,9 @@ public final class ModelAssembly {
         loop.poll(),
         transactional,
         loop.keepsPositions(),
-        loop.earlyCommits(),
-        loop.skippedFailures(),
-        loop.handOvers(),
+        harms.earlyCommits(loop.poll()),
+        harms.skippedFailures(loop.poll()),
+        harms.handOvers(loop.poll()),
         loop.modeWithoutCommit());
   }
 
@@ -265,7 +268,7 @@ public final class ModelAssembly {
         facts.seen(ProducerCallFact.class).stream().map(this::call).toList(),
         facts.seen(ProducerState.Failed.class),
         facts.seen(OffsetsFact.class).stream().map(this::offsets).toList(),
-        facts.pollingFaults(),
+        Stream.concat(facts.pollingFaults().stream(), harms.pollingFaults().stream()).toList(),
         facts.seen(ConcurrentTransaction.class),
         new FaultAssembly(facts, modules).faults(),
         facts.seen(ShortLivedProducer.class));

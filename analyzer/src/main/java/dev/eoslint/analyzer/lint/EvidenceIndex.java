@@ -3,7 +3,9 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.HarmContext;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.Site;
@@ -68,25 +70,30 @@ final class EvidenceIndex {
   }
 
   private static Optional<EvidenceClass> of(DeliveryHazard hazard) {
-    if (hazard instanceof DeliveryHazard.SwallowedFailure failure) {
-      return Optional.of(
-          failure.means() == DeliveryHazard.SwallowedFailure.Means.CATCH
-              ? EvidenceClass.UNCONFIRMED
-              : EvidenceClass.ERROR_HANDLER);
-    } else if (hazard instanceof DeliveryHazard.EarlyAcknowledgment
-        || hazard instanceof DeliveryHazard.HandOff) {
-      return Optional.of(EvidenceClass.EARLY_COMMIT);
-    } else if (hazard instanceof DeliveryHazard.UnconfirmedSend
-        || hazard instanceof DeliveryHazard.BufferedSend
+    if (hazard instanceof DeliveryHazard.BufferedSend
         || hazard instanceof DeliveryHazard.UnsubscribedSend) {
       return Optional.of(EvidenceClass.UNCHECKED_SEND);
     } else if (hazard instanceof DeliveryHazard.RepeatedWrite) {
       return Optional.of(EvidenceClass.REPEATED_WRITE);
     } else if (hazard instanceof DeliveryHazard.ProvenHarm harm) {
-      return of(harm);
+      return harm.context().flatMap(EvidenceIndex::of).or(() -> of(harm));
     }
     return hazard instanceof DeliveryHazard.SplitWrite
         ? Optional.of(EvidenceClass.DUAL_WRITE)
+        : Optional.empty();
+  }
+
+  private static Optional<EvidenceClass> of(HarmContext context) {
+    if (context instanceof FailureHandler handler) {
+      return Optional.of(
+          handler == FailureHandler.CATCH
+              ? EvidenceClass.UNCONFIRMED
+              : EvidenceClass.ERROR_HANDLER);
+    } else if (context instanceof HarmContext.Acknowledgment) {
+      return Optional.of(EvidenceClass.EARLY_COMMIT);
+    }
+    return context instanceof HarmContext.Send
+        ? Optional.of(EvidenceClass.UNCHECKED_SEND)
         : Optional.empty();
   }
 

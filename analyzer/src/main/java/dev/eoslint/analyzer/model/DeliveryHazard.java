@@ -120,9 +120,9 @@ public sealed interface DeliveryHazard {
       implements DeliveryHazard {}
 
   /**
-   * A loss or duplicate that the search for failures has found, or that the code shows and no
-   * search has refuted. Another hazard at the same place may describe it in the terms of a
-   * framework.
+   * A loss or duplicate that the search for failures has found, or that the code or a setting
+   * shows. {@link SwallowedFailure}, {@link EarlyAcknowledgment}, {@link HandOff} and {@link
+   * UnconfirmedSend} are views of the harms that have a context.
    *
    * @param site the cause
    * @param other a second place, as the kind says
@@ -130,6 +130,7 @@ public sealed interface DeliveryHazard {
    * @param topic that of a send; empty if it is not known
    * @param counterexample empty if no run of the search shows it
    * @param assumption full sentences on what was not checked; empty if the harm is proven
+   * @param context empty if the kind says all
    */
   record ProvenHarm(
       Site site,
@@ -140,8 +141,35 @@ public sealed interface DeliveryHazard {
       List<CallStep> path,
       Counterexample counterexample,
       Stake stake,
-      String assumption)
+      String assumption,
+      Optional<HarmContext> context,
+      Explanation explanation)
       implements DeliveryHazard {
+
+    /** Creates a harm that reads the same in any framework. */
+    public ProvenHarm(
+        Site site,
+        Kind kind,
+        Site other,
+        Site work,
+        String topic,
+        List<CallStep> path,
+        Counterexample counterexample,
+        Stake stake,
+        String assumption) {
+      this(
+          site,
+          kind,
+          other,
+          work,
+          topic,
+          path,
+          counterexample,
+          stake,
+          assumption,
+          Optional.empty(),
+          Explanation.NONE);
+    }
 
     /** Creates a proven harm to the work of a pipeline. */
     public ProvenHarm(
@@ -153,6 +181,43 @@ public sealed interface DeliveryHazard {
         List<CallStep> path,
         Counterexample counterexample) {
       this(site, kind, other, work, topic, path, counterexample, Stake.WORK, "");
+    }
+
+    /** Returns this harm in its context and in the words of its framework. */
+    public ProvenHarm in(HarmContext around, Explanation words) {
+      return new ProvenHarm(
+          site,
+          kind,
+          other,
+          work,
+          topic,
+          path,
+          counterexample,
+          stake,
+          assumption,
+          Optional.of(around),
+          words);
+    }
+
+    /** Returns the context if it is of this type. */
+    public <T extends HarmContext> Optional<T> context(Class<T> type) {
+      return context.filter(type::isInstance).map(type::cast);
+    }
+
+    /**
+     * Returns whether a setting, a handler or a call shows it by itself, so that it needs neither a
+     * run of the search nor an assumption.
+     */
+    public boolean isSelfEvident() {
+      return context.isPresent() && counterexample.isEmpty() && assumption.isEmpty();
+    }
+
+    /**
+     * Returns the call whose failure a {@link FailureHandler} ends. A catch can skip more work than
+     * that call.
+     */
+    public Site failingCall() {
+      return context.equals(Optional.of(FailureHandler.CATCH)) ? other : work;
     }
 
     /** How much it matters, the most first. Later releases may add more. */

@@ -31,12 +31,12 @@ public final class ApplicationLevelResend implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return ProvenHarms.addedTo(
-        problemsOf(application),
-        application,
-        ProvenHarm.Kind.RETRIED_IN_TRANSACTION,
-        ProvenHarm.Kind.RECOMMITTED,
-        ProvenHarm.Kind.REPLAYED);
+    return new ProvenHarms(
+            application,
+            ProvenHarm.Kind.RETRIED_IN_TRANSACTION,
+            ProvenHarm.Kind.RECOMMITTED,
+            ProvenHarm.Kind.REPLAYED)
+        .confirming(problemsOf(application));
   }
 
   private static List<Problem> problemsOf(KafkaApplication application) {

@@ -1,7 +1,5 @@
 package dev.eoslint.rules.delivery;
 
-import dev.eoslint.analyzer.model.ConsumerLoop;
-import dev.eoslint.analyzer.model.ConsumerLoop.EarlyCommit;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -11,9 +9,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
-import dev.eoslint.rules.hazard.ListenerProblems;
 import dev.eoslint.rules.hazard.ProvenHarms;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -37,46 +33,24 @@ public final class CommitBeforeProcessing implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return ProvenHarms.addedTo(
-        problemsOf(application),
-        application,
-        ProvenHarm.Kind.EARLY_COMMIT,
-        ProvenHarm.Kind.COMMIT_IN_DATABASE_TRANSACTION,
-        ProvenHarm.Kind.BUFFERED,
-        ProvenHarm.Kind.UNLOGGED_STORE,
-        ProvenHarm.Kind.PUNCTUATOR,
-        ProvenHarm.Kind.UNSAVED_CHANGE);
+    return new ProvenHarms(
+            application,
+            ProvenHarm.Kind.EARLY_COMMIT,
+            ProvenHarm.Kind.COMMIT_IN_DATABASE_TRANSACTION,
+            ProvenHarm.Kind.BUFFERED,
+            ProvenHarm.Kind.UNLOGGED_STORE,
+            ProvenHarm.Kind.PUNCTUATOR,
+            ProvenHarm.Kind.UNSAVED_CHANGE)
+        .confirming(problemsOf(application));
   }
 
   private static List<Problem> problemsOf(KafkaApplication application) {
-    List<Problem> problems = new ArrayList<>();
-    for (ConsumerLoop loop : application.plainConsuming().plainLoops()) {
-      for (EarlyCommit commit : Consumers.oncePerSite(loop.earlyCommits(), EarlyCommit::commit)) {
-        boolean single = commit.betweenRecords() && Consumers.mayPollSingleRecords(loop.consumer());
-        if (!single) {
-          problems.add(problem(commit, loop));
-        }
-      }
-    }
-    application
+    return application
         .protocol()
         .pollingFaults(PollingFault.Kind.COMMITS_DISCARDED_RECORDS)
-        .forEach(fault -> problems.add(discarded(fault)));
-    ListenerProblems.acknowledgedEarly(application).forEach(problems::add);
-    return Consumers.oncePerSite(problems, Problem::site);
-  }
-
-  private static Problem problem(EarlyCommit commit, ConsumerLoop loop) {
-    String message =
-        commit.betweenRecords()
-            ? "Commit inside the record loop commits the offsets of the whole batch."
-            : "Offsets are committed before their records are processed.";
-    return Problem.at(commit.commit(), message)
-        .withWhy("A failure or crash loses the records that are not processed yet.")
-        .withFix("Commit after the last record of the batch is processed.")
-        .withRelated(loop.poll(), "polls the records")
-        .withRelated(commit.processing(), "processes a record after the commit")
-        .withPath(commit.path());
+        .stream()
+        .map(CommitBeforeProcessing::discarded)
+        .toList();
   }
 
   private static Problem discarded(PollingFault fault) {

@@ -49,11 +49,9 @@ public final class UncheckedSend implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return ProvenHarms.addedTo(
-        problemsOf(application),
-        application,
-        ProvenHarm.Kind.UNCONFIRMED_SEND,
-        ProvenHarm.Kind.UNOBSERVED_SEND);
+    return new ProvenHarms(
+            application, ProvenHarm.Kind.UNCONFIRMED_SEND, ProvenHarm.Kind.UNOBSERVED_SEND)
+        .confirming(problemsOf(application));
   }
 
   private static List<Problem> problemsOf(KafkaApplication application) {
@@ -70,7 +68,6 @@ public final class UncheckedSend implements Rule {
     }
     return Stream.of(
             problems.stream(),
-            SendProblems.unconfirmed(application),
             SendProblems.buffered(application),
             SendProblems.unsubscribed(application))
         .flatMap(Function.identity())

@@ -38,7 +38,8 @@ public final class DuplicateCheckSkipsSend implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return ProvenHarms.addedTo(problemsOf(application), application, ProvenHarm.Kind.SEND_SKIPPED);
+    return new ProvenHarms(application, ProvenHarm.Kind.SEND_SKIPPED)
+        .confirming(problemsOf(application));
   }
 
   private static List<Problem> problemsOf(KafkaApplication application) {

@@ -25,7 +25,7 @@ import java.util.List;
 public final class DuplicateCheckSkipsWork implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return ProvenHarms.addedTo(
-        List.of(), application, Kind.MARKED_EARLY, Kind.SHARED_KEY, Kind.INVERTED_CHECK);
+    return new ProvenHarms(application, Kind.MARKED_EARLY, Kind.SHARED_KEY, Kind.INVERTED_CHECK)
+        .problems();
   }
 }

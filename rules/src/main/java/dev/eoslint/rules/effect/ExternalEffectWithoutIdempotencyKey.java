@@ -78,7 +78,7 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
           .forEach(problems::add);
     }
     application.hazards(DeliveryHazard.RepeatedWrite.class).map(SINK::at).forEach(problems::add);
-    return ProvenHarms.addedTo(problems, application, ProvenHarm.Kind.GUARD_DEFEATED);
+    return new ProvenHarms(application, ProvenHarm.Kind.GUARD_DEFEATED).confirming(problems);
   }
 
   /** A poll loop that is reported for never committing gets no record twice. */

@@ -1,21 +1,21 @@
 package dev.eoslint.rules.hazard;
 
-import dev.eoslint.analyzer.model.DeliveryHazard;
-import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure;
-import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.HarmContext;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Mitigation;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Describes the hazards of listeners whose offsets a framework commits. */
 public final class ListenerProblems {
@@ -26,22 +26,40 @@ public final class ListenerProblems {
 
   private ListenerProblems() {}
 
-  /** Returns the failures after which the record is skipped. */
-  public static Stream<Problem> skipped(KafkaApplication application) {
-    return application
-        .hazards(SwallowedFailure.class)
-        .filter(failure -> !failure.commitsOutput())
-        .map(
-            failure ->
-                withListeners(skipped(failure), failure, application)
-                    .withRelated(failure.processing(), "the call that can fail"));
+  /** Returns the problems of the harms whose context is a handler or an acknowledgment. */
+  static List<Problem> of(List<ProvenHarm> harms, KafkaApplication application) {
+    List<Problem> problems = new ArrayList<>();
+    for (ProvenHarm harm : harms) {
+      harm.context(FailureHandler.class)
+          .ifPresent(handler -> problems.add(ofHandler(harm, handler, application)));
+      if (harm.context(HarmContext.Acknowledgment.class).isPresent()) {
+        problems.add(
+            switch (harm.kind()) {
+              case HAND_OFF, OUT_OF_ORDER -> handedOff(harm);
+              default -> acknowledgedEarly(harm);
+            });
+      }
+    }
+    return problems;
+  }
+
+  private static Problem ofHandler(
+      ProvenHarm failure, FailureHandler handler, KafkaApplication application) {
+    return failure.kind() == ProvenHarm.Kind.SWALLOWED_IN_TRANSACTION
+        ? committed(failure, handler)
+        : withListeners(skipped(failure, handler), failure, application)
+            .withRelated(failure.failingCall(), "the call that can fail");
+  }
+
+  private static boolean isOfDefault(ProvenHarm failure) {
+    return failure.context().equals(Optional.of(FailureHandler.DEFAULT_HANDLER));
   }
 
   private static Problem withListeners(
-      Problem problem, SwallowedFailure failure, KafkaApplication application) {
+      Problem problem, ProvenHarm failure, KafkaApplication application) {
     Problem named = problem;
     for (Flow flow : application.flows()) {
-      if (failure.means() == Means.DEFAULT_HANDLER
+      if (isOfDefault(failure)
           && !flow.entry().equals(failure.site())
           && flow.claims().stream().anyMatch(claim -> claim.site().equals(failure.site()))) {
         named = named.withRelated(flow.entry(), SAME_DEFAULT);
@@ -57,9 +75,9 @@ public final class ListenerProblems {
   public static List<Problem> oncePerDefault(List<Problem> problems, KafkaApplication application) {
     Set<Site> defaults =
         application
-            .hazards(SwallowedFailure.class)
-            .filter(failure -> failure.means() == Means.DEFAULT_HANDLER)
-            .map(SwallowedFailure::site)
+            .hazards(ProvenHarm.class)
+            .filter(ListenerProblems::isOfDefault)
+            .map(ProvenHarm::site)
             .collect(Collectors.toSet());
     Map<Site, String> listeners =
         application.flows().stream()
@@ -87,8 +105,8 @@ public final class ListenerProblems {
         .orElse(flow.module().root());
   }
 
-  private static Problem skipped(SwallowedFailure failure) {
-    return switch (failure.means()) {
+  private static Problem skipped(ProvenHarm failure, FailureHandler handler) {
+    return switch (handler) {
       case CATCH ->
           new HazardText(
                   "Listener swallows the failure of a record, so the record is skipped.",
@@ -114,7 +132,7 @@ public final class ListenerProblems {
     };
   }
 
-  private static Problem dropped(SwallowedFailure failure, String message) {
+  private static Problem dropped(ProvenHarm failure, String message) {
     return new HazardText(
             message,
             "An outage of a database or service loses the records that fail during it.",
@@ -122,17 +140,9 @@ public final class ListenerProblems {
         .at(failure);
   }
 
-  /** Returns the failures after which the framework's transaction commits. */
-  public static Stream<Problem> committedAfterFailure(KafkaApplication application) {
-    return application
-        .hazards(SwallowedFailure.class)
-        .filter(SwallowedFailure::commitsOutput)
-        .map(ListenerProblems::committed);
-  }
-
-  private static Problem committed(SwallowedFailure failure) {
+  private static Problem committed(ProvenHarm failure, FailureHandler handler) {
     String cause =
-        switch (failure.means()) {
+        switch (handler) {
           case CATCH -> "Listener swallows a failure";
           case RETRY_TOPIC -> "A retry topic takes the failed record";
           default -> "Error handler ends the failure of a record";
@@ -142,21 +152,15 @@ public final class ListenerProblems {
             "What the failed attempt has sent is committed together with the offset.",
             "Let the exception abort the transaction, and deal with the record after that.")
         .at(failure)
-        .withRelated(failure.processing(), "sends in the transaction");
+        .withRelated(failure.failingCall(), "sends in the transaction");
   }
 
-  /** Returns the acknowledgments that precede the work or its commit. */
-  public static Stream<Problem> acknowledgedEarly(KafkaApplication application) {
-    return application
-        .hazards(DeliveryHazard.EarlyAcknowledgment.class)
-        .map(ListenerProblems::acknowledgedEarly);
-  }
-
-  private static Problem acknowledgedEarly(DeliveryHazard.EarlyAcknowledgment ack) {
+  private static Problem acknowledgedEarly(ProvenHarm ack) {
     String why =
         "If the work fails and the process stops before a retry succeeds, the record is not read"
             + " again.";
-    return ack.transaction()
+    return Optional.of(ack.other())
+        .filter(any -> ack.kind() == ProvenHarm.Kind.COMMIT_IN_DATABASE_TRANSACTION)
         .map(
             begin ->
                 new HazardText(
@@ -171,18 +175,13 @@ public final class ListenerProblems {
                 new HazardText(
                         "Record is acknowledged before it is processed.", why, ACKNOWLEDGE_LAST)
                     .at(ack))
-        .withRelated(ack.processing(), "processes the record")
-        .withMitigationIf(ack.chosen(), Mitigation.DELIBERATE);
+        .withRelated(ack.work(), "processes the record")
+        .withMitigationIf(ack.stake() == ProvenHarm.Stake.DELIBERATE, Mitigation.DELIBERATE);
   }
 
-  /** Returns the work that other threads do while the framework commits. */
-  public static Stream<Problem> handedOff(KafkaApplication application) {
-    return application.hazards(DeliveryHazard.HandOff.class).map(ListenerProblems::handedOff);
-  }
-
-  private static Problem handedOff(DeliveryHazard.HandOff handOff) {
+  private static Problem handedOff(ProvenHarm handOff) {
     String message =
-        handOff.acknowledgedThere()
+        handOff.kind() == ProvenHarm.Kind.OUT_OF_ORDER
             ? "Tasks acknowledge out of order, so a later record commits past an unfinished one."
             : "Listener hands the record to another thread, and its offset is committed without"
                 + " waiting.";
@@ -191,6 +190,6 @@ public final class ListenerProblems {
             "A failed task is not retried, and a crash loses every record that is still queued.",
             "Do the work on the listener's thread, and run more consumers for throughput.")
         .at(handOff)
-        .withRelated(handOff.processing(), "processes the record");
+        .withRelated(handOff.work(), "processes the record");
   }
 }

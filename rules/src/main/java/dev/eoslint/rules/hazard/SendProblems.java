@@ -1,8 +1,10 @@
 package dev.eoslint.rules.hazard;
 
 import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.DeliveryHazard.StraySend;
 import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.HarmContext;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.SideWork;
 import dev.eoslint.analyzer.model.Site;
@@ -10,9 +12,11 @@ import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.TwoClusters;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes the hazards of sends that a framework makes. */
@@ -37,41 +41,47 @@ public final class SendProblems {
    * Returns the sends whose source is given up before they are confirmed, with one cause for each
    * file.
    */
-  public static Stream<Problem> unconfirmed(KafkaApplication application) {
-    Map<Site, Problem> problems = new LinkedHashMap<>();
-    List<Site> sideWork =
-        application
-            .hazards(DeliveryHazard.ProvenHarm.class)
-            .filter(harm -> harm.stake() == DeliveryHazard.ProvenHarm.Stake.SIDE_WORK)
-            .map(DeliveryHazard::site)
+  static List<Problem> unconfirmed(List<ProvenHarm> harms) {
+    Map<Site, List<ProvenHarm>> bySend =
+        harms.stream()
+            .collect(Collectors.groupingBy(ProvenHarm::site, TreeMap::new, Collectors.toList()));
+    List<Problem> problems = new ArrayList<>();
+    for (List<ProvenHarm> same : bySend.values()) {
+      same.stream()
+          .flatMap(
+              harm ->
+                  harm
+                      .context(HarmContext.Send.class)
+                      .map(send -> unconfirmed(harm, send).withCause(causeOf(send, same)))
+                      .stream())
+          .findFirst()
+          .ifPresent(problem -> problems.add(withHandlers(problem, same)));
+    }
+    return problems;
+  }
+
+  private static Cause causeOf(HarmContext.Send send, List<ProvenHarm> same) {
+    boolean sideWork =
+        isTelemetry(send.topic())
+            || same.stream().anyMatch(harm -> harm.stake() == ProvenHarm.Stake.SIDE_WORK);
+    return new Cause(same.get(0).site().file(), send.row(), sideWork);
+  }
+
+  /** Waiting alone is no cure where a handler would end the failure. */
+  private static Problem withHandlers(Problem problem, List<ProvenHarm> same) {
+    List<Site> handlers =
+        same.stream()
+            .flatMap(harm -> harm.context(HarmContext.Send.class).stream())
+            .flatMap(send -> send.handlers().stream())
             .toList();
-    application
-        .hazards(DeliveryHazard.UnconfirmedSend.class)
-        .forEach(
-            send -> {
-              Cause cause =
-                  new Cause(
-                      send.site().file(),
-                      send.row(),
-                      isTelemetry(send.topic()) || sideWork.contains(send.site()));
-              problems.putIfAbsent(send.site(), unconfirmed(send).withCause(cause));
-              send.handlers()
-                  .forEach(
-                      handler ->
-                          problems.computeIfPresent(
-                              send.site(), (any, known) -> swallowedBy(known, handler)));
-            });
-    return problems.values().stream();
+    Problem named = handlers.isEmpty() ? problem : problem.withFix(problem.fix() + RETHROW);
+    for (Site handler : handlers) {
+      named = named.withRelated(handler, "swallows the failure of the send");
+    }
+    return named;
   }
 
-  /** Waiting alone is no cure, as the handler would end the failure. */
-  private static Problem swallowedBy(Problem problem, Site handler) {
-    return problem
-        .withRelated(handler, "swallows the failure of the send")
-        .withFix(problem.fix().endsWith(RETHROW) ? problem.fix() : problem.fix() + RETHROW);
-  }
-
-  private static Problem unconfirmed(DeliveryHazard.UnconfirmedSend send) {
+  private static Problem unconfirmed(ProvenHarm harm, HarmContext.Send send) {
     String settled =
         send.row() ? "its row is marked or deleted" : "the listener's offset is committed";
     Problem problem =
@@ -81,9 +91,9 @@ public final class SendProblems {
                 send.row()
                     ? "Wait for the result of the send, and settle the row only if it has succeeded."
                     : "Wait for the result of the send, and let its failure fail the record.")
-            .at(send, send.topic())
-            .withPath(send.path());
-    return send.settlement().equals(send.site())
+            .at(harm, send.topic())
+            .withPath(harm.path());
+    return send.settlement().equals(harm.site())
         ? problem
         : problem.withRelated(send.settlement(), send.row() ? "settles the row" : "the listener");
   }

@@ -34,8 +34,8 @@ public final class OffsetsAheadOfProcessing implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return ProvenHarms.addedTo(
-        problemsOf(application), application, ProvenHarm.Kind.UNPROCESSED, ProvenHarm.Kind.REFUSED);
+    return new ProvenHarms(application, ProvenHarm.Kind.UNPROCESSED, ProvenHarm.Kind.REFUSED)
+        .confirming(problemsOf(application));
   }
 
   private static List<Problem> problemsOf(KafkaApplication application) {

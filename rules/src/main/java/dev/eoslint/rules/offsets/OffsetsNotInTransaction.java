@@ -42,8 +42,8 @@ public final class OffsetsNotInTransaction implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return ProvenHarms.addedTo(
-        problemsOf(application), application, ProvenHarm.Kind.OFFSET_LEFT_OUT);
+    return new ProvenHarms(application, ProvenHarm.Kind.OFFSET_LEFT_OUT)
+        .confirming(problemsOf(application));
   }
 
   private static List<Problem> problemsOf(KafkaApplication application) {

@@ -31,7 +31,8 @@ public final class AbortWithoutRewind implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return ProvenHarms.addedTo(problemsOf(application), application, ProvenHarm.Kind.NOT_REWOUND);
+    return new ProvenHarms(application, ProvenHarm.Kind.NOT_REWOUND)
+        .confirming(problemsOf(application));
   }
 
   private static List<Problem> problemsOf(KafkaApplication application) {

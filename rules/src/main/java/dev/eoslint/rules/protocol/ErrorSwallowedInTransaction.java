@@ -10,7 +10,6 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
-import dev.eoslint.rules.hazard.ListenerProblems;
 import dev.eoslint.rules.hazard.ProvenHarms;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +42,8 @@ public final class ErrorSwallowedInTransaction implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return ProvenHarms.addedTo(
-        problemsOf(application), application, ProvenHarm.Kind.SWALLOWED_IN_TRANSACTION);
+    return new ProvenHarms(application, ProvenHarm.Kind.SWALLOWED_IN_TRANSACTION)
+        .confirming(problemsOf(application));
   }
 
   private static List<Problem> problemsOf(KafkaApplication application) {
@@ -59,7 +58,7 @@ public final class ErrorSwallowedInTransaction implements Rule {
             .ifPresent(problems::add);
       }
     }
-    ListenerProblems.committedAfterFailure(application).forEach(problems::add);
+
     return problems;
   }
 

@@ -14,7 +14,7 @@ import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.Wording;
 import dev.eoslint.analyzer.model.Claim;
-import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -115,10 +115,7 @@ record FailureHandling(Binders binders, SpringBeans beans) {
     }
     Optional<Site> attempts = input.any(view -> view.common(ATTEMPTS)).map(SpringProperty::site);
     return new Outcome(
-        attempts.map(
-            site ->
-                new Delivery.ErrorHandler(
-                    site, DeliveryHazard.SwallowedFailure.Means.NO_RECOVERER, true)),
+        attempts.map(site -> new Delivery.ErrorHandler(site, FailureHandler.NO_RECOVERER, true)),
         Optional.of(skips(input, attempts.orElse(entry), transactional)),
         wording.with(
             Wording.Mistake.DROPPED_RECORD, CloudStreamWording.withoutDeadLetters(input.first())));

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.dialect.cloudstream.binding.IneffectiveOptions;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.Trace;
@@ -16,6 +17,7 @@ import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
@@ -129,11 +131,10 @@ record InputJudgement(
         .or(() -> Optional.of(listener.entry()).filter(entry -> transactional))
         .map(
             work ->
-                new DeliveryHazard.SwallowedFailure(
+                EvidentHarms.skipped(
                     listener.entry(),
-                    DeliveryHazard.SwallowedFailure.Means.LOGGING_HANDLER,
+                    FailureHandler.LOGGING_HANDLER,
                     work,
-                    false,
                     CloudStreamWording.reactive(transactional)));
   }
 

@@ -1,9 +1,11 @@
 package dev.eoslint.analyzer.dialect.connect;
 
+import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.source.Numerals;
 import java.util.Optional;
@@ -65,13 +67,10 @@ final class ConnectorHazards {
   private static DeliveryHazard skipped(SkippingKeys.Skip skip, Connector connector) {
     Setting mode = skip.setting();
     boolean debezium = connector.isDebeziumSource();
-    return new DeliveryHazard.SwallowedFailure(
+    return EvidentHarms.skipped(
         mode.site(),
-        skip.retries()
-            ? DeliveryHazard.SwallowedFailure.Means.NO_RECOVERER
-            : DeliveryHazard.SwallowedFailure.Means.LOGGING_HANDLER,
+        skip.retries() ? FailureHandler.NO_RECOVERER : FailureHandler.LOGGING_HANDLER,
         connector.site(),
-        false,
         Explanation.of(
             "%s that fail: %s is %s."
                 .formatted(
@@ -101,19 +100,14 @@ final class ConnectorHazards {
 
   private static DeliveryHazard swallowed(
       Setting setting, Connector connector, Explanation explanation) {
-    return new DeliveryHazard.SwallowedFailure(
-        setting.site(),
-        DeliveryHazard.SwallowedFailure.Means.LOGGING_HANDLER,
-        connector.site(),
-        false,
-        explanation);
+    return EvidentHarms.skipped(
+        setting.site(), FailureHandler.LOGGING_HANDLER, connector.site(), explanation);
   }
 
   private static DeliveryHazard committedEarly(Setting autoCommit, Connector connector) {
-    return new DeliveryHazard.EarlyAcknowledgment(
+    return EvidentHarms.acknowledgedEarly(
         autoCommit.site(),
         connector.site(),
-        Optional.empty(),
         Explanation.of(
             "The sink's consumer commits before the connector flushes: %s is true."
                 .formatted(autoCommit.spelling()),

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.connect;
 
+import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
@@ -36,7 +37,7 @@ record EarlyRelease(TypeSymbol task, Set<MethodSymbol> reached, List<Site> relea
     return polls.releases.stream()
         .findFirst()
         .filter(any -> told.reached.stream().noneMatch(EarlyRelease::usesState))
-        .map(site -> new DeliveryHazard.EarlyAcknowledgment(site, poll, Optional.empty(), WORDS));
+        .map(site -> EvidentHarms.acknowledgedEarly(site, poll, WORDS));
   }
 
   private static boolean usesState(MethodSymbol method) {

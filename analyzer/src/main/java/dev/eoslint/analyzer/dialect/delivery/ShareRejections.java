@@ -4,11 +4,13 @@ import dev.eoslint.analyzer.dialect.inject.ConstantNames;
 import dev.eoslint.analyzer.engine.exception.Failures;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure;
+import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.FailureHandler;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,7 +31,7 @@ final class ShareRejections {
   private ShareRejections() {}
 
   /** Returns the failure that {@code acknowledgment} ends for good, if there is one. */
-  static Optional<SwallowedFailure> at(Invocation acknowledgment) {
+  static Optional<DeliveryHazard> at(Invocation acknowledgment) {
     for (CallStack.Enclosing level :
         CallStack.around(acknowledgment.site(), acknowledgment.frame())) {
       if (level.statement() instanceof Statement.Try attempt) {
@@ -39,12 +41,8 @@ final class ShareRejections {
               && alwaysGivesUp(handler)
               && InertCode.is(handler.body(), level.method().owner())) {
             return Optional.of(
-                new SwallowedFailure(
-                    handler.site(),
-                    SwallowedFailure.Means.CATCH,
-                    attempt.body().site(),
-                    false,
-                    EXPLANATION));
+                EvidentHarms.skipped(
+                    handler.site(), FailureHandler.CATCH, attempt.body().site(), EXPLANATION));
           }
         }
       }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.flink;
 
 import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
@@ -149,10 +150,9 @@ final class JobFacts {
                     .findFirst()
                     .map(
                         work ->
-                            new DeliveryHazard.HandOff(
+                            EvidentHarms.handedOff(
                                 setting.site(),
                                 work.site(),
-                                false,
                                 Explanation.of(
                                     "Flink source auto-commits what it has fetched, and the sources show no checkpoints.",
                                     "A restart resumes from those offsets, and loses the records that were still in the job.",

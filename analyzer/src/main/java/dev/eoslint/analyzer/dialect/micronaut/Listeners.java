@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ContainerFact;
 import dev.eoslint.analyzer.facts.Delivery;
+import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Operation;
@@ -18,8 +19,8 @@ import dev.eoslint.analyzer.facts.Wording.Mistake;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.DeliveryHazard;
-import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
 import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
@@ -108,11 +109,11 @@ record Listeners(
 
   private Delivery delivery(Listener listener, ErrorStrategy errors, Execution at) {
     // Who keeps all defaults has not asked for a guarantee.
-    Means means =
+    FailureHandler means =
         listener.offsetStrategy().equals(Listener.AUTO)
                 || errors.outcome() == ErrorStrategy.Outcome.RETRIES_THEN_SKIPS
-            ? Means.NO_RECOVERER
-            : Means.LOGGING_HANDLER;
+            ? FailureHandler.NO_RECOVERER
+            : FailureHandler.LOGGING_HANDLER;
     Optional<Explanation> loss = errors.explanation();
     boolean transactional = listener.isTransactional(at);
     if (transactional) {
@@ -120,12 +121,8 @@ record Listeners(
       loss.ifPresent(
           words ->
               facts.addHazard(
-                  new DeliveryHazard.SwallowedFailure(
-                      errors.site(),
-                      means,
-                      listener.method().declaration().nameSite(),
-                      false,
-                      words)));
+                  EvidentHarms.skipped(
+                      errors.site(), means, listener.method().declaration().nameSite(), words)));
     }
     return new Delivery(
         listener.entry(),

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.micronaut;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
@@ -13,7 +14,6 @@ import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.ConcurrentTransaction;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.CoverageGap;
-import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.IgnoredSetting;
@@ -202,7 +202,7 @@ final class Replies {
           "Micronaut does not wait for the send of @SendTo before it commits the offset.");
       if (!listener.offsetStrategy().equals(Listener.AUTO)) {
         facts.addHazard(
-            new DeliveryHazard.UnconfirmedSend(
+            EvidentHarms.unconfirmed(
                 send.site(),
                 send.topic(),
                 listener.entry(),

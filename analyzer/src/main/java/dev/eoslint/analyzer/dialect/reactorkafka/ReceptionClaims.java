@@ -5,8 +5,9 @@ import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.DeliveryHazard;
-import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
@@ -38,7 +39,7 @@ record ReceptionClaims(
     reception.outputs.forEach(output -> stateOutput(flow, output));
     for (DeliveryHazard hazard : hazards) {
       // The verdicts read the other hazards themselves, or through the claim on failures.
-      if (!(hazard instanceof DeliveryHazard.SwallowedFailure
+      if (!((hazard instanceof ProvenHarm harm && harm.kind() == ProvenHarm.Kind.SWALLOWED)
           || hazard instanceof DeliveryHazard.AcknowledgmentMismatch)) {
         hazard
             .explanation()
@@ -175,10 +176,11 @@ record ReceptionClaims(
                     handler.operator().equals("onErrorContinue")
                         || reception.resuming.contains(handler.chain().code()))
             .findFirst();
-    Optional<DeliveryHazard.SwallowedFailure> swallowed =
+    Optional<ProvenHarm> swallowed =
         hazards.stream()
-            .filter(DeliveryHazard.SwallowedFailure.class::isInstance)
-            .map(DeliveryHazard.SwallowedFailure.class::cast)
+            .filter(ProvenHarm.class::isInstance)
+            .map(ProvenHarm.class::cast)
+            .filter(harm -> harm.kind() == ProvenHarm.Kind.SWALLOWED)
             .findFirst();
     if (abort.isPresent()) {
       flow.state(
@@ -186,7 +188,7 @@ record ReceptionClaims(
           abort.get(),
           "The chain goes on after an abort, so the next transaction commits past the aborted records.");
     } else if (swallowed.isPresent()) {
-      boolean retried = swallowed.get().means() == Means.NO_RECOVERER;
+      boolean retried = swallowed.get().context().equals(Optional.of(FailureHandler.NO_RECOVERER));
       flow.state(
           retried ? Claim.Failure.RETRIED_THEN_SKIPPED : Claim.Failure.SKIPPED,
           swallowed.get().site(),

@@ -4,12 +4,13 @@ import dev.eoslint.analyzer.dialect.delivery.FailurePath;
 import dev.eoslint.analyzer.dialect.reactor.ElementContext;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CalledNames;
+import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.facts.Fork;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.DeliveryHazard;
-import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
 import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.List;
@@ -99,10 +100,9 @@ record ReceptionHazards(Reception reception, JavaProject project, List<TracedSte
                     .limit(1)
                     .<DeliveryHazard>map(
                         step ->
-                            new DeliveryHazard.EarlyAcknowledgment(
+                            EvidentHarms.acknowledgedEarly(
                                 ack.site(),
                                 step.site(),
-                                Optional.empty(),
                                 Explanation.ofFix("Move the call: " + ACKNOWLEDGE_LAST)
                                     .withWhy(LOST))))
         .findFirst();
@@ -119,10 +119,9 @@ record ReceptionHazards(Reception reception, JavaProject project, List<TracedSte
                 reception.forkOf(step).or(() -> taskOf(step)).filter(this::isOvertaken).stream()
                     .<DeliveryHazard>map(
                         fork ->
-                            new DeliveryHazard.HandOff(
+                            EvidentHarms.handedOff(
                                 fork,
                                 step.site(),
-                                false,
                                 Explanation.of(
                                     "The chain starts the work of a record and commits its offset without waiting.",
                                     LOST,
@@ -163,10 +162,9 @@ record ReceptionHazards(Reception reception, JavaProject project, List<TracedSte
                                 .limit(1)
                                 .<DeliveryHazard>map(
                                     step ->
-                                        new DeliveryHazard.HandOff(
+                                        EvidentHarms.outOfOrder(
                                             operator,
                                             step.site(),
-                                            true,
                                             Explanation.of(
                                                 "Records are processed concurrently and acknowledged out of order.",
                                                 "A later record commits past an unfinished one, which a failure or a crash then loses.",
@@ -182,10 +180,9 @@ record ReceptionHazards(Reception reception, JavaProject project, List<TracedSte
         .or(this::waitBeforeUnseenWork)
         .map(
             site ->
-                new DeliveryHazard.EarlyAcknowledgment(
+                EvidentHarms.acknowledgedEarly(
                     reception.source.site(),
                     site,
-                    Optional.empty(),
                     Explanation.of(
                         "receiveAutoAck() acknowledges records when it has emitted them, before their asynchronous work is done.",
                         LOST,
@@ -272,11 +269,10 @@ record ReceptionHazards(Reception reception, JavaProject project, List<TracedSte
         reception.handlers.values().stream()
             .takeWhile(each -> !each.function().equals(handler))
             .anyMatch(each -> each.kind() == ErrorHandler.Kind.RETRIES && each.covers(step));
-    return new DeliveryHazard.SwallowedFailure(
+    return EvidentHarms.skipped(
         handler,
-        retried ? Means.NO_RECOVERER : Means.CATCH,
+        retried ? FailureHandler.NO_RECOVERER : FailureHandler.CATCH,
         step.site(),
-        false,
         Explanation.of(
             message,
             "The receiver goes on, and %s commits past the record."
@@ -303,11 +299,10 @@ record ReceptionHazards(Reception reception, JavaProject project, List<TracedSte
                                 .limit(1)
                                 .<DeliveryHazard>map(
                                     step ->
-                                        new DeliveryHazard.SwallowedFailure(
+                                        EvidentHarms.skipped(
                                             ack.step().site(),
-                                            Means.ACKNOWLEDGMENT,
+                                            FailureHandler.ACKNOWLEDGMENT,
                                             step.site(),
-                                            false,
                                             Explanation.ofFix(
                                                     "Acknowledge in doOnSuccess(), not in %s()."
                                                         .formatted(handler.operator()))
@@ -332,7 +327,7 @@ record ReceptionHazards(Reception reception, JavaProject project, List<TracedSte
         .findFirst()
         .map(
             output ->
-                new DeliveryHazard.UnconfirmedSend(
+                EvidentHarms.unconfirmed(
                     output.step().site(),
                     output.step().topic(),
                     reception.source.site(),

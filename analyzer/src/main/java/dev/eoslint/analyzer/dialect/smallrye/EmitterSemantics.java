@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.model.DeliveryHazard;
@@ -123,7 +124,7 @@ record EmitterSemantics(Emitters emitters, MessageSemantics messages, FactCollec
   }
 
   private static DeliveryHazard neverSubscribed(Channel channel, Site send, Frame frame) {
-    return new DeliveryHazard.UnconfirmedSend(
+    return EvidentHarms.unconfirmed(
         send,
         channel.topic(),
         send,

@@ -3,39 +3,105 @@ package dev.eoslint.analyzer.pipeline.decision;
 import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.checker.Violation.Cause;
 import dev.eoslint.analyzer.checker.program.Step;
-import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.facts.Actions;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
-import dev.eoslint.analyzer.facts.Operation;
-import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm.Kind;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm.Stake;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
-import dev.eoslint.analyzer.model.GuardedSend;
+import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.HarmContext;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.pipeline.program.AutoCommit;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
+import dev.eoslint.analyzer.pipeline.program.PollLoop;
 import dev.eoslint.analyzer.pipeline.program.Programs;
 import dev.eoslint.analyzer.pipeline.search.Search;
-import dev.eoslint.analyzer.pipeline.suspect.Exemption;
 import dev.eoslint.analyzer.pipeline.suspect.Lead;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** States a loss that is to be reported as the hazards that rules word. */
+/**
+ * States each reported loss once in the model: as a {@link ProvenHarm}, unless another rule has a
+ * fact for its mistake.
+ */
 record Harms(FlowCode code, Search search, FactCollector facts) {
+
+  /** The wording of these kinds says more than that of a framework would. */
+  private static final Set<Kind> WITHOUT_CONTEXT =
+      Set.of(Kind.SWALLOWED_IN_DRAIN, Kind.UNLOGGED_STORE, Kind.FAILED_ITEMS, Kind.SECONDARY_LOST);
 
   /** States a loss, and returns where it is reported. */
   Site state(Loss loss, Stake stake, Optional<Lead> suspect) {
     Violation violation = loss.violation();
-    boolean inDrain = suspect.filter(Lead::handlesDrain).isPresent();
+    ProvenHarm harm = harmOf(loss, stake, suspect);
+    DeliveryHazard stated = harm;
+    if (loss.role() == Programs.Role.PIPELINE && takesContext(harm)) {
+      Optional<Record> fault =
+          code.loop().flatMap(loop -> new LoopFaults(code, loop, search).of(violation));
+      if (fault.isPresent()) {
+        facts.see(fault.get());
+        return loss.site();
+      }
+      stated = inContext(harm, violation, suspect);
+    }
+    if (stated instanceof ProvenHarm proven) {
+      new LostSends(code, search, facts).describe(violation, proven.kind());
+    }
+    facts.addHazard(stated);
+    return stated.site();
+  }
+
+  /** A slight loss is worded with care, but a default handler is named whatever is at stake. */
+  private boolean takesContext(ProvenHarm harm) {
+    return (harm.stake() != Stake.SLIGHT && !WITHOUT_CONTEXT.contains(harm.kind()))
+        || code.trace().handling().isDefaultAt(harm.site());
+  }
+
+  private DeliveryHazard inContext(ProvenHarm harm, Violation violation, Optional<Lead> suspect) {
+    if (code.onlyProduces()) {
+      return new DualWrites(code, search).ofRelay(violation).orElse(harm);
+    } else if (code.loop().isPresent()) {
+      return inLoop(harm, code.loop().get());
+    }
+    return code.trace()
+        .delivery()
+        .map(
+            delivery -> new ListenerContext(code, search, delivery).addTo(harm, violation, suspect))
+        .orElse(harm);
+  }
+
+  private ProvenHarm inLoop(ProvenHarm harm, PollLoop loop) {
+    Site poll = loop.poll().site();
+    boolean plain =
+        !code.has(event -> event.calls("beginTransaction"))
+            && !facts.loops().loop(loop.consumer(), poll).keepsPositions();
+    boolean automatic = AutoCommit.of(code, loop).isOn();
+    Optional<Site> commit =
+        code.events(event -> event.calls("commitSync", "commitAsync")).map(Event::site).findFirst();
+    boolean commits =
+        switch (harm.kind()) {
+          case EARLY_COMMIT -> commit.isPresent();
+          case SWALLOWED -> automatic || commit.isPresent();
+          default -> harm.kind() == Kind.HAND_OFF;
+        };
+    int depth = loop.poll().frame().iterations().size();
+    boolean betweenRecords =
+        code.has(it -> it.site().equals(harm.site()) && it.frame().iterations().size() > depth);
+    return plain && commits
+        ? harm.in(new HarmContext.Loop(poll, commit, automatic, betweenRecords), Explanation.NONE)
+        : harm;
+  }
+
+  private ProvenHarm harmOf(Loss loss, Stake stake, Optional<Lead> suspect) {
     Optional<Site> unlogged =
         suspect.flatMap(Lead::store).flatMap(facts.streams()::changelogSwitchOf);
-    Kind kind = inDrain ? Kind.SWALLOWED_IN_DRAIN : kindOf(loss, stake);
+    Kind kind =
+        suspect.filter(Lead::handlesDrain).isPresent()
+            ? Kind.SWALLOWED_IN_DRAIN
+            : kindOf(loss, stake);
     if (unlogged.isPresent() && kind == Kind.BUFFERED) {
       kind = Kind.UNLOGGED_STORE;
     } else if (kind == Kind.BUFFERED && Punctuators.isScheduledAt(loss.site(), code)) {
@@ -43,71 +109,18 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
     } else if (suspect.filter(Lead::isOfResponse).isPresent() && kind != Kind.SECONDARY_LOST) {
       kind = Kind.FAILED_ITEMS;
     }
-    boolean ownTerms =
-        (!inDrain
-                && kind != Kind.UNLOGGED_STORE
-                && kind != Kind.FAILED_ITEMS
-                && stake != Stake.SLIGHT
-                && kind != Kind.SECONDARY_LOST)
-            || code.trace().handling().isDefaultAt(loss.site());
-    if (loss.cause() == Cause.UNCONFIRMED_SEND) {
-      new SenderTerms(code, search).unobserved(violation).ifPresent(facts::see);
-    }
-    Optional<Site> named = ownTerms ? inOwnTerms(loss, suspect) : Optional.empty();
-    if (named.isPresent()) {
-      return named.get();
-    }
     Step step = loss.step();
     boolean atStep = kind == Kind.SEND_SKIPPED;
-    if (atStep) {
-      code.events(event -> event.isSend() && search.isAt(step, event))
-          .findFirst()
-          .ifPresent(send -> addGuardedSend(violation, send));
-    }
-    Site site = atStep ? step.site() : violation.site();
-    facts.addHazard(
-        new ProvenHarm(
-            site,
-            kind,
-            atStep ? violation.site() : unlogged.orElse(violation.other()),
-            step.site(),
-            step.action() instanceof Step.Send send ? send.topic() : "",
-            suspect
-                .filter(it -> loss.cause() == Cause.BUFFERED)
-                .map(Lead::path)
-                .orElse(step.path()),
-            violation.counterexample(),
-            stake,
-            loss.assumption()));
-    return site;
-  }
-
-  /**
-   * Fills the model's facts on this mistake of a loop, a listener or a sender, which word it more
-   * closely. Returns their place if they take the place of the general hazard.
-   */
-  private Optional<Site> inOwnTerms(Loss loss, Optional<Lead> suspect) {
-    Violation violation = loss.violation();
-    if (loss.role() != Programs.Role.PIPELINE) {
-      return Optional.empty();
-    } else if (code.onlyProduces()) {
-      Optional<DeliveryHazard> relay = new SenderTerms(code, search).ofRelay(violation);
-      relay.ifPresent(facts::addHazard);
-      return relay.map(DeliveryHazard::site);
-    } else if (code.loop().isPresent()) {
-      return Optional.of(loss.site())
-          .filter(any -> new LoopTerms(code, search, facts).state(violation, code.loop().get()));
-    }
-    return code.trace()
-        .delivery()
-        .flatMap(
-            delivery ->
-                new ListenerTerms(code, search, facts)
-                    .state(
-                        violation,
-                        delivery,
-                        suspect.flatMap(Lead::exemption).equals(Optional.of(Exemption.AWAITED))
-                            && !code.has(event -> event.is(Operation.Basic.ACKNOWLEDGE))));
+    return new ProvenHarm(
+        atStep ? step.site() : loss.site(),
+        kind,
+        atStep ? loss.site() : unlogged.orElse(loss.violation().other()),
+        step.site(),
+        step.action() instanceof Step.Send send ? send.topic() : "",
+        suspect.filter(it -> loss.cause() == Cause.BUFFERED).map(Lead::path).orElse(step.path()),
+        loss.violation().counterexample(),
+        stake,
+        loss.assumption());
   }
 
   private Kind kindOf(Loss loss, Stake stake) {
@@ -178,44 +191,5 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
     return effect.kind() == EffectKind.HTTP
         ? effect.call().endsWith(".delete")
         : effect.kind() == EffectKind.MAIL || effect.kind() == EffectKind.NOTIFICATION;
-  }
-
-  /** The released model has a skipped send among the actions of its transaction or pipeline. */
-  private void addGuardedSend(Violation violation, Event send) {
-    Frame frame = send.frame();
-    GuardedSend guarded =
-        new GuardedSend(
-            send.site(),
-            violation.site(),
-            search.nameAt(violation.site()),
-            violation.other(),
-            orderOf(violation, send),
-            frame.path());
-    if (facts.addToEnclosing(guarded, frame)) {
-      return;
-    }
-    List<ScopeFact> open =
-        code.events(event -> event.isAt(send.site(), frame.path()))
-            .flatMap(event -> event.as(Event.ClientCall.class).stream())
-            .flatMap(call -> call.transactions().stream())
-            .distinct()
-            .toList();
-    open.forEach(scope -> scope.add(Actions.withPath(guarded, scope.pathFrom(frame.path()))));
-    facts.pipelines().stream()
-        .filter(pipeline -> open.isEmpty() && pipeline.entry().equals(code.flow().entry()))
-        .forEach(
-            pipeline -> pipeline.add(Actions.withPath(guarded, pipeline.pathFrom(frame.path()))));
-  }
-
-  private GuardedSend.Order orderOf(Violation violation, Event send) {
-    if (Transactions.around(send.frame()).database().isPresent()
-        && code.has(
-            mark ->
-                mark.site().equals(violation.other()) && mark.is(Operation.Basic.DATABASE_WRITE))) {
-      return GuardedSend.Order.WITH_ENCLOSING_DATABASE_COMMIT;
-    }
-    return code.has(mark -> mark.site().equals(violation.other()) && mark.order() < send.order())
-        ? GuardedSend.Order.BEFORE_SEND
-        : GuardedSend.Order.BEFORE_KAFKA_COMMIT;
   }
 }

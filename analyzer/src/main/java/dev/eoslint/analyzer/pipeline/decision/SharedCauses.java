@@ -10,7 +10,7 @@ import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.model.AheadOffsets;
 import dev.eoslint.analyzer.model.DeliveryHazard;
-import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.SideWork;
 import dev.eoslint.analyzer.model.Site;
@@ -208,8 +208,8 @@ record SharedCauses(FlowCode code, Search search, FactCollector facts) {
             .filter(
                 handler ->
                     loss.cause() != Cause.DROPPED
-                        || (handler.means() != Means.RECOVERER
-                            && handler.means() != Means.RETRY_TOPIC))
+                        || (handler.means() != FailureHandler.RECOVERER
+                            && handler.means() != FailureHandler.RETRY_TOPIC))
             .isPresent();
     return chosen
             || code.trace().handling().dropAt(loss.site()).isPresent()

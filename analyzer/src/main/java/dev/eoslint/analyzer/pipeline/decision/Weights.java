@@ -177,10 +177,10 @@ record Weights(
     return switch (loss.cause()) {
       case UNCONFIRMED_SEND -> new Reliance(code, facts).isOn(loss);
       case SWALLOWED ->
-          new SenderTerms(code, search).followsWrite(loss.violation())
+          new DualWrites(code, search).followsWrite(loss.violation())
               || (loss.visible()
                   && new Reliance(code, facts).takesReturnForDelivery(loss.step().site()));
-      case MARKED_EARLY -> new SenderTerms(code, search).ofRelay(loss.violation()).isPresent();
+      case MARKED_EARLY -> new DualWrites(code, search).ofRelay(loss.violation()).isPresent();
       case RETRIED_IN_TRANSACTION -> true;
       default -> false;
     };

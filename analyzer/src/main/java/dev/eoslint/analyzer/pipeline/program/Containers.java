@@ -10,7 +10,7 @@ import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Handling;
 import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.model.Claim;
-import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
+import dev.eoslint.analyzer.model.FailureHandler;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +87,7 @@ final class Containers {
     Optional<Delivery.ErrorHandler> handler = delivery.errorHandler();
     boolean retries =
         fact != Claim.Failure.SKIPPED
-            || handler.filter(each -> each.means() == Means.LOGGING_RECOVERER).isPresent();
+            || handler.filter(each -> each.means() == FailureHandler.LOGGING_RECOVERER).isPresent();
     return new Failure(
         claim.map(Claim::site).orElse(delivery.listener()),
         fact == Claim.Failure.RETRIED_THEN_SKIPPED || handling.retries().orElse(retries),

@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.pipeline.search;
 
-import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.model.DeliveryHazard;
-import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
@@ -12,8 +12,9 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.gap.SecondaryGaps;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import java.util.List;
+import java.util.Optional;
 
-/** What the {@link DeliveryHazard}s of a unit say against the flows that they stand in. */
+/** What the hazards that dialects have stated before the search mean for the verdict of a flow. */
 public record Hazards(List<DeliveryHazard> all) {
 
   /** Returns what they say against one send or effect. */
@@ -25,25 +26,16 @@ public record Hazards(List<DeliveryHazard> all) {
     Site site = hazard.site();
     if (hazard instanceof DeliveryHazard.SplitWrite split && step.isAt(site, split.path())) {
       return ofSplitWrite(split);
-    } else if (hazard instanceof DeliveryHazard.RowSettledBeforeCommit row
-        && row.send().equals(step.site())) {
-      return Grounds.broken(
-          Harm.LOSS, site, "The row is marked as sent before the Kafka transaction commits.");
-    } else if (hazard instanceof DeliveryHazard.UnconfirmedSend send
-        && send.row()
-        && step.isAt(site, send.path())) {
-      return Grounds.broken(
-          Harm.LOSS,
-          send.settlement(),
-          "The row is marked as sent whether or not the send succeeds.");
+
     } else if (hazard instanceof DeliveryHazard.SendWithoutTransaction send
         && step.isAt(site, send.path())) {
       return neverWorks(
           site, "The producer is transactional but no transaction is open, so the send throws.");
     } else if (hazard instanceof DeliveryHazard.StraySend stray && step.isAt(site, stray.path())) {
       return ofStraySend(stray);
-    } else if (hazard instanceof DeliveryHazard.EarlyAcknowledgment early
-        && early.processing().equals(step.site())
+    } else if (hazard instanceof ProvenHarm early
+        && early.kind() == ProvenHarm.Kind.EARLY_COMMIT
+        && early.work().equals(step.site())
         && code.has(event -> event.site().equals(site))) {
       return Grounds.broken(
           Harm.LOSS, site, "The record is acknowledged before its work is permanent.");
@@ -89,8 +81,9 @@ public record Hazards(List<DeliveryHazard> all) {
   private static Grounds ofWhole(DeliveryHazard hazard, FlowCode code) {
     Site site = hazard.site();
     FlowFact flow = code.flow();
-    if (hazard instanceof DeliveryHazard.SwallowedFailure swallowed && concerns(swallowed, code)) {
-      return ofSwallowedFailure(swallowed);
+    if (hazard instanceof ProvenHarm harm && acknowledgesFailure(harm, code)) {
+      return Grounds.broken(
+          Harm.LOSS, site, "The record is acknowledged even if its processing fails.");
     } else if (hazard instanceof DeliveryHazard.AcknowledgmentMismatch
         && flow.origin().declaration().contains(site)) {
       return neverWorks(site, "The listener and its container disagree on who commits the offset.");
@@ -110,31 +103,10 @@ public record Hazards(List<DeliveryHazard> all) {
     return Grounds.NONE;
   }
 
-  private static boolean concerns(DeliveryHazard.SwallowedFailure swallowed, FlowCode code) {
-    boolean ownHandler =
-        code.trace()
-            .delivery()
-            .flatMap(Delivery::errorHandler)
-            .filter(handler -> handler.site().equals(swallowed.site()))
-            .isPresent();
-    return swallowed.means() != Means.CATCH
-        && (ownHandler || code.has(event -> event.site().equals(swallowed.site())))
-        && code.has(event -> event.site().equals(swallowed.processing()));
-  }
-
-  private static Grounds ofSwallowedFailure(DeliveryHazard.SwallowedFailure swallowed) {
-    Site site = swallowed.site();
-    if (swallowed.means() == Means.ACKNOWLEDGMENT) {
-      return Grounds.broken(
-          Harm.LOSS, site, "The record is acknowledged even if its processing fails.");
-    } else if (!swallowed.commitsOutput()) {
-      return Grounds.NONE;
-    }
-    String text =
-        "The error handler ends the failure, so the transaction commits what a failed attempt has sent.";
-    boolean runsAgain =
-        swallowed.means() == Means.RETRY_TOPIC || swallowed.means() == Means.RECOVERER;
-    return Grounds.broken(runsAgain ? Harm.DUPLICATE : Harm.LOSS, site, text);
+  private static boolean acknowledgesFailure(ProvenHarm harm, FlowCode code) {
+    return harm.context().equals(Optional.of(FailureHandler.ACKNOWLEDGMENT))
+        && code.has(event -> event.site().equals(harm.site()))
+        && code.has(event -> event.site().equals(harm.work()));
   }
 
   private static Grounds neverWorks(Site site, String reason) {

@@ -2,11 +2,12 @@ package dev.eoslint.analyzer.pipeline.suspect;
 
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.facts.LibraryCalls.Call;
 import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.model.DeliveryHazard;
-import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure;
 import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.call.CallDefaults;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -65,10 +66,8 @@ public final class ShareLoops {
     Site work = lead.work().get(0).site();
     return switch (lead.kind()) {
       case HANDLER ->
-          Stream.of(
-              new SwallowedFailure(
-                  lead.site(), SwallowedFailure.Means.CATCH, work, false, SWALLOWED));
-      case HAND_OFF -> Stream.of(new DeliveryHazard.HandOff(lead.site(), work, false, HANDED_OFF));
+          Stream.of(EvidentHarms.skipped(lead.site(), FailureHandler.CATCH, work, SWALLOWED));
+      case HAND_OFF -> Stream.of(EvidentHarms.handedOff(lead.site(), work, HANDED_OFF));
       default -> Stream.empty();
     };
   }

@@ -11,7 +11,7 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.model.CoverageGap;
-import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashSet;
@@ -137,8 +137,7 @@ public record Listeners(Channels channels, ListenerCalls calls, FactCollector fa
         run.droppingStrategy()
             .map(
                 setting ->
-                    new Delivery.ErrorHandler(
-                        setting, DeliveryHazard.SwallowedFailure.Means.LOGGING_HANDLER, false)),
+                    new Delivery.ErrorHandler(setting, FailureHandler.LOGGING_HANDLER, false)),
         Optional.empty(),
         SmallRyeWording.of(channel));
   }

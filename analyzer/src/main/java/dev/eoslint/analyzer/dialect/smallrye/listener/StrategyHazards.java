@@ -3,9 +3,11 @@ package dev.eoslint.analyzer.dialect.smallrye.listener;
 import dev.eoslint.analyzer.dialect.delivery.InertCode;
 import dev.eoslint.analyzer.dialect.smallrye.channel.Channel;
 import dev.eoslint.analyzer.dialect.smallrye.channel.Channels;
+import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.Locale;
@@ -40,10 +42,9 @@ record StrategyHazards(ListenerRun run, Channels channels) {
         .setting(CommitStrategy.AUTO_COMMIT_KEY, "true")
         .map(
             setting ->
-                new DeliveryHazard.HandOff(
+                EvidentHarms.handedOff(
                     setting.site(),
                     processing,
-                    false,
                     Explanation.of(
                         "Channel '%s' auto-commits records that still wait in its queue."
                             .formatted(channel.name()),
@@ -100,10 +101,9 @@ record StrategyHazards(ListenerRun run, Channels channels) {
         .filter(any -> unordered(run).isPresent() && strategy() != CommitStrategy.AUTO_COMMIT)
         .map(
             setting ->
-                new DeliveryHazard.HandOff(
+                EvidentHarms.outOfOrder(
                     setting.site(),
                     processing,
-                    true,
                     Explanation.of(
                         "Channel '%s' commits the latest acknowledged record, but its listener runs unordered."
                             .formatted(channel.name()),
@@ -119,11 +119,10 @@ record StrategyHazards(ListenerRun run, Channels channels) {
         .filter(any -> run.usesFailureStrategy() && channel.isComplete())
         .map(
             strategy ->
-                new DeliveryHazard.SwallowedFailure(
+                EvidentHarms.skipped(
                     strategy,
-                    DeliveryHazard.SwallowedFailure.Means.NO_RECOVERER,
+                    FailureHandler.NO_RECOVERER,
                     run.processing().orElse(run.entry()),
-                    false,
                     Explanation.of(
                         "Channel '%s' skips a record whose retries are used up: it has no dead-letter topic."
                             .formatted(channel.name()),
@@ -141,10 +140,9 @@ record StrategyHazards(ListenerRun run, Channels channels) {
     }
     Optional<Site> annotation = signature.acknowledgmentAnnotation().map(Annotation::site);
     return Optional.of(
-        new DeliveryHazard.EarlyAcknowledgment(
+        EvidentHarms.acknowledgedEarly(
             annotation.orElse(run.entry()),
             processing,
-            Optional.empty(),
             Explanation.of(
                 "Record is acknowledged before it is processed: %s."
                     .formatted(
@@ -153,7 +151,9 @@ record StrategyHazards(ListenerRun run, Channels channels) {
                             : "this signature defaults to PRE_PROCESSING"),
                 "If the processing fails or the process stops, the record is not read again.",
                 acknowledgeLater(annotation.isPresent())),
-            annotation.isPresent()));
+            annotation.isPresent()
+                ? DeliveryHazard.ProvenHarm.Stake.DELIBERATE
+                : DeliveryHazard.ProvenHarm.Stake.WORK));
   }
 
   private String acknowledgeLater(boolean annotated) {

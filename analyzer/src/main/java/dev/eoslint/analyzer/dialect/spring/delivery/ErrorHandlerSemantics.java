@@ -15,7 +15,7 @@ import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Numerals;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -134,8 +134,8 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
           .isEmpty()) {
         attributes.put(ONLY_LOGS, AbstractValue.opaque());
       }
-      Optional<Means> means =
-          LOGGING.contains(type) ? Optional.of(Means.LOGGING_HANDLER) : afterRetries(call);
+      Optional<FailureHandler> means =
+          LOGGING.contains(type) ? Optional.of(FailureHandler.LOGGING_HANDLER) : afterRetries(call);
       means.ifPresent(
           known -> attributes.put(MEANS, AbstractValue.known(known.name(), call.site())));
       call.argument(0)
@@ -176,7 +176,7 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
         .isPresent();
   }
 
-  private static Optional<Means> afterRetries(Invocation creation) {
+  private static Optional<FailureHandler> afterRetries(Invocation creation) {
     State state = creation.state();
     Map<Boolean, List<AbstractValue>> byIsBackOff =
         creation.arguments().stream()
@@ -192,15 +192,15 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
             .map(
                 recoverer ->
                     onlyLogs(recoverer, state).isPresent()
-                        ? Means.LOGGING_RECOVERER
-                        : Means.RECOVERER)
+                        ? FailureHandler.LOGGING_RECOVERER
+                        : FailureHandler.RECOVERER)
             .orElse(
                 BackOffs.givenTo(creation)
                         .map(BackOffs::of)
                         .filter(BackOffs::neverRetries)
                         .isPresent()
-                    ? Means.LOGGING_HANDLER
-                    : Means.NO_RECOVERER));
+                    ? FailureHandler.LOGGING_HANDLER
+                    : FailureHandler.NO_RECOVERER));
   }
 
   /**
@@ -218,7 +218,7 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
                     .map(
                         site ->
                             new Delivery.ErrorHandler(
-                                site, Means.LOGGING_HANDLER, object.type().is(PROCESSOR))))
+                                site, FailureHandler.LOGGING_HANDLER, object.type().is(PROCESSOR))))
         .or(() -> describeRetried(handler, state));
   }
 
@@ -235,12 +235,15 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
                         means ->
                             new Delivery.ErrorHandler(
                                 object.creation().orElseThrow(),
-                                Means.valueOf(means),
+                                FailureHandler.valueOf(means),
                                 object.type().is(PROCESSOR))))
         .or(
             () ->
                 onlyLogs(handler, state)
-                    .map(site -> new Delivery.ErrorHandler(site, Means.LOGGING_HANDLER, false)));
+                    .map(
+                        site ->
+                            new Delivery.ErrorHandler(
+                                site, FailureHandler.LOGGING_HANDLER, false)));
   }
 
   /**

@@ -12,7 +12,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.LibraryParts;
 import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.knowledge.names.Guess;
-import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure.Means;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -58,7 +58,7 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
     }
 
     boolean usesRetryTopics() {
-      return described.filter(handler -> handler.means() == Means.RETRY_TOPIC).isPresent();
+      return described.filter(handler -> handler.means() == FailureHandler.RETRY_TOPIC).isPresent();
     }
   }
 
@@ -82,7 +82,8 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
                         .findFirst());
     if (retryTopics.isPresent() || !beans.endingWith(".RetryTopicConfiguration").isEmpty()) {
       return new Found(
-          retryTopics.map(site -> new Delivery.ErrorHandler(site, Means.RETRY_TOPIC, false)),
+          retryTopics.map(
+              site -> new Delivery.ErrorHandler(site, FailureHandler.RETRY_TOPIC, false)),
           Optional.empty(),
           true,
           Optional.empty(),

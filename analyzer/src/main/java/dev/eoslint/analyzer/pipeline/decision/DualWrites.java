@@ -7,55 +7,24 @@ import dev.eoslint.analyzer.checker.program.Step.Send;
 import dev.eoslint.analyzer.dialect.delivery.Producers;
 import dev.eoslint.analyzer.dialect.delivery.Relays;
 import dev.eoslint.analyzer.engine.query.Syntax;
-import dev.eoslint.analyzer.facts.ClientFact;
-import dev.eoslint.analyzer.facts.Event;
+import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
-import dev.eoslint.analyzer.facts.UnobservedFact;
 import dev.eoslint.analyzer.facts.Wording.Mistake;
-import dev.eoslint.analyzer.kafka.ClientRole;
-import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.SplitWrite;
 import dev.eoslint.analyzer.model.Explanation;
-import dev.eoslint.analyzer.model.Framework;
-import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.search.Search;
 import java.util.List;
 import java.util.Optional;
 
-/** States the violations of code that only sends. */
-record SenderTerms(FlowCode code, Search search) {
-
-  /** Returns the fact on an unconfirmed send of kafka-clients. */
-  Optional<UnobservedFact> unobserved(Violation violation) {
-    Site site = violation.site();
-    return code.events(event -> event.isSend() && event.site().equals(site))
-        .filter(send -> code.has(call -> call.calls("send") && call.site().equals(site)))
-        .findFirst()
-        .map(
-            send ->
-                new UnobservedFact(
-                    site,
-                    send.step().orElseThrow().topic(),
-                    code.producersAt(site).findFirst().orElseGet(() -> passedIn(send)),
-                    code.trace().recording().visits(site, "send").stream()
-                        .flatMap(visit -> visit.ran().stream())
-                        .map(callback -> callback.code().site())
-                        .findFirst(),
-                    send.frame().path()));
-  }
-
-  private static ClientFact passedIn(Event send) {
-    return new ClientFact(
-        send.site(),
-        Framework.KAFKA_CLIENTS,
-        send.frame().path(),
-        Optional.empty(),
-        List.of(ClientConfig.unknown(ClientRole.PRODUCER)));
-  }
+/**
+ * Relates the lost send of code that consumes nothing to its database writes, as in an outbox
+ * relay.
+ */
+record DualWrites(FlowCode code, Search search) {
 
   /** The send announces a change, and nothing after it records whether that has happened. */
   boolean followsWrite(Violation lost) {
@@ -116,7 +85,7 @@ record SenderTerms(FlowCode code, Search search) {
             send.site(),
             mark.frame().path(),
             Producers.explain(send, Mistake.ROW_SETTLED_BEFORE_COMMIT))
-        : new DeliveryHazard.UnconfirmedSend(
+        : EvidentHarms.unconfirmed(
             send.site(),
             send.topic(),
             mark.site(),

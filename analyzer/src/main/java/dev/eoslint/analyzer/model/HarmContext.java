@@ -1,0 +1,40 @@
+package dev.eoslint.analyzer.model;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What is known of the code around a {@link DeliveryHazard.ProvenHarm}, so that a finding can name
+ * its parts. Later releases may add more.
+ */
+public sealed interface HarmContext
+    permits FailureHandler, HarmContext.Loop, HarmContext.Acknowledgment, HarmContext.Send {
+
+  /**
+   * A poll loop without a transaction.
+   *
+   * @param commit the first commit in its code; empty if only auto-commit stores its offsets
+   * @param betweenRecords whether the cause stands inside the loop over the records of a poll
+   */
+  record Loop(Site poll, Optional<Site> commit, boolean autoCommit, boolean betweenRecords)
+      implements HarmContext {}
+
+  /** A framework commits the offset when the record is acknowledged or its listener returns. */
+  record Acknowledgment() implements HarmContext {}
+
+  /**
+   * A send whose source is given up whether or not it succeeds.
+   *
+   * @param settlement the listener whose offset is committed, or the write that marks a row; the
+   *     send itself if it is never made
+   * @param row whether the source is a database row
+   * @param handlers the handlers that would swallow its failure even if the code waited for it
+   */
+  record Send(Value topic, Site settlement, boolean row, List<Site> handlers)
+      implements HarmContext {
+
+    public Send {
+      handlers = List.copyOf(handlers);
+    }
+  }
+}

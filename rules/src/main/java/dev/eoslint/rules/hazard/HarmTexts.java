@@ -1,0 +1,239 @@
+package dev.eoslint.rules.hazard;
+
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Severity;
+
+/** Describes each kind of harm in words that fit any framework. */
+final class HarmTexts {
+
+  private static final String NEVER_AGAIN =
+      "The record is never read again, so an outage loses every record that fails during it.";
+  private static final String KEEP =
+      "Let the exception propagate so that the record is retried, or send the record to a dead-letter topic and wait for that send.";
+  private static final String WAIT =
+      "Wait for each send, with get() on its future, and stop if it fails.";
+  private static final String FAILS = "the call that can fail";
+
+  private HarmTexts() {}
+
+  static Problem problem(ProvenHarm harm) {
+    String send = harm.topic().isEmpty() ? "Send" : "Send to '%s'".formatted(harm.topic());
+    return switch (harm.kind()) {
+      case EARLY_COMMIT ->
+          at(
+              harm,
+              "Offsets are committed before their records are processed.",
+              "A failure or crash loses the records that are not processed yet.",
+              "Commit only the offsets of records whose work is done.",
+              "processes a record after the commit");
+      case COMMIT_IN_DATABASE_TRANSACTION ->
+          at(
+              harm,
+              "Offsets are committed while the database transaction is still open.",
+              "A crash or a failed commit rolls the rows back, and their records are not read again.",
+              "Commit the database transaction first, and then the offsets.",
+              "opens the database transaction");
+      case BUFFERED ->
+          at(
+              harm,
+              "Records wait in memory while their offsets are committed.",
+              "A crash or a rebalance loses every record that is still in the buffer.",
+              "Write the buffer out before the offsets are committed, or keep it in a store that survives a crash.",
+              "commits past the buffered records");
+      case COMMIT_AFTER_FAILURE ->
+          at(
+              harm,
+              "Offsets are committed even when the processing of a record has failed.",
+              "This commits the position of the whole poll, as close() does with auto-commit, so the unprocessed records are never read again.",
+              "Set enable.auto.commit to false, and commit only after the records have been processed, not in cleanup code.",
+              FAILS);
+      case SWALLOWED ->
+          at(
+              harm,
+              "The failure of a record is caught, and its offset is committed all the same.",
+              NEVER_AGAIN,
+              KEEP,
+              FAILS);
+      case SWALLOWED_IN_DRAIN ->
+          at(
+              harm,
+              "Records are taken out of a buffer, and the failure of their work is swallowed.",
+              "Their offsets are committed regardless, so an outage loses every record that is taken out during it.",
+              "Keep the records until their work has succeeded and retry it, or send them to a dead-letter topic and wait for that send.",
+              FAILS);
+      case NOT_RECOVERED ->
+          at(
+              harm,
+              "Recovery code can end without having kept the failed record.",
+              NEVER_AGAIN,
+              KEEP,
+              FAILS);
+      case UNLOGGED_STORE ->
+          at(
+              harm,
+              "Records wait in a state store without a changelog while their offsets are committed.",
+              "The store cannot be restored, so its records are lost when the task moves or its local state is gone.",
+              "Keep the changelog: do not call withLoggingDisabled() for this store.",
+              "turns the changelog off");
+      case PUNCTUATOR ->
+          at(
+              harm,
+              "A record waits in a punctuator while its offset is committed.",
+              "Punctuators live in memory. After a restart or a rebalance nothing schedules this one again, so its work is never done.",
+              "Put the record and its deadline into a state store, and scan that from one punctuator that init() schedules.",
+              "commits past the record");
+      case FAILED_ITEMS ->
+          at(
+              harm,
+              "Nothing acts on the failed items of a bulk write, so their records are skipped.",
+              "The client throws nothing when items are rejected, as under load, and their offsets are committed.",
+              "Write the failed items again, send them to a dead-letter topic, or stop before their offsets are committed.",
+              FAILS);
+      case IGNORED_STATUS ->
+          at(
+              harm,
+              "An HTTP error status does not fail the record, so the record is skipped.",
+              "This client throws nothing for a 503, so an outage loses every request that is made during it.",
+              "Throw an exception unless the status is 2xx.",
+              "commits past the record");
+      case SWALLOWED_IN_TRANSACTION ->
+          at(
+              harm,
+              "A failure is swallowed and the transaction is still committed.",
+              "The offset of the failed record is committed without its output.",
+              "Rethrow so that the transaction is aborted and retried, or send the record to a dead-letter topic in the same transaction.",
+              FAILS);
+      case UNPROCESSED ->
+          at(
+              harm,
+              "This commit goes past records that were never processed.",
+              "The group does not read them again.",
+              "Process every record that poll() returns, or seek back to the first unprocessed one of each partition.",
+              "leaves records unprocessed");
+      case REFUSED ->
+          at(
+              harm,
+              "The record is skipped if this lock or permit is not free.",
+              "Its offset is still committed, so its work is never done.",
+              "If it is refused, throw so that the record is retried, or send the record to a dead-letter topic and wait for that send.",
+              "commits the offset");
+      case NOT_REWOUND ->
+          at(
+                  harm,
+                  "The consumer goes on after this abort without seeking back to all aborted records.",
+                  "Its position is already past them, so the next commit skips them and they are lost.",
+                  "After every abort, seek each assigned partition to its committed offset and leave the loop over the records, or rethrow and stop.",
+                  "the poll")
+              .withSeverity(Severity.WARNING);
+      case HAND_OFF, OUT_OF_ORDER ->
+          at(
+              harm,
+              "Another thread processes the records, and the commit does not wait for it.",
+              "A crash or a failed task loses records whose offsets are already committed.",
+              "Keep the futures of a batch, and call get() on each before committing.",
+              "commits past the record");
+      case UNCONFIRMED_SEND ->
+          at(
+              harm,
+              send + " can fail without failing the operation that depends on it.",
+              "The broker's failure only reaches the future and the callback, so nothing sends the record again.",
+              WAIT,
+              "counts the input as done");
+      case UNOBSERVED_SEND ->
+          at(
+              harm,
+              send + " can fail without its caller learning of it.",
+              harm.site().equals(harm.work())
+                  ? "The broker's failure only reaches the future and the callback, so nothing sends the record again."
+                  : "The method returns normally whether or not the record was sent, so nothing sends it again.",
+              WAIT,
+              "returns normally");
+      case MARKED_EARLY ->
+          at(
+                  harm,
+                  "The duplicate check skips a record that was marked before its work was done.",
+                  "After a failure or crash between the mark and the work, the retry is taken for a duplicate and the work is lost.",
+                  "Write the mark and the work in one database transaction, or mark the record only after the work has succeeded.",
+                  "marks the record as processed")
+              .withRelated(harm.work(), "the work that is lost");
+      case SEND_SKIPPED ->
+          at(
+              harm,
+              "A duplicate check also skips this send when a record is redelivered.",
+              "The record is marked as processed before the send is permanent, so after a failure the output is lost.",
+              "Guard only the writes outside Kafka, and send on every delivery.",
+              "checks for a duplicate");
+      case SHARED_KEY ->
+          at(
+              harm,
+              "Different work has the same idempotency key.",
+              "The later work is taken for a duplicate of the earlier and is dropped.",
+              "Make the key unique: add the topic and partition to an offset, and the id of the element to the id of its record.",
+              "stores the key");
+      case UNSAVED_CHANGE ->
+          at(
+              harm,
+              "The offset is committed, but this change of a detached entity is never saved.",
+              "JPA only writes the changes of an entity in the transaction that has loaded it, so the work of every record is lost.",
+              "Load and change the entity in one @Transactional method, or save it.",
+              "loads the entity outside a transaction");
+      case INVERTED_CHECK ->
+          at(
+                  harm,
+                  "The duplicate check skips the first delivery of a record.",
+                  "Only a redelivery does the work, so nearly every record is lost.",
+                  "Do the work if the insert has changed a row, and skip it otherwise.",
+                  "")
+              .withRelated(harm.work(), "the work that is lost");
+      case GUARD_DEFEATED ->
+          at(
+              harm,
+              "A redelivery can repeat this write in spite of the duplicate check.",
+              "The write can be permanent while the check still lets its record pass.",
+              "Store the mark in the same transaction as the write, and skip every record that has it.",
+              "");
+      case SECONDARY_LOST ->
+          at(
+              harm,
+              "The record counts as done even if this part of its work is lost.",
+              "The offset is committed without it, so nothing tries it again.",
+              "If it is more than best effort, do it before the commit and let its failure propagate.",
+              FAILS);
+      case RETRIED_IN_TRANSACTION ->
+          at(
+              harm,
+              send + " is repeated by a retry inside the same transaction.",
+              "The first attempt is not rolled back, so both copies are committed.",
+              "Retry only the call that fails and send after it, or abort and retry the whole transaction.",
+              FAILS);
+      case RECOMMITTED ->
+          at(
+              harm,
+              "The transaction is run again after its commit has timed out.",
+              "That commit may have taken effect, so the output is written twice.",
+              "Call commitTransaction() again, or seek to the committed offsets and poll anew.",
+              "sends the output");
+      case OFFSET_LEFT_OUT ->
+          at(
+                  harm,
+                  "This transaction can commit output without the offsets of all its records.",
+                  "After a restart or rebalance, those records are read again and their output is written twice.",
+                  "Before every commit, send the offset of the last processed record plus one for each partition.",
+                  "sends the output")
+              .withSeverity(Severity.WARNING);
+      case REPLAYED ->
+          at(
+              harm,
+              "The consumer seeks back to records whose output is committed.",
+              "The next poll returns them again, so their output is written twice.",
+              "Seek to the committed offsets, and leave the rest of the poll and any retry of it to the next poll.",
+              "sends the output");
+    };
+  }
+
+  private static Problem at(ProvenHarm harm, String message, String why, String fix, String other) {
+    Problem problem = Problem.at(harm.site(), message).withWhy(why).withFix(fix);
+    return harm.other().equals(harm.site()) ? problem : problem.withRelated(harm.other(), other);
+  }
+}
