@@ -18,9 +18,14 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.eoslint.analyzer.checker.ModelChecker;
+import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.dialect.spi.TextParser;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.model.ConsumerLoop;
+import dev.eoslint.analyzer.model.DeliveryHazard;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -288,6 +293,50 @@ final class ArchitectureTest {
             row ->
                 rows.getField(row.name()).getAccessesToSelf().stream()
                     .anyMatch(use -> !use.getOriginOwner().equals(rows)));
+  }
+
+  @Test
+  void noDialectJudgesAHandler() {
+    noClasses()
+        .that()
+        .resideInAPackage(withSubpackages(DIALECT))
+        .and()
+        .resideOutsideOfPackage(withSubpackages(DIALECT + ".aop"))
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(Statement.Try.class)
+        .because("the suspect pass and the search follow failures")
+        .check(PRODUCT);
+  }
+
+  @Test
+  void onlyThePipelineSearchesForLosses() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(withSubpackages(PIPELINE), withSubpackages(CHECKER))
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(ModelChecker.class, Violation.class)
+        .check(PRODUCT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      classes = {
+        DeliveryHazard.SwallowedFailure.class,
+        DeliveryHazard.EarlyAcknowledgment.class,
+        DeliveryHazard.HandOff.class,
+        DeliveryHazard.UnconfirmedSend.class,
+        ConsumerLoop.SkippedFailure.class,
+        ConsumerLoop.EarlyCommit.class,
+        ConsumerLoop.HandOver.class
+      })
+  void oneAdapterKnowsTheViewsOfAHarm(Class<?> view) {
+    assertThat(
+            PRODUCT.get(view).getDirectDependenciesToSelf().stream()
+                .map(use -> use.getOriginClass().getName())
+                .filter(user -> !user.startsWith(MODEL)))
+        .containsOnly(LINK + ".HarmViews");
   }
 
   @Test

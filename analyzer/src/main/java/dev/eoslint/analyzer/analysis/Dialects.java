@@ -27,6 +27,7 @@ import dev.eoslint.analyzer.dialect.typesafe.TypesafeDialect;
 import dev.eoslint.analyzer.dialect.version.VersionDialect;
 import dev.eoslint.analyzer.environment.JarClasses;
 import dev.eoslint.analyzer.pipeline.FlowDialect;
+import dev.eoslint.analyzer.pipeline.suspect.ChainLosses;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -41,7 +42,7 @@ final class Dialects {
         new StreamsDialect(),
         new KafkaDialect(),
         new CloudStreamDialect(),
-        new ReactorKafkaDialect(),
+        new ReactorKafkaDialect(ChainLosses::of),
         new SpringDialect(),
         new MutinyDialect(),
         new SmallRyeDialect(),

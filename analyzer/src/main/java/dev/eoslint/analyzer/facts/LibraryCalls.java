@@ -32,7 +32,7 @@ public final class LibraryCalls {
   }
 
   /** A call. Its type is qualified, and empty if it is not known. */
-  public record Call(String type, String method, int arguments, Role role, Frame frame) {
+  public record Call(Site site, String type, String method, int arguments, Role role, Frame frame) {
     public String simpleType() {
       return type.substring(type.lastIndexOf('.') + 1);
     }
@@ -50,7 +50,12 @@ public final class LibraryCalls {
         call.frame().path(),
         path ->
             new Call(
-                call.typeName(), call.method(), call.arguments().size(), role.get(), call.frame()));
+                call.site(),
+                call.typeName(),
+                call.method(),
+                call.arguments().size(),
+                role.get(),
+                call.frame()));
   }
 
   public Optional<Call> at(Place place) {

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spi.Triggers;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.facts.BufferingSend;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.FlowFacts;
@@ -44,6 +45,7 @@ import dev.eoslint.analyzer.pipeline.search.Search;
 import dev.eoslint.analyzer.pipeline.search.SearchGrounds;
 import dev.eoslint.analyzer.pipeline.suspect.ShareLoops;
 import dev.eoslint.analyzer.pipeline.suspect.Suspects;
+import dev.eoslint.analyzer.pipeline.suspect.TrustedResults;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.Workers;
 import java.util.ArrayList;
@@ -139,6 +141,9 @@ public final class FlowDialect implements Dialect {
                   hint));
     }
     ownership.addUnstatedPipelines();
+    facts
+        .seen(BufferingSend.class)
+        .forEach(send -> TrustedResults.of(send).ifPresent(facts::addHazard));
     facts
         .traces()
         .forEach(trace -> ShareLoops.hazardsOf(trace, defaults).forEach(facts::addHazard));

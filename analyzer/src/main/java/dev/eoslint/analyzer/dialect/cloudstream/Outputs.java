@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.dialect.spring.delivery.ListenerFlows;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.facts.BufferingSend;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
@@ -20,6 +21,7 @@ import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.DeliveryDependency;
 import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -133,8 +135,8 @@ final class Outputs {
         facts.trace().add(new Operation.Send(topic, output.producer(), Optional.of(rules)), call);
     AbstractValue result = call.derivedResult().withSources(Set.of(step.id()));
     if (output.mode() == Output.Mode.BUFFERED) {
-      SendResults.useOf(call.site(), call.frame())
-          .ifPresent(use -> facts.addHazard(trusted(output, use, call)));
+      Explanation words = CloudStreamWording.trustedResult(output);
+      facts.see(new BufferingSend(call.site(), call.frame(), output.topic(), words));
     } else {
       facts.trace().await(result, call);
     }
@@ -144,15 +146,6 @@ final class Outputs {
     facts.flows().running().ifPresent(flow -> flow.note(ListenerFlows.ofSend(call)));
     placement.add(output, topic, call.site(), call.frame());
     return result;
-  }
-
-  private static DeliveryHazard trusted(Output output, SendResults.Use use, Invocation call) {
-    return new DeliveryHazard.BufferedSend(
-        call.site(),
-        output.topic(),
-        Optional.of(use.site()).filter(site -> use.decides()),
-        call.frame().path(),
-        CloudStreamWording.trustedResult(output));
   }
 
   /** Models the send of what a listener returns, which the binder makes before it commits. */

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.connect;
 
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
@@ -50,9 +51,10 @@ record EarlyRelease(TypeSymbol task, Set<MethodSymbol> reached, List<Site> relea
   /** Notes each release outside a handler, at the last call in the task's own class. */
   private void walk(MethodSymbol method, Site from) {
     boolean own = task.lineage().contains(method.owner());
-    var handlers = find(Statement.Try.class, method).flatMap(it -> it.handlers().stream()).toList();
+
     for (Expression.Call call : find(Expression.Call.class, method).toList()) {
-      if (handlers.stream().anyMatch(it -> it.body().site().contains(call.site()))) {
+      if (Syntax.handlersAround(call.site(), method)
+          .anyMatch(it -> it.body().site().contains(call.site()))) {
         continue;
       }
       Optional<JavaType> type =

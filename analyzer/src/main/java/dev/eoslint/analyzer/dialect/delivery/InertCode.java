@@ -64,7 +64,7 @@ public final class InertCode {
   }
 
   /** Returns whether {@code code} is {@code return message.ack()}. */
-  static boolean returnsAcknowledgment(Statement code) {
+  public static boolean returnsAcknowledgment(Statement code) {
     return code instanceof Statement.Return exit
         && exit.value().orElse(null) instanceof Expression.Call call
         && call.name().equals("ack");

@@ -1,11 +1,13 @@
 package dev.eoslint.analyzer.dialect.delivery;
 
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.facts.Wording.Mistake;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.StraySend;
 import dev.eoslint.analyzer.model.Site;
@@ -39,8 +41,7 @@ record StraySends(Trace trace, Producers producers) {
       Optional<Site> own = Producers.producerOf(send).map(ClientFact::creation);
       boolean canJoin = factory.isEmpty() || own.isEmpty() || own.equals(factory);
       boolean canRollBack =
-          outer.kind() == TransactionScope.Kind.LISTENER_CONTAINER
-              || new FailurePath(send).hasSuccessor();
+          outer.kind() == TransactionScope.Kind.LISTENER_CONTAINER || hasSuccessor(send);
       return canJoin && canRollBack
           ? Optional.of(stray(send, StraySend.Reason.NESTED_TRANSACTION, outer.begin()))
           : Optional.empty();
@@ -80,5 +81,19 @@ record StraySends(Trace trace, Producers producers) {
         boundary,
         send.frame().path(),
         Producers.explain(send, mistake));
+  }
+
+  /** Returns whether code that can fail runs after the step and before the entry point returns. */
+  private static boolean hasSuccessor(TracedStep step) {
+    return !step.frame().loops().isEmpty()
+        || CallStack.around(step.site(), step.frame()).stream().anyMatch(StraySends::continues);
+  }
+
+  private static boolean continues(CallStack.Enclosing level) {
+    return level.statement() instanceof Statement.Block block
+        && block.statements().stream()
+            .dropWhile(statement -> !statement.site().contains(level.call()))
+            .skip(1)
+            .anyMatch(statement -> !InertCode.is(statement, level.method().owner()));
   }
 }

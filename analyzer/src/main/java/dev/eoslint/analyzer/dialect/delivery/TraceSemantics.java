@@ -50,9 +50,6 @@ record TraceSemantics(FactCollector facts) implements CallObserver {
             forkKind(call)
                 .map(kind -> new Fork(call.site(), kind, call.derivedResult().sources())));
     operation(call).ifPresent(operation -> facts.trace().add(operation, call));
-    if (call.method().equals("acknowledge") && KafkaTypes.isShareConsumer(call.type())) {
-      ShareRejections.at(call).ifPresent(facts::addHazard);
-    }
   }
 
   private static Optional<Fork.Kind> forkKind(Invocation call) {

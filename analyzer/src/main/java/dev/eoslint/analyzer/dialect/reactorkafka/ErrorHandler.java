@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.reactor.Publisher;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.facts.ReactiveChain.Handler.Kind;
 import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
@@ -21,17 +22,6 @@ import java.util.Optional;
  * @param function its function, or else the operator
  */
 record ErrorHandler(String operator, Extent chain, Site function, Kind kind) {
-
-  /** What it does with a failure. */
-  enum Kind {
-    /** It lets the failure through and at most logs or acknowledges. */
-    PASSES,
-    RETRIES,
-    /** It ends any failure and at most logs or acknowledges. */
-    SWALLOWS,
-    /** It does more, such as sending the record to a dead-letter topic. */
-    HANDLES
-  }
 
   static ErrorHandler of(Publisher operator, Extent chain, State state) {
     int last = operator.arguments().size() - 1;

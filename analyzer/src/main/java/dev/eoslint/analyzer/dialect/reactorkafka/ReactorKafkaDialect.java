@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spi.Triggers;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.facts.ReactiveChain;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.List;
@@ -24,6 +25,12 @@ public final class ReactorKafkaDialect implements Dialect {
           "DefaultKafkaSender",
           "ReactiveKafkaConsumerTemplate",
           "ReactiveKafkaProducerTemplate");
+
+  private final ReactiveChain.Judge judge;
+
+  public ReactorKafkaDialect(ReactiveChain.Judge judge) {
+    this.judge = judge;
+  }
 
   @Override
   public Triggers triggers() {
@@ -62,7 +69,7 @@ public final class ReactorKafkaDialect implements Dialect {
 
       @Override
       public void finish() {
-        receiving.finish(transactions::mayCommitOutOfView);
+        receiving.finish(judge, transactions::mayCommitOutOfView);
       }
     };
   }

@@ -21,6 +21,7 @@ import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.FlowFacts;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.PipelineFact;
+import dev.eoslint.analyzer.facts.ReactiveChain;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CoverageGap;
@@ -265,14 +266,14 @@ final class Receiving implements LibrarySemantics, PublisherSource {
   }
 
   /** Adds what needs the whole chain to have run. */
-  void finish(Predicate<Frame> mayCommitOutOfView) {
+  void finish(ReactiveChain.Judge judge, Predicate<Frame> mayCommitOutOfView) {
     for (Reception reception : receptions) {
       if (isOnlyProvided(reception)) {
         facts.flows().withdraw(reception.flow);
         continue;
       }
       List<DeliveryHazard> hazards =
-          new ReceptionHazards(reception, module.project(), reception.work()).find().toList();
+          new ChainSettings(reception, module.project(), reception.work()).hazards(judge);
       hazards.forEach(facts::addHazard);
       ReceptionTransactions transactions =
           new ReceptionTransactions(reception, facts, module.project());

@@ -216,4 +216,13 @@ public final class Syntax {
         || LibraryMethod.STARTS_TASK.has(method)
         || Set.of("ifPresent", "ifPresentOrElse", "peek", "submit").contains(method);
   }
+
+  /**
+   * Returns the {@code catch} blocks of each {@code try} in {@code method} that holds {@code site}.
+   */
+  public static Stream<Statement.Catch> handlersAround(Site site, MethodSymbol method) {
+    return CallStack.partsOf(method, Statement.Try.class)
+        .filter(attempt -> attempt.site().contains(site))
+        .flatMap(attempt -> attempt.handlers().stream());
+  }
 }

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds what the loop of a share consumer loses if it acknowledges implicitly. The search has no
- * model of share groups, so the suspect pass decides alone.
+ * Finds what the loop of a share consumer loses. The search has no model of share groups, so the
+ * suspect pass decides alone.
  *
  * <p>Source: {@code KafkaShareConsumer}, whose next poll or commit accepts all delivered records.
  */
@@ -44,8 +44,11 @@ public final class ShareLoops {
             .all()
             .filter(call -> KafkaTypes.isShareConsumer(Optional.of(JavaType.library(call.type()))))
             .toList();
-    if (calls.isEmpty() || calls.stream().anyMatch(call -> call.method().equals("acknowledge"))) {
-      return Stream.empty();
+    List<Call> acknowledgments =
+        calls.stream().filter(call -> call.method().equals("acknowledge")).toList();
+    if (calls.isEmpty() || !acknowledgments.isEmpty()) {
+      return acknowledgments.stream()
+          .flatMap(call -> ShareRejections.at(call.site(), call.frame()).stream());
     }
     SuspectPass pass = new SuspectPass(new FlowCalls(trace, defaults), true);
     for (Call poll : calls) {

@@ -2,11 +2,11 @@ package dev.eoslint.analyzer.dialect.effect.guard;
 
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
@@ -67,10 +67,7 @@ public final class DuplicateKeys {
   /** Some drivers, such as PostgreSQL's, tell a duplicate only by the code of the exception. */
   private static boolean testsErrorCode(Invocation write) {
     return write.frame().entered().stream()
-        .flatMap(method -> method.declaration().body().stream())
-        .flatMap(body -> TreeWalk.find(Statement.Try.class, body))
-        .filter(attempt -> attempt.site().contains(write.site()))
-        .flatMap(attempt -> attempt.handlers().stream())
+        .flatMap(method -> Syntax.handlersAround(write.site(), method))
         .flatMap(handler -> TreeWalk.find(Expression.class, handler.body()))
         .filter(code -> code instanceof Expression.Literal || code instanceof Expression.Name)
         .flatMap(code -> write.evaluate(code, write.frame().type()).text().stream())

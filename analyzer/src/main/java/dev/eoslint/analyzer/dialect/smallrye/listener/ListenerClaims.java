@@ -151,7 +151,7 @@ record ListenerClaims(ListenerRun run, FlowFact flow) {
           Claim.Commit.REGARDLESS_OF_PROCESSING,
           site,
           "The record is acknowledged before the call, and its offset is committed at some later time.");
-    } else if (strategy == CommitStrategy.LATEST && StrategyHazards.unordered(run).isPresent()) {
+    } else if (strategy == CommitStrategy.LATEST && IncomingSettings.unordered(run).isPresent()) {
       flow.state(
           Claim.Commit.REGARDLESS_OF_PROCESSING,
           setting,

@@ -29,7 +29,7 @@ public record Listeners(Channels channels, ListenerCalls calls, FactCollector fa
           channels.wiring().endpoints(Direction.INCOMING, channel.name());
       if (readers.isEmpty() && channels.platform().hasUnreadCode()) {
         Site site = channel.client().creation();
-        StrategyHazards.autoCommit(channel, site).ifPresent(facts::addHazard);
+        IncomingSettings.autoCommit(channel, site).ifPresent(facts::addHazard);
         facts.addGap(
             notFollowed(
                 site,
@@ -107,7 +107,7 @@ public record Listeners(Channels channels, ListenerCalls calls, FactCollector fa
     // The result is subscribed to even where the acknowledgment does not wait for it.
     facts.trace().handling().awaitsResult(true);
     facts.trace().handling().retries(false);
-    new StrategyHazards(run, channels).find().forEach(facts::addHazard);
+    new IncomingSettings(run, channels).find().forEach(facts::addHazard);
     new ListenerClaims(run, flow).state();
     if (!first || signature.mediator().outputs().stream().anyMatch(this::staysInside)) {
       flow.leavesOpen(

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.dialect.delivery.InertCode;
 import dev.eoslint.analyzer.dialect.smallrye.channel.Channel;
 import dev.eoslint.analyzer.dialect.smallrye.channel.Channels;
 import dev.eoslint.analyzer.facts.EvidentHarms;
-import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.FailureHandler;
@@ -14,21 +13,22 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds where the strategies of a channel and of its listener lose or repeat records. */
-record StrategyHazards(ListenerRun run, Channels channels) {
+/** Judges the commit and failure settings of an incoming channel. */
+record IncomingSettings(ListenerRun run, Channels channels) {
 
   Stream<DeliveryHazard> find() {
     if (run.isTransactional()) {
       return commitBesideTransaction().stream();
     }
     Optional<Site> processing = run.processing();
+    AcknowledgmentSetting acknowledgment = new AcknowledgmentSetting(run);
     return Stream.of(
             processing.flatMap(work -> autoCommit(run.channel(), work)),
             latestOutOfOrder(),
             droppedAfterRetries(),
-            processing.flatMap(this::acknowledgedBeforeProcessing),
+            processing.flatMap(acknowledgment::acknowledgedBeforeProcessing),
             processing.flatMap(work -> neverCommitted()),
-            neverAcknowledged())
+            acknowledgment.neverAcknowledged())
         .flatMap(Optional::stream);
   }
 
@@ -132,40 +132,6 @@ record StrategyHazards(ListenerRun run, Channels channels) {
                                 ListenerRun.DEAD_LETTERS, "dead-letter-topic-" + channel.name()))));
   }
 
-  private Optional<DeliveryHazard> acknowledgedBeforeProcessing(Site processing) {
-    Signature signature = run.signature();
-    if (signature.acknowledgment() != Signature.Acknowledgment.PRE_PROCESSING
-        || !CommitStrategy.assumed(run.channel()).commitsAcknowledged()) {
-      return Optional.empty();
-    }
-    Optional<Site> annotation = signature.acknowledgmentAnnotation().map(Annotation::site);
-    return Optional.of(
-        EvidentHarms.acknowledgedEarly(
-            annotation.orElse(run.entry()),
-            processing,
-            Explanation.of(
-                "Record is acknowledged before it is processed: %s."
-                    .formatted(
-                        annotation.isPresent()
-                            ? "the strategy is PRE_PROCESSING"
-                            : "this signature defaults to PRE_PROCESSING"),
-                "If the processing fails or the process stops, the record is not read again.",
-                acknowledgeLater(annotation.isPresent())),
-            annotation.isPresent()
-                ? DeliveryHazard.ProvenHarm.Stake.DELIBERATE
-                : DeliveryHazard.ProvenHarm.Stake.WORK));
-  }
-
-  private String acknowledgeLater(boolean annotated) {
-    if (run.signature().takesStream()) {
-      return "Take and return a stream of Messages with MANUAL acknowledgment, and make each result"
-          + " with message.withPayload().";
-    }
-    return annotated && !run.signature().takesMessages()
-        ? "Change the strategy to POST_PROCESSING."
-        : "Take the Message with MANUAL acknowledgment, and call ack() after the work has succeeded.";
-  }
-
   /** A later stage, a transaction or the application itself may commit in its place. */
   private Optional<DeliveryHazard> neverCommitted() {
     Channel channel = run.channel();
@@ -180,51 +146,15 @@ record StrategyHazards(ListenerRun run, Channels channels) {
       return Optional.empty();
     }
     return Optional.of(
-        mismatch(
-            channel.siteOf(CommitStrategy.KEY),
-            Optional.of(run.entry()),
-            Explanation.of(
-                "Channel '%s' never commits: commit-strategy is ignore, and there is no transaction."
-                    .formatted(channel.name()),
-                "Each restart or rebalance starts at the end of the topic and skips the records"
-                    + " that have arrived in between.",
-                "Set " + channel.assignment(CommitStrategy.KEY, "throttled"))));
-  }
-
-  private Optional<DeliveryHazard> neverAcknowledged() {
-    Signature signature = run.signature();
-    boolean never =
-        switch (signature.acknowledgment()) {
-          case MANUAL -> signature.onlyReadsMessage();
-          case NONE -> signature.onlyReadsMessage() || !signature.takesMessages();
-          case PRE_PROCESSING, POST_PROCESSING -> false;
-        };
-    if (!never || !strategy().commitsAcknowledged() || run.channel().isExposed()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        mismatch(
-            run.entry(),
-            signature.acknowledgmentAnnotation().map(Annotation::site),
-            Explanation.of(
-                "Listener never acknowledges the records of channel '%s'."
-                    .formatted(run.channel().name()),
-                "Their offsets are never committed, so each restart processes them again or, with"
-                    + " auto.offset.reset=latest, skips what has arrived since.",
-                acknowledgeAtAll())));
-  }
-
-  private String acknowledgeAtAll() {
-    if (!run.signature().takesMessages()) {
-      return "Remove @Acknowledgment, so that a record is acknowledged when the method returns.";
-    }
-    return run.signature().mediator().outputs().isEmpty()
-        ? "Return message.ack() when the work is done, or take the payload instead of the Message."
-        : "Return message.withPayload(result), which passes the acknowledgment on.";
-  }
-
-  private DeliveryHazard mismatch(Site site, Optional<Site> cause, Explanation explanation) {
-    return new DeliveryHazard.AcknowledgmentMismatch(
-        site, run.signature().acknowledgment().name(), true, cause, false, explanation);
+        new AcknowledgmentSetting(run)
+            .mismatch(
+                channel.siteOf(CommitStrategy.KEY),
+                Optional.of(run.entry()),
+                Explanation.of(
+                    "Channel '%s' never commits: commit-strategy is ignore, and there is no transaction."
+                        .formatted(channel.name()),
+                    "Each restart or rebalance starts at the end of the topic and skips the records"
+                        + " that have arrived in between.",
+                    "Set " + channel.assignment(CommitStrategy.KEY, "throttled"))));
   }
 }

@@ -1,9 +1,10 @@
-package dev.eoslint.analyzer.dialect.delivery;
+package dev.eoslint.analyzer.pipeline.suspect;
 
+import dev.eoslint.analyzer.dialect.delivery.InertCode;
 import dev.eoslint.analyzer.dialect.inject.ConstantNames;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.exception.Failures;
 import dev.eoslint.analyzer.engine.query.CallStack;
-import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
@@ -11,6 +12,7 @@ import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.FailureHandler;
+import dev.eoslint.analyzer.model.Site;
 import java.util.Optional;
 import java.util.Set;
 
@@ -31,12 +33,11 @@ final class ShareRejections {
   private ShareRejections() {}
 
   /** Returns the failure that {@code acknowledgment} ends for good, if there is one. */
-  static Optional<DeliveryHazard> at(Invocation acknowledgment) {
-    for (CallStack.Enclosing level :
-        CallStack.around(acknowledgment.site(), acknowledgment.frame())) {
+  static Optional<DeliveryHazard> at(Site acknowledgment, Frame frame) {
+    for (CallStack.Enclosing level : CallStack.around(acknowledgment, frame)) {
       if (level.statement() instanceof Statement.Try attempt) {
         for (Statement.Catch handler : attempt.handlers()) {
-          if (handler.site().contains(acknowledgment.site())
+          if (handler.site().contains(acknowledgment)
               && catchesOutage(handler, attempt)
               && alwaysGivesUp(handler)
               && InertCode.is(handler.body(), level.method().owner())) {

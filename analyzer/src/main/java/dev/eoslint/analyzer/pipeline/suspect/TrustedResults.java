@@ -1,13 +1,15 @@
-package dev.eoslint.analyzer.dialect.cloudstream;
+package dev.eoslint.analyzer.pipeline.suspect;
 
 import dev.eoslint.analyzer.dialect.delivery.InertCode;
 import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.facts.BufferingSend;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
@@ -19,8 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Tells what code does with the boolean that a send returns. */
-final class SendResults {
+/**
+ * Finds code that takes the result of a {@link BufferingSend} for the confirmation of the broker.
+ */
+public final class TrustedResults {
   private final MethodSymbol method;
   private final Site call;
   private final List<Statement> statements = new ArrayList<>();
@@ -32,9 +36,9 @@ final class SendResults {
    *
    * @param decides whether more than a log line depends on it
    */
-  record Use(Site site, boolean decides) {}
+  private record Use(Site site, boolean decides) {}
 
-  private SendResults(MethodSymbol method, Site call) {
+  private TrustedResults(MethodSymbol method, Site call) {
     this.method = method;
     this.call = call;
     method.declaration().body().ifPresent(new TreeWalk(statements::add, expressions::add)::visit);
@@ -47,19 +51,32 @@ final class SendResults {
         .forEach(assignment -> assignment.target().simpleName().ifPresent(holders::add));
   }
 
+  /** Returns the hazard of a send whose result is used. */
+  public static Optional<DeliveryHazard> of(BufferingSend send) {
+    return useOf(send.site(), send.frame())
+        .map(
+            use ->
+                new DeliveryHazard.BufferedSend(
+                    send.site(),
+                    send.topic(),
+                    use.decides() ? Optional.of(use.site()) : Optional.empty(),
+                    send.frame().path(),
+                    send.explanation()));
+  }
+
   /**
    * Returns the first use of the result of {@code send}, also by callers that it is returned to.
    */
-  static Optional<Use> useOf(Site send, Frame frame) {
+  private static Optional<Use> useOf(Site send, Frame frame) {
     List<Site> calls = new ArrayList<>(frame.path().stream().map(CallStep::site).toList());
     calls.add(send);
     Collections.reverse(calls);
     Optional<Use> answer = Optional.empty();
     for (Site call : calls) {
-      Optional<SendResults> level =
-          CallStack.methodAround(call, frame).map(method -> new SendResults(method, call));
-      Optional<Use> decision = level.flatMap(SendResults::decision);
-      Optional<Site> returned = level.flatMap(SendResults::returned);
+      Optional<TrustedResults> level =
+          CallStack.methodAround(call, frame).map(method -> new TrustedResults(method, call));
+      Optional<Use> decision = level.flatMap(TrustedResults::decision);
+      Optional<Site> returned = level.flatMap(TrustedResults::returned);
       if (decision.isPresent() || returned.isEmpty()) {
         return decision;
       }

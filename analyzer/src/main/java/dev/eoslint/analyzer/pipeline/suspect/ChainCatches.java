@@ -1,5 +1,7 @@
-package dev.eoslint.analyzer.dialect.delivery;
+package dev.eoslint.analyzer.pipeline.suspect;
 
+import dev.eoslint.analyzer.dialect.delivery.InertCode;
+import dev.eoslint.analyzer.engine.exception.Failures;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.TracedStep;
@@ -15,11 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Where the exception of a failed step goes on its way to the entry point. */
-public final class FailurePath {
-  /** What an outage throws. Narrower exceptions usually mean a record that can never succeed. */
-  private static final Set<String> ANY_FAILURE =
-      Set.of("Throwable", "Exception", "RuntimeException");
+/**
+ * Finds the {@code catch} that swallows a failure in a reactive chain, whose functions the suspect
+ * pass does not walk.
+ */
+final class ChainCatches {
 
   private static final Map<Operation, Set<String>> OUTAGES =
       Map.of(
@@ -35,29 +37,15 @@ public final class FailurePath {
   private static final Set<String> FAILED_SEND =
       Set.of("KafkaException", "ExecutionException", "CompletionException");
 
-  private final TracedStep step;
-  private final List<CallStack.Enclosing> stack;
-
-  FailurePath(TracedStep step) {
-    this.step = step;
-    this.stack = CallStack.around(step.site(), step.frame());
-  }
+  private ChainCatches() {}
 
   /** Returns the {@code catch} that ends the failure of {@code step} and only logs it. */
-  public static Optional<Site> swallowingCatch(TracedStep step) {
-    return new FailurePath(step).swallowed().map(swallow -> swallow.handler().site());
-  }
-
-  /** A {@code catch} that ends the failure, and the {@code try} that it belongs to. */
-  record Swallow(Statement.Try attempt, Statement.Catch handler) {}
-
-  /** Returns the handler that ends the failure without leaving a trace of it in the program. */
-  Optional<Swallow> swallowed() {
-    for (CallStack.Enclosing level : stack) {
+  static Optional<Site> swallowing(TracedStep step) {
+    for (CallStack.Enclosing level : CallStack.around(step.site(), step.frame())) {
       if (level.statement() instanceof Statement.Try attempt
           && attempt.body().site().contains(level.call())) {
         Optional<Statement.Catch> handler =
-            handlerOf(attempt).filter(found -> !rethrows(found, level.method()));
+            handlerOf(step, attempt).filter(found -> !rethrows(found, level.method()));
         if (handler.isPresent()) {
           return handler
               .filter(
@@ -66,34 +54,21 @@ public final class FailurePath {
                           && (!signalsSuccess(attempt)
                               || found.body().statements().stream()
                                   .anyMatch(InertCode::returnsAcknowledgment)))
-              .map(found -> new Swallow(attempt, found));
+              .map(Statement.Catch::site);
         }
       }
     }
     return Optional.empty();
   }
 
-  /** Returns whether code that can fail runs after the step and before the entry point returns. */
-  boolean hasSuccessor() {
-    return !step.frame().loops().isEmpty() || stack.stream().anyMatch(FailurePath::continues);
-  }
-
-  private static boolean continues(CallStack.Enclosing level) {
-    return level.statement() instanceof Statement.Block block
-        && block.statements().stream()
-            .dropWhile(statement -> !statement.site().contains(level.call()))
-            .skip(1)
-            .anyMatch(statement -> !InertCode.is(statement, level.method().owner()));
-  }
-
-  private Optional<Statement.Catch> handlerOf(Statement.Try attempt) {
+  private static Optional<Statement.Catch> handlerOf(TracedStep step, Statement.Try attempt) {
     Set<String> outages = OUTAGES.getOrDefault(step.operation(), FAILED_SEND);
     return attempt.handlers().stream()
         .filter(
             handler ->
                 handler.types().stream()
                     .map(TypeName::simpleName)
-                    .anyMatch(type -> ANY_FAILURE.contains(type) || outages.contains(type)))
+                    .anyMatch(type -> Failures.isAny(type) || outages.contains(type)))
         .findFirst();
   }
 
