@@ -19,6 +19,7 @@ import dev.eoslint.analyzer.pipeline.suspect.Lead;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Tells how much a loss of a flow weighs, and on which defaults it rests.
@@ -47,7 +48,7 @@ record Weights(
     Optional<String> assumption =
         unread
             .map("It assumes that '%s' sets no error handler."::formatted)
-            .or(() -> doubtOn(loss));
+            .or(() -> conditionOf(loss));
     if (assumption.isPresent()) {
       return loss.assuming(assumption.get());
     } else if (loss.cause() == Cause.UNCONFIRMED_SEND) {
@@ -66,41 +67,43 @@ record Weights(
   }
 
   Stake stakeOf(Loss loss) {
-    if (!loss.evident()
-        || doubtOn(loss).isPresent()
-        || isAfterthought(loss)
-        || loss.cause() == Cause.RETRIES_EXHAUSTED
-        || mayBeTransactional(loss)
-        || isBearableDefault(loss)
-        || (code.onlyProduces() && !isReliedOn(loss))) {
-      return Stake.SLIGHT;
-    } else if (loss.cause().loses() && new SideLosses(code, work, losses, leads).includes(loss)) {
-      return Stake.SIDE_WORK;
-    }
-    return loss.cause() == Cause.UNCONFIRMED_SEND
-            && code.producersAt(loss.site())
-                .anyMatch(it -> SettingValue.of(it.configs(), "acks", "all", loss.site()).is("0"))
-        ? Stake.DELIBERATE
-        : Stake.WORK;
+    return Stream.of(Discount.values())
+        .filter(discount -> holds(discount, loss))
+        .findFirst()
+        .map(Discount::stake)
+        .orElse(Stake.WORK);
   }
 
-  /** Returns why the loss may not matter at all, which also makes it slight. */
-  private Optional<String> doubtOn(Loss loss) {
-    if (loss.step().action() == Step.Marker.OBSERVE) {
-      return Optional.of("The pipeline is only seen to log its records.");
-    } else if (isComputation(loss)) {
-      return Optional.of(
-          "It only matters if '%s' does lasting work.".formatted(loss.step().name()));
-    } else if (new LocalFailures(code, leads).includes(loss)) {
-      return Optional.of("It only matters if a call in the try reaches another system.");
-    } else if (endsStream(loss)) {
-      return Optional.of("It only matters if the receiver of the stream does not ask again.");
-    }
-    return Optional.of("It only matters if the query reads the table that is written.")
-        .filter(any -> guessesTable(loss));
+  private Optional<String> conditionOf(Loss loss) {
+    return Stream.of(Discount.values())
+        .flatMap(it -> it.conditionFor(loss.step().name()).filter(any -> holds(it, loss)).stream())
+        .findFirst();
   }
 
-  /** The handler gives the failure to the observer that has missed the record. */
+  private boolean holds(Discount discount, Loss loss) {
+    return switch (discount) {
+      case ONLY_LOGGED -> loss.step().action() == Step.Marker.OBSERVE;
+      case COMPUTATION -> isComputation(loss);
+      case LOCAL_FAILURE -> new LocalFailures(code, leads).includes(loss);
+      case STREAM_ENDS -> endsStream(loss);
+      case UNKNOWN_TABLE ->
+          loss.cause() == Cause.MARKED_EARLY && search.readsUnknownTable(loss.site());
+      case NOT_EVIDENT -> !loss.evident();
+      case AFTER_THE_WORK -> isAfterthought(loss);
+      case RETRIED -> loss.cause() == Cause.RETRIES_EXHAUSTED;
+      case MAYBE_TRANSACTIONAL -> mayBeTransactional(loss);
+      case BEARABLE_DEFAULT -> isBearableDefault(loss);
+      case NOT_RELIED_ON -> code.onlyProduces() && !isReliedOn(loss);
+      case SIDE_WORK ->
+          loss.cause().loses() && new SideLosses(code, work, losses, leads).includes(loss);
+      case NO_ACKS ->
+          loss.cause() == Cause.UNCONFIRMED_SEND
+              && code.producersAt(loss.site())
+                  .anyMatch(
+                      it -> SettingValue.of(it.configs(), "acks", "all", loss.site()).is("0"));
+    };
+  }
+
   private boolean endsStream(Loss loss) {
     return loss.step().name().endsWith(".onNext")
         && leads.stream()
@@ -108,15 +111,6 @@ record Weights(
             .anyMatch(lead -> lead.exemption().equals(Optional.of(Exemption.REPORTS_FAILURE)));
   }
 
-  /** All statements whose SQL is not known count as one table, which they need not be. */
-  private boolean guessesTable(Loss loss) {
-    return loss.cause() == Cause.MARKED_EARLY && search.readsUnknownTable(loss.site());
-  }
-
-  /**
-   * The send may be in a transaction, as its producer is not known and the application has a
-   * transactional one.
-   */
   private boolean mayBeTransactional(Loss loss) {
     return loss.cause() == Cause.UNCONFIRMED_SEND
         && code.producersAt(loss.site()).findAny().isEmpty()
@@ -162,9 +156,6 @@ record Weights(
         && code.trace().meanings().isDropped(loss.step().site());
   }
 
-  /**
-   * An unknown call that the author has put after the work and its commit only tells someone of it.
-   */
   private boolean isAfterthought(Loss loss) {
     return Decision.AT_COMMIT.contains(loss.cause())
         && code.effectAt(loss.step().site()).isEmpty()
@@ -172,7 +163,6 @@ record Weights(
         && code.has(other -> other.isWork() && !other.site().equals(loss.step().site()));
   }
 
-  /** A sender has no offset to commit, so something else must take its record for delivered. */
   private boolean isReliedOn(Loss loss) {
     return switch (loss.cause()) {
       case UNCONFIRMED_SEND -> new Reliance(code, facts).isOn(loss);

@@ -1,0 +1,60 @@
+package dev.eoslint.analyzer.pipeline.decision;
+
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm.Stake;
+import java.util.Optional;
+
+/** A reason why a loss gets a lower severity. If several hold, the first counts. */
+enum Discount {
+  /** The pipeline does nothing with its records but log them. */
+  ONLY_LOGGED(Stake.SLIGHT, "The pipeline is only seen to log its records."),
+  /** What is lost is a call without source that may only compute a value. */
+  COMPUTATION(Stake.SLIGHT, "It only matters if '%s' does lasting work."),
+  /** No outage can reach the handler. */
+  LOCAL_FAILURE(Stake.SLIGHT, "It only matters if a call in the try reaches another system."),
+  /** The handler gives the failure to the observer that has missed the record. */
+  STREAM_ENDS(Stake.SLIGHT, "It only matters if the receiver of the stream does not ask again."),
+  /** All statements whose SQL is not known count as one table, which they need not be. */
+  UNKNOWN_TABLE(Stake.SLIGHT, "It only matters if the query reads the table that is written."),
+  /** The loss rests on an assumption, and no suspect shows it in the code. */
+  NOT_EVIDENT(Stake.SLIGHT),
+  /** A call without source that comes after the work and its commit only tells someone of it. */
+  AFTER_THE_WORK(Stake.SLIGHT),
+  /** The code retries the work before it gives up. */
+  RETRIED(Stake.SLIGHT),
+  /** The producer of the send is not known, and the application has a transactional one. */
+  MAYBE_TRANSACTIONAL(Stake.SLIGHT),
+  /**
+   * The framework's default error handler skips a dead letter, side work, or a call that may be
+   * local.
+   */
+  BEARABLE_DEFAULT(Stake.SLIGHT),
+  /**
+   * Code that only sends has no offset to commit, and nothing else takes its record for delivered.
+   */
+  NOT_RELIED_ON(Stake.SLIGHT),
+  /** Only a metric, a cache entry or a notification beside the main work is lost. */
+  SIDE_WORK(Stake.SIDE_WORK),
+  /** With {@code acks=0}, the author has chosen not to learn of a lost send. */
+  NO_ACKS(Stake.DELIBERATE);
+
+  private final Stake stake;
+  private final String condition;
+
+  Discount(Stake stake) {
+    this(stake, "");
+  }
+
+  Discount(Stake stake, String condition) {
+    this.stake = stake;
+    this.condition = condition;
+  }
+
+  Stake stake() {
+    return stake;
+  }
+
+  /** Returns the sentence that tells the user when the loss of {@code call} matters after all. */
+  Optional<String> conditionFor(String call) {
+    return condition.isEmpty() ? Optional.empty() : Optional.of(condition.replace("%s", call));
+  }
+}

@@ -1,0 +1,112 @@
+package dev.eoslint.analyzer.pipeline.decision;
+
+import static dev.eoslint.analyzer.pipeline.Sample.caught;
+import static dev.eoslint.analyzer.pipeline.Sample.listener;
+import static dev.eoslint.analyzer.pipeline.Sample.loop;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure;
+import dev.eoslint.analyzer.model.FailureHandler;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Suspect;
+import dev.eoslint.analyzer.pipeline.Sample;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each loss is stated once, and the released types of the model show the same loss. */
+final class DecisionTest {
+
+  private static final String STORE = "store(order);";
+
+  @TempDir private Path folder;
+
+  @Test
+  void swallowedFailureOfAListenerIsOneHarmWithItsView() {
+    KafkaApplication application = listener(caught(STORE, "")).analyze(folder);
+
+    List<ProvenHarm> harms = application.hazards(ProvenHarm.class).toList();
+    assertThat(harms).hasSize(1);
+    ProvenHarm harm = harms.get(0);
+    assertThat(harm.context()).contains(FailureHandler.CATCH);
+    assertThat(harm.counterexample().steps()).isNotEmpty();
+    assertThat(harm.explanation().fix()).isPresent();
+    assertThat(application.hazards(SwallowedFailure.class))
+        .containsExactly(
+            new SwallowedFailure(
+                harm.site(), SwallowedFailure.Means.CATCH, harm.work(), false, harm.explanation()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      ack.acknowledge(); store(order);                                        | EarlyAcknowledgment
+      pool.execute(() -> store(order)); ack.acknowledge();                    | HandOff
+      producer.send(new ProducerRecord<>("out", order)); ack.acknowledge();   | UnconfirmedSend
+      try { store(order); } finally { ack.acknowledge(); }                    | SwallowedFailure
+      """)
+  void eachLossOfAListenerFillsItsView(String body, String view) {
+    Sample sample =
+        listener(body + " // here").replacing("String order)", "String order, Acknowledgment ack)");
+
+    assertThat(sample.analyze(folder).hazards())
+        .filteredOn(hazard -> sample.isMarked(hazard.site()))
+        .map(hazard -> hazard.getClass().getSimpleName())
+        .containsExactly(view, "ProvenHarm");
+  }
+
+  @Test
+  void eachHandlerHasAReleasedName() {
+    assertThat(
+            Stream.of(FailureHandler.values())
+                .map(handler -> SwallowedFailure.Means.valueOf(handler.name())))
+        .containsExactly(SwallowedFailure.Means.values());
+  }
+
+  @Test
+  void lastCatchStandsForTheOthersOfItsTry() {
+    Sample sample =
+        listener(
+            """
+        try { store(order); rest.put("http://shop", order); }
+        catch (org.springframework.dao.DataAccessException e) {} // here
+        catch (Exception e) {} // here
+        """);
+
+    assertThat(sample.suspects(folder))
+        .extracting(Suspect::outcome)
+        .containsExactly(Suspect.Outcome.SAME_CAUSE, Suspect.Outcome.REPORTED);
+  }
+
+  @Test
+  void finishedSearchRefutesASuspect() {
+    Sample sample =
+        loop(
+            """
+        producer.send(new ProducerRecord<>("out", order), (sent, e) -> { if (e != null) System.exit(1); }); // here
+        producer.flush();
+        """);
+
+    assertThat(sample.suspects(folder))
+        .extracting(Suspect::outcome)
+        .containsExactly(Suspect.Outcome.REFUTED);
+  }
+
+  @Test
+  void counterexampleOverridesAnExemption() {
+    Sample sample =
+        listener("pool.execute(() -> { store(order); ack.acknowledge(); }); // here")
+            .replacing("String order)", "String order, Acknowledgment ack)");
+
+    assertThat(sample.harms(folder))
+        .extracting(ProvenHarm::kind)
+        .containsExactly(ProvenHarm.Kind.OUT_OF_ORDER);
+  }
+}
