@@ -202,16 +202,16 @@ record RetryPolicies(MethodSymbol method) {
     return candidates.stream()
         .filter(
             each ->
-                exact ? returnsTheSame(each) : Assignments.mayFit(resultOf(method), resultOf(each)))
+                exact ? returnsTheSame(each) : ErasedTypes.mayFit(resultOf(method), resultOf(each)))
         .filter(
             each ->
                 takesArguments(
                     afterException(each),
                     (given, taken) ->
-                        Assignments.mayFit(given, taken) || Assignments.isSubtype(taken, given)))
+                        ErasedTypes.mayFit(given, taken) || ErasedTypes.isSubtype(taken, given)))
         .sorted(
             Comparator.<MethodSymbol, Integer>comparing(each -> -typesOf(each).size())
-                .thenComparing(each -> !takesArguments(afterException(each), Assignments::isSame)))
+                .thenComparing(each -> !takesArguments(afterException(each), ErasedTypes::isSame)))
         .map(each -> Recovery.of(each, isException(each, 0) ? 0 : -1))
         .toList();
   }
@@ -257,8 +257,8 @@ record RetryPolicies(MethodSymbol method) {
             each ->
                 typesOf(each).size() == 1
                     || (typesOf(each).size() == count + 1
-                        && takesArguments(typesOf(each), Assignments::isSame)))
-        .filter(each -> Assignments.mayFit(resultOf(each), resultOf(method)))
+                        && takesArguments(typesOf(each), ErasedTypes::isSame)))
+        .filter(each -> ErasedTypes.mayFit(resultOf(each), resultOf(method)))
         .filter(each -> isException(each, typesOf(each).size() - 1))
         .sorted(Comparator.comparing(each -> -typesOf(each).size()))
         .map(each -> Recovery.of(each, typesOf(each).size() - 1))
@@ -298,7 +298,7 @@ record RetryPolicies(MethodSymbol method) {
         Stream.concat(
                 text(found, "fallbackMethod").stream()
                     .flatMap(name -> method.owner().methods(name, typesOf(method).size()).stream())
-                    .filter(each -> takesArguments(typesOf(each), Assignments::isSame)),
+                    .filter(each -> takesArguments(typesOf(each), ErasedTypes::isSame)),
                 typesIn(found, "value").flatMap(handler -> handler.methods("handle", 1).stream()))
             .limit(1)
             .flatMap(

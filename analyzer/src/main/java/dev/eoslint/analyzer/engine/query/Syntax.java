@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Questions about the source code around an event. */
+/** Questions about the source code around a call that the interpreter has visited. */
 public final class Syntax {
 
   private static final Set<String> CHAINS = Set.of("Mono", "Flux", "Uni", "Multi");

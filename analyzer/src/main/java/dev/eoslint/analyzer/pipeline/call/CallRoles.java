@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Tells what the operands of a library call make of it. */
+/**
+ * Classifies a library call by its receiver and arguments, such as one that parses a record or sets
+ * a key.
+ */
 public final class CallRoles {
 
   private static final Set<String> HEADERS =

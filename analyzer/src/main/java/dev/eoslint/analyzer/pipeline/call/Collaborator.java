@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param name its class, or else its variable; empty for a method of the caller itself
  */
 record Collaborator(String name, Reach reach, Guesser guesser) {
-  /** How the code has come by it. */
+  /** Where the code gets it from. */
   enum Reach {
     /** It outlives the record, as a field, a parameter or a class with static methods does. */
     HELD,

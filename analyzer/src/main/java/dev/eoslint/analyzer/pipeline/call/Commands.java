@@ -74,7 +74,8 @@ public record Commands(CallDefaults defaults, FactCollector facts) {
   }
 
   /**
-   * Only a name excuses {@code counterService.increment(order)} and {@code till.checkOut(cart)}.
+   * Nothing but a name suggests that there is no effect in {@code counterService.increment(order)}
+   * and {@code till.checkOut(cart)}.
    */
   private static boolean mayChange(UnfollowedCall call, Collaborator target) {
     OperationName name = target.operation(call.method());

@@ -57,7 +57,8 @@ public record FlowSemantics(
   @Override
   public void elementWritten(Invocation store) {
     if (facts.trace().mayConsume(store.frame())) {
-      Memory.fill(store).ifPresent(what -> facts.trace().add(what, store.site(), store.frame()));
+      MemoryWrites.fill(store)
+          .ifPresent(what -> facts.trace().add(what, store.site(), store.frame()));
     }
   }
 
@@ -73,9 +74,9 @@ public record FlowSemantics(
         || call.frame().iterations().stream()
             .flatMap(iteration -> iteration.element().stream())
             .anyMatch(element -> element.is(KafkaTypes.CONSUMER_RECORD))) {
-      return Memory.use(call).or(() -> Optional.of(Event.Plain.READS_RECORD));
+      return MemoryWrites.use(call).or(() -> Optional.of(Event.Plain.READS_RECORD));
     }
-    return Memory.use(call);
+    return MemoryWrites.use(call);
   }
 
   /** The future of a plain send is an object that the send creates. Others carry its step. */

@@ -60,7 +60,7 @@ final class HandedCode {
                     Event.Matters.ALWAYS));
   }
 
-  /** Checks for {@code null} and logs call nothing back. */
+  /** A null check or a logger does not call the function that it is given. */
   private static boolean onlyLooks(Invocation call) {
     return Guess.INSPECTING_METHOD.matches(call.method()) || Reporting.isReport(call.method());
   }

@@ -41,7 +41,7 @@ public record UnseenCalls(CallDefaults defaults) {
                     name,
                     risk,
                     call.type().filter(type -> type.symbol().isEmpty()).map(JavaType::name),
-                    Obstacles.of(call)));
+                    UnseenReasons.of(call)));
   }
 
   /** Returns whether a call saves something in a database transaction, and so in its database. */
@@ -84,7 +84,7 @@ public record UnseenCalls(CallDefaults defaults) {
   }
 
   private static Event.Unseen unknownFunction(String name, Risk risk) {
-    return new Event.Unseen(name, risk, Optional.empty(), Obstacles.UNKNOWN_FUNCTION);
+    return new Event.Unseen(name, risk, Optional.empty(), UnseenReasons.UNKNOWN_FUNCTION);
   }
 
   private Optional<Risk> risk(UnfollowedCall call) {
@@ -115,7 +115,8 @@ public record UnseenCalls(CallDefaults defaults) {
         .of(outward)
         .filter(
             risk ->
-                call.type().isPresent() || !(isInBuilderChain(call) || Messages.areFilledBy(call)));
+                call.type().isPresent()
+                    || !(isInBuilderChain(call) || DataOrigins.areFilledBy(call)));
   }
 
   private static boolean isOnBlank(UnfollowedCall call) {

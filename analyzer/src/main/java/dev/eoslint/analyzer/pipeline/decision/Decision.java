@@ -13,7 +13,7 @@ import dev.eoslint.analyzer.model.gap.SecondaryGaps;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.program.Programs;
-import dev.eoslint.analyzer.pipeline.search.Causes;
+import dev.eoslint.analyzer.pipeline.search.CauseTexts;
 import dev.eoslint.analyzer.pipeline.search.Search;
 import dev.eoslint.analyzer.pipeline.suspect.Lead;
 import dev.eoslint.analyzer.pipeline.suspect.Suspects;
@@ -238,7 +238,10 @@ public final class Decision {
             : loss.site());
   }
 
-  /** Of the losses with one cause, the one that matters most speaks, and then the best proven. */
+  /**
+   * Of the losses with one cause, the one that matters most is reported, and among equals the best
+   * proven.
+   */
   private void report(List<Loss> same, Optional<Lead> lead) {
     Optional<Loss> worst =
         same.stream()
@@ -255,8 +258,8 @@ public final class Decision {
     Loss loss = worst.orElse(same.get(0));
     String text =
         code.onlyProduces()
-            ? Causes.describeForSender(loss.violation())
-            : Causes.describe(loss.violation());
+            ? CauseTexts.describeForSender(loss.violation())
+            : CauseTexts.describe(loss.violation());
     Refutations.Reason reason =
         sharedCauses
             .of(loss, losses)

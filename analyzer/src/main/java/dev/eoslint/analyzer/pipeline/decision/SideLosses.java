@@ -12,7 +12,7 @@ import dev.eoslint.analyzer.model.SideWork;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
-import dev.eoslint.analyzer.pipeline.program.Keeping;
+import dev.eoslint.analyzer.pipeline.program.KeptRecords;
 import dev.eoslint.analyzer.pipeline.suspect.Lead;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ record SideLosses(FlowCode code, Set<Site> work, List<Loss> losses, List<Lead> s
     }
     Optional<Effect> effect = code.effectAt(step.site());
     List<String> names = new ArrayList<>(SideWork.namesOnPath(step.path(), step.site()));
-    // The way through a buffer is named for its records, so only the last method tells.
+    // Methods that pass on a buffer are named for its records. Only the last names the work.
     boolean drain =
         suspects.stream().anyMatch(it -> it.handlesDrain() && it.site().equals(loss.site()));
     names.subList(0, drain ? Math.max(0, names.size() - 1) : 0).clear();
@@ -57,7 +57,7 @@ record SideLosses(FlowCode code, Set<Site> work, List<Loss> losses, List<Lead> s
     if (named) {
       noteWords(names, code.trace().guesserAt(loss.site()));
     }
-    boolean minor = effect.map(Harms::isMinor).orElseGet(() -> !Keeping.stores(step.name()));
+    boolean minor = effect.map(Harms::isMinor).orElseGet(() -> !KeptRecords.stores(step.name()));
     return (named || (minor && effect.filter(this::isPurpose).isEmpty()))
         && loss.cause() != Cause.DROPPED
         && !(drain && SideWork.named(code.flow().origin().name()).isPresent())

@@ -165,11 +165,11 @@ record Weights(
 
   private boolean isReliedOn(Loss loss) {
     return switch (loss.cause()) {
-      case UNCONFIRMED_SEND -> new Reliance(code, facts).isOn(loss);
+      case UNCONFIRMED_SEND -> new SenderReliance(code, facts).isOn(loss);
       case SWALLOWED ->
           new DualWrites(code, search).followsWrite(loss.violation())
               || (loss.visible()
-                  && new Reliance(code, facts).takesReturnForDelivery(loss.step().site()));
+                  && new SenderReliance(code, facts).takesReturnForDelivery(loss.step().site()));
       case MARKED_EARLY -> new DualWrites(code, search).ofRelay(loss.violation()).isPresent();
       case RETRIED_IN_TRANSACTION -> true;
       default -> false;

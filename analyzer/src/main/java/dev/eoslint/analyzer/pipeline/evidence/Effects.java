@@ -147,7 +147,10 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
         .orElse(event);
   }
 
-  /** What else a producer does is no consequence of a record, unless a transaction suggests so. */
+  /**
+   * No redelivery repeats the effects of code that consumes nothing, so they only count in a
+   * transaction.
+   */
   private boolean counts(Event event) {
     return event.what() instanceof Event.Judged
         && (!code.onlyProduces() || isInKafkaTransaction(event));

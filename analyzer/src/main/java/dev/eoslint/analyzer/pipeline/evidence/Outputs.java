@@ -18,7 +18,7 @@ import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.model.gap.SecondaryGaps;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
-import dev.eoslint.analyzer.pipeline.search.Causes;
+import dev.eoslint.analyzer.pipeline.search.CauseTexts;
 import dev.eoslint.analyzer.pipeline.search.Search;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +102,7 @@ public record Outputs(FlowCode code, Search search) {
                 each -> each.cause() == Violation.Cause.UNCONFIRMED_SEND && each.doubt().isEmpty())
             .findFirst();
     if (ignored.isPresent()) {
-      return SendOutcome.of(Confirmation.IGNORED, site, Causes.describe(ignored.get()));
+      return SendOutcome.of(Confirmation.IGNORED, site, CauseTexts.describe(ignored.get()));
     } else if (!search.reaches(send)) {
       return new SendOutcome(
           Optional.empty(), SecondaryGaps.ofUnreachedCall(Grounds.Doubt.LOSS_AND_DUPLICATE, site));

@@ -160,7 +160,10 @@ public final class Accesses {
         : effect.kind().phrase().replaceFirst("^an? ", "the ");
   }
 
-  /** Evidence of other calls is left to the checker, which runs them. */
+  /**
+   * Only a guard in the call itself counts here. The checker runs a duplicate check in another
+   * call.
+   */
   private static Repetition repetition(Effect effect) {
     List<IdempotencyEvidence> carried =
         effect.evidence().stream()

@@ -17,7 +17,10 @@ public record AutoCommit(SettingValue setting, boolean assumed) {
 
   private static final String KEY = "enable.auto.commit";
 
-  /** Where the outside decides, a loop that has no other way to keep its place relies on it. */
+  /**
+   * If the setting comes from outside the sources, a loop that commits in no other way is taken to
+   * auto-commit.
+   */
   public static AutoCommit of(FlowCode code, PollLoop loop) {
     List<ClientConfig> configs = loop.consumer().map(ClientFact::configs).orElse(List.of());
     Site poll = loop.poll().site();

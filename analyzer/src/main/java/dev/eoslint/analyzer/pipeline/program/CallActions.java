@@ -318,7 +318,7 @@ final class CallActions {
     return Completion.FUTURE;
   }
 
-  /** A wait without a source is for a result that may or may not depend on the send. */
+  /** A wait on a future of unknown origin does not show that the send is awaited. */
   private static boolean waitsForSend(Event event) {
     return event.is(Operation.Basic.WAIT)
         && event.step().filter(wait -> wait.sources().isEmpty()).isEmpty();

@@ -64,7 +64,7 @@ public final class Programs {
                 container,
                 autoCommit,
                 code.loop().map(Programs::largestPoll).orElse(DEFAULT_POLL),
-                Keeping.among(marks.events()));
+                KeptRecords.among(marks.events()));
         return Optional.of(new Described(program, marks.events(), role, checkpoints()));
       } catch (Lowering.TooLarge refused) {
         return Optional.empty();
@@ -163,7 +163,10 @@ public final class Programs {
         loop.poll().site());
   }
 
-  /** A size from outside is taken to be small enough for every limit in the code. */
+  /**
+   * A {@code max.poll.records} from outside the sources is taken to fit every batch limit in the
+   * code.
+   */
   private static int largestPoll(PollLoop loop) {
     return setting(loop, "max.poll.records", String.valueOf(DEFAULT_POLL))
         .text()

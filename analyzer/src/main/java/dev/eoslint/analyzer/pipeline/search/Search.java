@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** What the checker has found in the programs of one flow. */
 public final class Search {
   private final FlowCode code;
-  private final Hazards hazards;
+  private final HazardGrounds hazards;
   private final List<Part> parts;
   private final boolean fits;
 
@@ -37,7 +37,7 @@ public final class Search {
       return described.program().container();
     }
 
-    /** What else a sender does is no consequence of a record. */
+    /** Code that consumes nothing has no record to lose, so only its sends are judged. */
     private boolean isSender() {
       return container()
           .filter(
@@ -72,7 +72,7 @@ public final class Search {
     }
   }
 
-  private Search(PreparedSearch prepared, List<Result> results, Hazards hazards) {
+  private Search(PreparedSearch prepared, List<Result> results, HazardGrounds hazards) {
     List<Programs.Described> programs = prepared.programs();
     this.code = prepared.code();
     this.hazards = hazards;
@@ -96,7 +96,7 @@ public final class Search {
             .toList();
   }
 
-  public static Search of(PreparedSearch prepared, List<Result> results, Hazards hazards) {
+  public static Search of(PreparedSearch prepared, List<Result> results, HazardGrounds hazards) {
     Search whole = new Search(prepared, results, hazards);
     return whole.polls()
         ? whole

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Turns the violations and doubts of a search into the grounds for verdicts. */
-public record SearchGrounds(FlowCode code, Search search, Hazards hazards) {
+public record SearchGrounds(FlowCode code, Search search, HazardGrounds hazards) {
 
   /** Returns what bears on one send, effect or unseen call. */
   public Grounds of(Event event) {
@@ -68,7 +68,7 @@ public record SearchGrounds(FlowCode code, Search search, Hazards hazards) {
         search.parts().stream()
             .flatMap(part -> part.result().doubts().entrySet().stream())
             .filter(each -> !code.onlyProduces() || each.getValue() != Run.Doubt.OUT_OF_ORDER)
-            .map(each -> Causes.ofDoubt(each.getKey(), each.getValue()));
+            .map(each -> CauseTexts.ofDoubt(each.getKey(), each.getValue()));
     Stream<Grounds> malformed =
         search.parts().stream()
             .flatMap(part -> part.result().skipsMalformed().stream())
@@ -109,7 +109,10 @@ public record SearchGrounds(FlowCode code, Search search, Hazards hazards) {
             .flatMap(each -> each));
   }
 
-  /** A dead letter stands in for all of its record's work, and an unlisted step may be any. */
+  /**
+   * A lost dead letter loses all the work of its record. So may a step that is none of the listed
+   * outputs and effects.
+   */
   private boolean losesWholeRecord(Step step, Search.Part part) {
     return part.described().role() == Programs.Role.RECOVERER
         || part.result().standIns().contains(step)
@@ -171,8 +174,8 @@ public record SearchGrounds(FlowCode code, Search search, Hazards hazards) {
             .orElseGet(
                 () ->
                     code.onlyProduces()
-                        ? Causes.describeForSender(violation)
-                        : Causes.describe(violation));
+                        ? CauseTexts.describeForSender(violation)
+                        : CauseTexts.describe(violation));
     return violation
         .doubt()
         .map(

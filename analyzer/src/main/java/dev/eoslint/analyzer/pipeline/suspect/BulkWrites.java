@@ -29,7 +29,7 @@ final class BulkWrites {
   private final Map<Site, Lead> writes = new LinkedHashMap<>();
   private final List<Lead> batched = new ArrayList<>();
 
-  /** The branches that learn of failed items and let them go. */
+  /** The branches that test for failed items and then neither retry nor keep them. */
   private final List<Site> idle = new ArrayList<>();
 
   private boolean acts;

@@ -15,7 +15,7 @@ import dev.eoslint.analyzer.pipeline.call.CallDefaults;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
-import dev.eoslint.analyzer.pipeline.program.Keeping;
+import dev.eoslint.analyzer.pipeline.program.KeptRecords;
 import dev.eoslint.analyzer.pipeline.program.Outages;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.HashMap;
@@ -140,7 +140,7 @@ final class FlowCalls implements KnownCalls {
         effect.call(),
         "It is %s: %s.".formatted(effect.kind().phrase(), guard),
         Outages.known(type + " " + effect.call()).orElseGet(List::of),
-        Keeping.stores(effect));
+        KeptRecords.stores(effect));
   }
 
   @Override
@@ -187,6 +187,6 @@ final class FlowCalls implements KnownCalls {
         "Its code is not seen. By default, a call that gets record data is work and can fail. To"
             + " have its repetition judged, declare it under 'effects' in .eoslint.yml.",
         Outages.known(type + " " + call.name()).orElseGet(List::of),
-        Keeping.stores(call.name()));
+        KeptRecords.stores(call.name()));
   }
 }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where the pass stands.
+ * The method that the pass is walking, with its variables and the calls that led there.
  *
  * @param self the object whose code runs
  * @param locals the variables declared so far; a declaration or assignment changes it

@@ -56,7 +56,7 @@ final class Summary {
   /** The commits that run whenever this code does, which the work after it comes too late for. */
   final List<Lead> commits = new ArrayList<>();
 
-  /** The handlers that only the result of the method tells of. */
+  /** The handlers whose failure only shows in the method's result, as with {@code return false}. */
   final List<Lead> answers = new ArrayList<>();
 
   /** The hand-offs that a wait on a latch or a pool in later code can be for. */

@@ -64,7 +64,7 @@ public final class Suspects {
         && code.trace().calls().at(send).findAny().isPresent();
   }
 
-  /** What else a sender does is no consequence of a record. */
+  /** Code that consumes nothing has no record to lose, so only its sends are suspects. */
   private static boolean isOfSend(Lead lead) {
     return OF_SENDER.contains(lead.kind())
         && !lead.work().isEmpty()

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * Tells whether anything takes the record of a sender, which has no offset to commit, for
  * delivered.
  */
-record Reliance(FlowCode code, FactCollector facts) {
+record SenderReliance(FlowCode code, FactCollector facts) {
 
   /** They run a send after a commit that it announces, or retry it to make sure of it. */
   private static final Set<String> RELYING =
@@ -47,15 +47,16 @@ record Reliance(FlowCode code, FactCollector facts) {
         || trustsAnswer(send)
         || code.trace().calls().all().anyMatch(Advices::retries)
         || facts.seen(DeliveryDependency.class).stream().anyMatch(step -> step.send().equals(send))
-        || senderAndCallers().anyMatch(Reliance::relies)
-        || (loss.visible() && (givesUpInput(send) || senderAndCallers().anyMatch(Reliance::saves)));
+        || senderAndCallers().anyMatch(SenderReliance::relies)
+        || (loss.visible()
+            && (givesUpInput(send) || senderAndCallers().anyMatch(SenderReliance::saves)));
   }
 
   private Stream<MethodSymbol> senderAndCallers() {
     return code.events(Event::isSend)
         .flatMap(event -> event.frame().entered().stream().limit(1))
         .distinct()
-        .flatMap(Reliance::withCallers);
+        .flatMap(SenderReliance::withCallers);
   }
 
   /** A caller that is not executed shows its database write only by name. */
@@ -121,17 +122,17 @@ record Reliance(FlowCode code, FactCollector facts) {
    * system or ends an operation that has stored a change.
    */
   boolean takesReturnForDelivery(Site send) {
-    return (leadingTo(send).anyMatch(Reliance::listens)
-            && leadingTo(send).noneMatch(Reliance::settles))
+    return (leadingTo(send).anyMatch(SenderReliance::listens)
+            && leadingTo(send).noneMatch(SenderReliance::settles))
         || (!code.has(event -> event.is(Operation.Basic.DATABASE_WRITE))
-            && senderAndCallers().anyMatch(Reliance::saves));
+            && senderAndCallers().anyMatch(SenderReliance::saves));
   }
 
   private Stream<MethodSymbol> leadingTo(Site send) {
     return code.events(event -> event.isSend() && event.site().equals(send))
         .flatMap(event -> event.frame().entered().stream())
         .distinct()
-        .flatMap(Reliance::withCallers);
+        .flatMap(SenderReliance::withCallers);
   }
 
   private static boolean listens(MethodSymbol method) {
@@ -162,7 +163,7 @@ record Reliance(FlowCode code, FactCollector facts) {
   private static Stream<MethodSymbol> withCallers(MethodSymbol sender) {
     return Stream.iterate(
             List.of(sender),
-            layer -> layer.stream().flatMap(Reliance::callersOf).distinct().toList())
+            layer -> layer.stream().flatMap(SenderReliance::callersOf).distinct().toList())
         .limit(MOST_LAYERS + 1)
         .flatMap(List::stream);
   }

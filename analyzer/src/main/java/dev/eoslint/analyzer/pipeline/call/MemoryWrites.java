@@ -18,11 +18,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Recognizes calls that keep record data in memory, where no rollback or redelivery reaches it. */
-final class Memory {
+final class MemoryWrites {
 
   private static final Set<String> CLAIMING = Set.of("add", "putIfAbsent");
 
-  private Memory() {}
+  private MemoryWrites() {}
 
   static Optional<Event.What> use(Invocation call) {
     boolean collection =

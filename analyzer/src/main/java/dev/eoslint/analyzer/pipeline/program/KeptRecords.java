@@ -18,9 +18,9 @@ import java.util.function.Predicate;
  * Tells whether what a handler does with a failed record keeps it. Storing or sending it does. An
  * alert, a delete, a reconnect and other work do not.
  */
-public final class Keeping {
+public final class KeptRecords {
 
-  private Keeping() {}
+  private KeptRecords() {}
 
   /** Returns the test for the steps of a program. It reads no symbols, so any thread can run it. */
   static Predicate<Step> among(Map<Step, Event> events) {
@@ -34,21 +34,21 @@ public final class Keeping {
     if (step.action() instanceof Step.Unseen unseen) {
       return unseen.command() && stores(step.name()) && !Work.removes(step.name());
     }
-    return event.flatMap(Accesses::effectOf).map(Keeping::stores).orElse(true);
+    return event.flatMap(Accesses::effectOf).map(KeptRecords::stores).orElse(true);
   }
 
   public static boolean stores(Effect effect) {
     return effect.kind() != EffectKind.MAIL
         && effect.kind() != EffectKind.NOTIFICATION
         && SideWork.of(effect.kind(), effect.call(), callers(effect))
-            .filter(Keeping::isFleeting)
+            .filter(KeptRecords::isFleeting)
             .isEmpty();
   }
 
   /** Returns whether an unknown call that gets the record keeps it, as far as its name tells. */
   public static boolean stores(String call) {
     return !Guess.ALERTING_CALL.matches(call)
-        && SideWork.named(call).filter(Keeping::isFleeting).isEmpty();
+        && SideWork.named(call).filter(KeptRecords::isFleeting).isEmpty();
   }
 
   private static List<String> callers(Effect effect) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Says what kept a call from being followed, and what the user can do about it. */
-final class Obstacles {
+final class UnseenReasons {
   private static final String DECLARE = "Declare what it does under 'effects' in .eoslint.yml";
 
   static final Obstacle UNKNOWN_FUNCTION =
@@ -38,7 +38,7 @@ final class Obstacles {
           "lies past the limit on how much code eoslint follows",
           "Review its failure paths yourself.");
 
-  private Obstacles() {}
+  private UnseenReasons() {}
 
   static Obstacle of(UnfollowedCall call) {
     Optional<TypeSymbol> own = call.type().flatMap(JavaType::symbol);

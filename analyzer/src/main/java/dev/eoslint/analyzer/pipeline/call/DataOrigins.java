@@ -11,9 +11,9 @@ import java.util.Optional;
  * Tells data of an unknown type from a client by where it comes from: the builder of a generated
  * class, as of Avro or Protocol Buffers, or a state store.
  */
-final class Messages {
+final class DataOrigins {
 
-  private Messages() {}
+  private DataOrigins() {}
 
   static boolean areFilledBy(UnfollowedCall call) {
     return Guess.MESSAGE_FILLING_METHOD.matches(call.method())

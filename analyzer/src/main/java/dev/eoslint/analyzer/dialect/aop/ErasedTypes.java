@@ -5,12 +5,12 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Compares erased types, as a framework does that finds a method by reflection. */
-final class Assignments {
+final class ErasedTypes {
   private static final Set<String> FINAL =
       Set.of(
           "void", "string", "uuid", "boolean", "byte", "short", "int", "long", "float", "double");
 
-  private Assignments() {}
+  private ErasedTypes() {}
 
   static boolean isSame(JavaType one, JavaType other) {
     return one.isVariable()

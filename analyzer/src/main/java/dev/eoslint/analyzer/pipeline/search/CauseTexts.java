@@ -9,8 +9,8 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.gap.SecondaryGaps;
 
 /** The sentences with which a verdict names the cause of a violation or of a doubt. */
-public final class Causes {
-  private Causes() {}
+public final class CauseTexts {
+  private CauseTexts() {}
 
   /** Code that only sends has no offsets: it loses what its caller takes for done. */
   public static String describeForSender(Violation violation) {

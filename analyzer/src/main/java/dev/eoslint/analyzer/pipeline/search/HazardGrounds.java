@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What the hazards that dialects have stated before the search mean for the verdict of a flow. */
-public record Hazards(List<DeliveryHazard> all) {
+public record HazardGrounds(List<DeliveryHazard> all) {
 
   /** Returns what they say against one send or effect. */
   Grounds ofStep(Event step, FlowCode code) {

@@ -1,0 +1,144 @@
+package dev.eoslint.analyzer.pipeline;
+
+import dev.eoslint.analyzer.checker.Result;
+import dev.eoslint.analyzer.dialect.spi.ClassPathHint;
+import dev.eoslint.analyzer.facts.BufferingSend;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.FlowFact;
+import dev.eoslint.analyzer.facts.FlowFacts;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Suspect;
+import dev.eoslint.analyzer.pipeline.call.CallDefaults;
+import dev.eoslint.analyzer.pipeline.decision.Decision;
+import dev.eoslint.analyzer.pipeline.evidence.BlindSpots;
+import dev.eoslint.analyzer.pipeline.evidence.DeadBranches;
+import dev.eoslint.analyzer.pipeline.evidence.Effects;
+import dev.eoslint.analyzer.pipeline.evidence.LoopEvidence;
+import dev.eoslint.analyzer.pipeline.evidence.MemoryState;
+import dev.eoslint.analyzer.pipeline.evidence.Outputs;
+import dev.eoslint.analyzer.pipeline.evidence.UnsavedChanges;
+import dev.eoslint.analyzer.pipeline.program.FlowCode;
+import dev.eoslint.analyzer.pipeline.program.Ownership;
+import dev.eoslint.analyzer.pipeline.program.Programs;
+import dev.eoslint.analyzer.pipeline.search.HazardGrounds;
+import dev.eoslint.analyzer.pipeline.search.PreparedSearch;
+import dev.eoslint.analyzer.pipeline.search.Search;
+import dev.eoslint.analyzer.pipeline.search.SearchGrounds;
+import dev.eoslint.analyzer.pipeline.suspect.ShareLoops;
+import dev.eoslint.analyzer.pipeline.suspect.Suspects;
+import dev.eoslint.analyzer.pipeline.suspect.TrustedResults;
+import dev.eoslint.analyzer.source.Workers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Takes the flows of one unit from their recorded events to their losses and the evidence for their
+ * verdicts.
+ */
+record FlowAnalysis(FactCollector facts, CallDefaults defaults, ClassPathHint hint) {
+
+  void run() {
+    Ownership ownership = new Ownership(facts);
+    search(facts.traces().stream().flatMap(each -> ownership.divide(each).stream()).toList());
+    ownership.addUnstatedPipelines();
+    facts
+        .seen(BufferingSend.class)
+        .forEach(send -> TrustedResults.of(send).ifPresent(facts::addHazard));
+    facts.traces().forEach(it -> ShareLoops.hazardsOf(it, defaults).forEach(facts::addHazard));
+    withdrawQueueReaders();
+  }
+
+  /**
+   * Only the searches run in parallel, since the steps before and after them use the symbols and
+   * facts of the unit.
+   */
+  private void search(List<FlowCode> flows) {
+    HazardGrounds hazards = new HazardGrounds(facts.hazards());
+    List<PreparedSearch> searches = new ArrayList<>();
+    for (FlowCode code : flows) {
+      code.reached().forEach(code.flow()::reaches);
+      code.trace().givenUp().map(FlowFacts::givenUp).ifPresent(code.flow()::note);
+      guarded(code, () -> searches.add(PreparedSearch.of(code, Programs.of(code))));
+    }
+    List<Supplier<List<Result>>> results = Workers.map(searches, 1, FlowAnalysis::outcomeOf);
+    for (int index = 0; index < searches.size(); index++) {
+      PreparedSearch search = searches.get(index);
+      Supplier<List<Result>> result = results.get(index);
+      guarded(search.code(), () -> complete(search, flows, result.get(), hazards));
+    }
+  }
+
+  /**
+   * Code that takes records from the queue of a pipeline looks like the handler of another
+   * consumer, but is no pipeline itself.
+   */
+  private void withdrawQueueReaders() {
+    List<FlowFact> all = facts.flows().all();
+    for (FlowFact queueing : all.stream().filter(FlowAnalysis::fillsQueue).toList()) {
+      List<Site> drain = queueing.review().code();
+      all.stream()
+          .filter(it -> it.origin().framework().equals("unknown") && !fillsQueue(it))
+          .filter(it -> it.effects().isEmpty() && it.outputs().isEmpty())
+          .filter(it -> drain.contains(it.origin().declaration()))
+          .forEach(facts.flows()::withdraw);
+    }
+  }
+
+  private static boolean fillsQueue(FlowFact flow) {
+    return flow.review().suspects().stream().anyMatch(it -> it.kind() == Suspect.Kind.QUEUE);
+  }
+
+  /** Runs a search. Its fault is thrown only when the result is read, on the thread of the unit. */
+  private static Supplier<List<Result>> outcomeOf(PreparedSearch search) {
+    try {
+      List<Result> results = search.run();
+      return () -> results;
+    } catch (RuntimeException fault) {
+      return () -> {
+        throw fault;
+      };
+    }
+  }
+
+  /** A fault in one flow leaves the other flows and the findings of the unit as they are. */
+  private void guarded(FlowCode code, Runnable step) {
+    try {
+      step.run();
+    } catch (RuntimeException fault) {
+      facts.addGap(
+          new CoverageGap(
+              code.flow().entry(),
+              CoverageGap.Kind.INTERNAL_ERROR,
+              "The guarantee of this pipeline was not worked out because of %s.".formatted(fault),
+              "Review it yourself until eoslint is fixed."));
+    }
+  }
+
+  private void complete(
+      PreparedSearch prepared, List<FlowCode> flows, List<Result> results, HazardGrounds hazards) {
+    Search search = Search.of(prepared, results, hazards);
+    FlowCode code = prepared.code();
+    FlowFact flow = code.flow();
+    new Decision(code, search, facts, flows).decide(Suspects.of(code, prepared.plans(), defaults));
+    code.trace().guesses().forEach(flow::guessed);
+    DeadBranches.of(prepared, flows, defaults).forEach(flow::skips);
+    new Outputs(code, search).find().forEach(flow::add);
+    new Effects(code, search, facts.flows()).addTo(flow);
+    new UnsavedChanges(code, facts).addTo(flow);
+    if (code.loop().isPresent()) {
+      new LoopEvidence(code, code.loop().get(), search, facts).addTo(flow);
+    }
+    if (flow.origin().kind() != Flow.Kind.PRODUCER) {
+      new BlindSpots(code, search, facts.flows(), hint).addTo(flow);
+      flow.note(new MemoryState(code).find());
+
+      flow.note(hazards.ofWhole(code));
+    }
+    BlindSpots.addAttached(code);
+    flow.note(search.grounds().ofWhole());
+    search.pipeline().map(SearchGrounds::ofUncommitted).ifPresent(flow::note);
+  }
+}
