@@ -15,6 +15,8 @@ readonly finding=auto-commit-in-transactional-loop
 readonly lowered=$home/maven-plugin/src/it/strict/src
 # Every Java process here is too short for the optimizing compiler to pay off.
 export JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS:-} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m"
+# No script reuses the results of another, or leaves any in the home folder.
+export EOSLINT_CACHE=${EOSLINT_CACHE:-$scratch/cache}
 
 fail() {
   printf 'FAILED: %s\n' "$1" >&2

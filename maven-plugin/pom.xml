@@ -127,6 +127,10 @@
               <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</mavenOpts>
               <mergeUserSettings>true</mergeUserSettings>
               <postBuildHookScript>check-build</postBuildHookScript>
+              <!-- Only the test 'reuse' may depend on an earlier build. -->
+              <properties>
+                <eoslint.noCache>true</eoslint.noCache>
+              </properties>
               <scriptVariables>
                 <commandJar>${project.basedir}/../cli/target/eoslint.jar</commandJar>
               </scriptVariables>

@@ -5,6 +5,7 @@ def run = { List line ->
   def builder = new ProcessBuilder(line*.toString()).directory(basedir).redirectErrorStream(true)
   builder.environment().keySet().removeIf { it.startsWith('GIT_') }
   builder.environment().MAVEN_OPTS = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
+  builder.environment().EOSLINT_CACHE = 'off'
   def process = builder.start()
   [output: process.inputStream.getText('UTF-8'), exitCode: process.waitFor()]
 }

@@ -3,7 +3,7 @@ rem Starts eoslint. With --prepare, it makes the class-data archive that speeds 
 rem
 rem JAVA_HOME             the Java to use (17 or newer) instead of the one on the PATH
 rem EOSLINT_JAVA_OPTIONS  more options for Java, such as -Xmx2g
-rem EOSLINT_CACHE         the folder for the class-data archive and the cache of libraries, or 'off'
+rem EOSLINT_CACHE         the folder for the class-data archive, libraries and results, or 'off'
 setlocal EnableExtensions DisableDelayedExpansion
 
 for %%F in ("%~dp0..\lib") do set "libraries=%%~fF"

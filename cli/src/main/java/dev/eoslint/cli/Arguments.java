@@ -15,9 +15,11 @@ import org.apache.commons.cli.UnrecognizedOptionException;
 final class Arguments {
 
   private final Usage usage;
+  private final List<String> words;
   private final CommandLine line;
 
-  private Arguments(Usage usage, CommandLine line) {
+  private Arguments(Usage usage, List<String> words, CommandLine line) {
+    this.words = List.copyOf(words);
     this.usage = usage;
     this.line = line;
   }
@@ -36,7 +38,7 @@ final class Arguments {
             .setStripLeadingAndTrailingQuotes(false)
             .get();
     try {
-      return new Arguments(usage, parser.parse(options, words.toArray(String[]::new)));
+      return new Arguments(usage, words, parser.parse(options, words.toArray(String[]::new)));
     } catch (ParseException wrong) {
       throw usage.refusal(explanation(wrong, usage));
     }
@@ -58,6 +60,11 @@ final class Arguments {
 
   private static String written(Option option) {
     return "--" + option.getLongOpt();
+  }
+
+  /** Returns the command line as it was typed, without the name of the command. */
+  List<String> words() {
+    return words;
   }
 
   boolean has(Option option) {

@@ -9,10 +9,17 @@ import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.reports.ReportFormat;
-import dev.eoslint.reports.ReportNotWritable;
+import dev.eoslint.reports.cache.CachedRun;
+import dev.eoslint.reports.cache.ResultCache;
+import dev.eoslint.reports.cache.Transcript;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import org.apache.commons.cli.Option;
 
@@ -46,6 +53,10 @@ final class CheckCommand implements Command {
   static final Option NO_BASELINE =
       Usage.flag("no-baseline", "Also report the findings that the baseline accepts.");
 
+  private static final Option NO_CACHE =
+      Usage.flag(
+          "no-cache",
+          "Analyze even if nothing has changed since an earlier run, and do not keep the result.");
   private static final Option QUIET =
       new Option(
           "q",
@@ -82,6 +93,7 @@ final class CheckCommand implements Command {
                       FORMAT,
                       Usage.HELP,
                       NO_BASELINE,
+                      NO_CACHE,
                       QUIET,
                       RequireCompiledOption.REQUIRE_COMPILED,
                       SHOW_GAPS,
@@ -92,10 +104,12 @@ final class CheckCommand implements Command {
 
   private final Supplier<Linter> linter;
   private final Surroundings surroundings;
+  private final List<Path> ownJars;
 
-  CheckCommand(Supplier<Linter> linter, Surroundings surroundings) {
+  CheckCommand(Supplier<Linter> linter, Surroundings surroundings, List<Path> ownJars) {
     this.linter = linter;
     this.surroundings = surroundings;
+    this.ownJars = ownJars;
   }
 
   @Override
@@ -104,15 +118,43 @@ final class CheckCommand implements Command {
   }
 
   @Override
-  public ExitCode run(Arguments arguments)
-      throws UsageException, SettingsException, CheckException, IOException {
-    long start = System.nanoTime();
+  public ExitCode run(Arguments arguments) throws UsageException, IOException, ExecutionException {
     List<FormatChoice<ReportFormat>> choices =
         FormatChoice.read(
             arguments.values(FORMAT),
             surroundings.workingFolder(),
             ReportFormat.words(),
             ReportFormat::of);
+    CachedRun run = cache(arguments).run(arguments.words(), surroundings.cacheKey());
+    Optional<Transcript> earlier = run.find(USAGE.name());
+    CheckOutput output = new CheckOutput(earlier.orElseGet(Transcript::new), choices, surroundings);
+    if (earlier.isEmpty()) {
+      run.store(
+          USAGE.name(), output.endWith(run.record(() -> check(arguments, choices, output, run))));
+    } else if (!arguments.has(QUIET)) {
+      OutputStream err = surroundings.forProse(surroundings.err());
+      err.write(("note: " + ResultCache.REUSED + "\n").getBytes(StandardCharsets.UTF_8));
+      err.flush();
+    }
+    output.deliver();
+    return output.exitCode();
+  }
+
+  private ResultCache cache(Arguments arguments) {
+    return surroundings
+        .cacheFolder()
+        .filter(folder -> !arguments.has(NO_CACHE))
+        .map(folder -> ResultCache.in(folder, ownJars))
+        .orElse(ResultCache.OFF);
+  }
+
+  private ExitCode check(
+      Arguments arguments,
+      List<FormatChoice<ReportFormat>> choices,
+      CheckOutput output,
+      CachedRun run)
+      throws UsageException, SettingsException, CheckException, IOException {
+    long start = System.nanoTime();
     ColorChoice colors =
         Word.read(
             "--color", arguments.value(COLOR).orElse("auto"), ColorChoice.words(), ColorChoice::of);
@@ -122,7 +164,7 @@ final class CheckCommand implements Command {
     if (quiet && arguments.has(RunDetails.VERBOSE)) {
       throw USAGE.refusal("--quiet and --verbose exclude each other.");
     }
-    LintRequest request = new RequestReader(linter, surroundings).read(arguments);
+    LintRequest request = request(arguments, output);
     LintSettings settings = request.settings();
     LintResult result;
     try (ProgressLine progress =
@@ -134,10 +176,12 @@ final class CheckCommand implements Command {
               .withFixesBuilt();
     }
     result = new RequireCompiledOption(arguments).over(result);
-    new RunDetails(arguments, surroundings).ofVersions(result);
+    run.discardIfUnrepeatable(result);
+    Surroundings buffered = output.buffered();
+    new RunDetails(arguments, buffered).ofVersions(result);
     ReportWriter writer =
         new ReportWriter(
-            surroundings,
+            buffered,
             colors.style(surroundings),
             Duration.ofNanos(System.nanoTime() - start),
             new ReportWriter.View(
@@ -146,16 +190,32 @@ final class CheckCommand implements Command {
                 arguments.has(RunDetails.VERBOSE),
                 arguments.has(STATISTICS)),
             settings);
-    List<ReportNotWritable> failures = writer.write(result, choices);
-    if (!quiet) {
-      new ClassPathOption(arguments, surroundings).suggestRecords(result);
+    for (FormatChoice<ReportFormat> choice : choices) {
+      if (choice.file().isPresent()) {
+        writer.render(result, choice.format(), output.nextFile());
+      }
     }
-    return exitCode(result, settings, failures);
+    writer.print(result, choices);
+    if (!quiet) {
+      new ClassPathOption(arguments, buffered).suggestRecords(result);
+    }
+    return exitCode(result, settings);
   }
 
-  static ExitCode exitCode(
-      LintResult result, LintSettings settings, List<ReportNotWritable> failures) {
-    if (result.incomplete() || !failures.isEmpty()) {
+  /**
+   * What reading it prints is shown at once: it may explain an error, and the analysis takes long.
+   */
+  private LintRequest request(Arguments arguments, CheckOutput output)
+      throws UsageException, SettingsException, IOException {
+    try {
+      return new RequestReader(linter, output.buffered()).read(arguments);
+    } finally {
+      output.deliver();
+    }
+  }
+
+  static ExitCode exitCode(LintResult result, LintSettings settings) {
+    if (result.incomplete()) {
       return ExitCode.FAULT;
     }
     boolean failsOnGaps = settings.failOnGaps() && !result.coverage().failingGaps().isEmpty();

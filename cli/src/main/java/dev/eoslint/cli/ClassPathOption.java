@@ -6,13 +6,13 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.ClassPathRecord;
 import dev.eoslint.analyzer.source.Folders;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import dev.eoslint.reports.Printable;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,7 +61,10 @@ record ClassPathOption(Arguments arguments, Surroundings surroundings) {
       print("warning: --classpath has no effect, since the settings have 'readLibraries: false'.");
     }
     LibrarySettings named = settings.withClassPath(List.copyOf(files));
-    return cacheFolder().map(folder -> named.withCache(folder.resolve("libraries"))).orElse(named);
+    return surroundings
+        .cacheFolder()
+        .map(folder -> named.withCache(folder.resolve("libraries")))
+        .orElse(named);
   }
 
   /**
@@ -130,14 +133,14 @@ record ClassPathOption(Arguments arguments, Surroundings surroundings) {
   }
 
   private static void refuseSlip(String entry, Path file) throws UsageException {
-    if (!Files.exists(file)) {
+    if (!Disk.exists(file)) {
       throw new UsageException(
           "There is no file '%s', which --classpath names.%s".formatted(entry, hint(entry)));
-    } else if (Files.isDirectory(file) && !jarsIn(file, entry).isEmpty()) {
+    } else if (Disk.isDirectory(file) && !jarsIn(file, entry).isEmpty()) {
       throw new UsageException(
           "'%s' is a folder. For the jars in it, write --classpath '%s/*'."
               .formatted(entry, entry.replaceFirst("[/\\\\]$", "")));
-    } else if (Files.isRegularFile(file) && !entry.matches("(?is).*\\.([a-z]ar|zip|pom)")) {
+    } else if (Disk.isRegularFile(file) && !entry.matches("(?is).*\\.([a-z]ar|zip|pom)")) {
       throw new UsageException(
           "'%s' is not a jar. If it lists jars, write --classpath @%s.".formatted(entry, entry));
     }
@@ -162,11 +165,11 @@ record ClassPathOption(Arguments arguments, Surroundings surroundings) {
 
   private String text(String name) throws UsageException {
     Path file = path(name);
-    if (!Files.exists(file) || Files.isDirectory(file)) {
+    if (!Disk.exists(file) || Disk.isDirectory(file)) {
       throw new UsageException("There is no file '%s', which --classpath names.".formatted(name));
     }
     byte[] bytes;
-    try (InputStream in = Files.newInputStream(file)) {
+    try (InputStream in = Disk.newInputStream(file)) {
       bytes = in.readNBytes(LARGEST_LIST + 1);
     } catch (IOException unreadable) {
       throw new UsageException("The class path file '%s' cannot be read.".formatted(name));
@@ -203,14 +206,14 @@ record ClassPathOption(Arguments arguments, Surroundings surroundings) {
   /** Java leaves their order open; results must not depend on the file system. */
   private static List<Path> jarsIn(Path folder, String entry) throws UsageException {
     try {
-      return FileNames.list(folder).stream()
+      return Disk.list(folder).stream()
           .filter(file -> isJar(FileNames.name(file)))
           .sorted()
           .toList();
     } catch (IOException unreadable) {
       throw new UsageException(
           "The folder of '%s', which --classpath names, %s."
-              .formatted(entry, Files.isDirectory(folder) ? "cannot be read" : "does not exist"));
+              .formatted(entry, Disk.isDirectory(folder) ? "cannot be read" : "does not exist"));
     }
   }
 
@@ -219,14 +222,14 @@ record ClassPathOption(Arguments arguments, Surroundings surroundings) {
     String name = FileNames.name(file);
     boolean ownOutput =
         real(file).startsWith(root)
-            && (Files.isDirectory(file)
-                || (!Files.exists(file) && OUTPUT_FOLDER.matcher(file.toString()).matches()));
+            && (Disk.isDirectory(file)
+                || (!Disk.exists(file) && OUTPUT_FOLDER.matcher(file.toString()).matches()));
     return !ownOutput && !name.endsWith(".pom");
   }
 
   private static Path real(Path file) {
     try {
-      return file.toRealPath();
+      return Disk.realPath(file);
     } catch (IOException absent) {
       return file;
     }
@@ -241,29 +244,6 @@ record ClassPathOption(Arguments arguments, Surroundings surroundings) {
       return surroundings.workingFolder().resolve(name).normalize();
     } catch (InvalidPathException unusable) {
       throw new UsageException("'%s', which --classpath names, is not a path.".formatted(name));
-    }
-  }
-
-  /** Returns the folder that the launchers keep their archive in. */
-  private Optional<Path> cacheFolder() {
-    if (surroundings.has("EOSLINT_CACHE")) {
-      return "off".equals(surroundings.environment().get("EOSLINT_CACHE"))
-          ? Optional.empty()
-          : folderIn("EOSLINT_CACHE");
-    }
-    return (File.separatorChar == '\\' ? folderIn("LOCALAPPDATA") : Optional.<Path>empty())
-        .or(() -> folderIn("XDG_CACHE_HOME"))
-        .or(() -> folderIn("HOME").map(home -> home.resolve(".cache")))
-        .map(caches -> caches.resolve("eoslint"));
-  }
-
-  private Optional<Path> folderIn(String variable) {
-    try {
-      return Optional.ofNullable(surroundings.environment().get(variable))
-          .filter(value -> !value.isEmpty())
-          .map(surroundings.workingFolder()::resolve);
-    } catch (InvalidPathException unusable) {
-      return Optional.empty();
     }
   }
 }

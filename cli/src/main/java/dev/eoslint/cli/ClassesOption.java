@@ -1,9 +1,9 @@
 package dev.eoslint.cli;
 
 import dev.eoslint.analyzer.lint.LibrarySettings;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ record ClassesOption(Arguments arguments, Surroundings surroundings) {
   private Path folder(String name) throws UsageException {
     try {
       Path folder = FileNames.resolve(surroundings.workingFolder(), name).normalize();
-      if (!name.isBlank() && Files.isDirectory(folder)) {
+      if (!name.isBlank() && Disk.isDirectory(folder)) {
         return folder;
       }
     } catch (InvalidPathException noPath) {

@@ -34,16 +34,17 @@ enum ColorChoice {
    * href="https://no-color.org">no-color.org</a>), and both only matter for {@link #AUTO}.
    */
   ConsoleStyle style(Surroundings surroundings) {
-    boolean dumb = surroundings.environment().getOrDefault("TERM", "").equals("dumb");
+    boolean dumb = surroundings.value(Variable.TERM).equals("dumb");
     ConsoleStyle colorless = surroundings.terminal() ? ConsoleStyle.FRAMES : ConsoleStyle.PLAIN;
     return switch (this) {
       case ALWAYS -> ConsoleStyle.COLORED_FRAMES;
       case NEVER -> colorless;
       case AUTO -> {
-        if (surroundings.has("NO_COLOR")) {
+        if (surroundings.has(Variable.NO_COLOR)) {
           yield colorless;
         }
-        boolean colored = surroundings.has("FORCE_COLOR") || (surroundings.terminal() && !dumb);
+        boolean colored =
+            surroundings.has(Variable.FORCE_COLOR) || (surroundings.terminal() && !dumb);
         yield colored ? ConsoleStyle.COLORED_FRAMES : colorless;
       }
     };

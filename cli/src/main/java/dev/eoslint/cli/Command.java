@@ -3,6 +3,7 @@ package dev.eoslint.cli;
 import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.lint.SettingsException;
 import java.io.IOException;
+import java.util.concurrent.ExecutionException;
 
 /** One of the commands of {@code eoslint}. */
 sealed interface Command
@@ -26,7 +27,8 @@ sealed interface Command
    * @throws SettingsException when the settings file is wrong
    * @throws CheckException when the baseline or the merge base is unusable
    * @throws IOException when the output cannot be written
+   * @throws ExecutionException with one of the above, or a fault, from another thread
    */
   ExitCode run(Arguments arguments)
-      throws UsageException, SettingsException, CheckException, IOException;
+      throws UsageException, SettingsException, CheckException, IOException, ExecutionException;
 }

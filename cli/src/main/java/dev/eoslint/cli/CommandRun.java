@@ -7,8 +7,11 @@ import dev.eoslint.reports.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,9 +31,17 @@ final class CommandRun {
   private static final int SHOWN_FRAMES = 30;
 
   private final Surroundings surroundings;
+  private final List<Path> ownJars;
   private final PrintWriter err;
 
+  /** Creates a run that reuses no result. */
   CommandRun(Surroundings surroundings) {
+    this(surroundings, List.of());
+  }
+
+  /** Creates a run that reuses the results of the program in {@code ownJars}. */
+  CommandRun(Surroundings surroundings, List<Path> ownJars) {
+    this.ownJars = ownJars;
     this.surroundings = surroundings;
     this.err =
         new PrintWriter(surroundings.forProse(surroundings.err()), true, StandardCharsets.UTF_8);
@@ -47,15 +58,14 @@ final class CommandRun {
       surroundings.out().flush();
       surroundings.err().flush();
       return exitCode.number();
-    } catch (OutOfMemoryError full) {
-      return fault(
-          "eoslint ran out of memory. Give it more with EOSLINT_JAVA_OPTIONS=-Xmx2g, or lint fewer"
-              + " folders at once.");
+    } catch (ExecutionException wrapped) {
+      return explain(Objects.requireNonNullElse(wrapped.getCause(), wrapped));
     } catch (UsageException
         | SettingsException
         | CheckException
         | IOException
         | RuntimeException
+        | OutOfMemoryError
         | StackOverflowError
         | LinkageError
         | AssertionError failure) {
@@ -65,7 +75,7 @@ final class CommandRun {
 
   /** A command line that names no command is one of {@link #DEFAULT_COMMAND}. */
   private ExitCode run(Supplier<Linter> linter, List<String> line)
-      throws UsageException, SettingsException, CheckException, IOException {
+      throws UsageException, SettingsException, CheckException, IOException, ExecutionException {
     String first = line.isEmpty() ? "" : line.get(0);
     if (TOP_LEVEL_OPTIONS.contains(first)) {
       return tellOfProgram(linter, line);
@@ -81,7 +91,7 @@ final class CommandRun {
   private Command command(String name, Supplier<Linter> linter) {
     return switch (name) {
       case "baseline" -> new BaselineCommand(linter, surroundings);
-      case "check" -> new CheckCommand(linter, surroundings);
+      case "check" -> new CheckCommand(linter, surroundings, ownJars);
       case "explain" -> new ExplainCommand(linter, surroundings);
       case "fix" -> new FixCommand(linter, surroundings);
       case "lsp" -> new LspCommand(linter, surroundings);
@@ -113,6 +123,11 @@ final class CommandRun {
         || failure instanceof SettingsException
         || failure instanceof CheckException) {
       return usage(String.valueOf(failure.getMessage()));
+    }
+    if (failure instanceof OutOfMemoryError) {
+      return fault(
+          "eoslint ran out of memory. Give it more with EOSLINT_JAVA_OPTIONS=-Xmx2g, or lint fewer"
+              + " folders at once.");
     }
     if (failure instanceof IOException) {
       return fault("The output cannot be written: " + failure.getMessage() + ".");

@@ -110,8 +110,8 @@ final class FixCommand implements Command {
             new ReportWriter.View(
                 /* listGaps= */ false, /* quiet= */ false, verbose, /* statistics= */ false),
             settings)
-        .write(result, List.of(new FormatChoice<>(ReportFormat.TEXT, Optional.empty())));
-    return CheckCommand.exitCode(result, settings, List.of());
+        .print(result, List.of(new FormatChoice<>(ReportFormat.TEXT, Optional.empty())));
+    return CheckCommand.exitCode(result, settings);
   }
 
   private ExitCode printDiff(FixOutcome outcome) throws IOException {

@@ -65,12 +65,20 @@ record FormatChoice<F>(F format, Optional<Path> file) {
    */
   Optional<ReportNotWritable> write(Report report, LintResult result, Surroundings surroundings)
       throws IOException {
+    return write(out -> report.write(result, out), surroundings);
+  }
+
+  /**
+   * Like {@link #write(Report, LintResult, Surroundings)}, for a report that is rendered already.
+   */
+  Optional<ReportNotWritable> write(ReportFiles.Content report, Surroundings surroundings)
+      throws IOException {
     if (file.isEmpty()) {
-      report.write(result, surroundings.out());
+      report.writeTo(surroundings.out());
       return Optional.empty();
     }
     try {
-      ReportFiles.write(file.get(), out -> report.write(result, out));
+      ReportFiles.write(file.get(), report);
       return Optional.empty();
     } catch (ReportNotWritable failure) {
       String message = "error: " + Printable.lines(String.valueOf(failure.getMessage())) + "\n";

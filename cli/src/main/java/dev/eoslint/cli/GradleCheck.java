@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.source.ClassPathRecord;
 import dev.eoslint.analyzer.source.ResolvedModule;
+import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import dev.eoslint.reports.BuildFailure;
 import dev.eoslint.reports.ConsoleReport;
 import dev.eoslint.reports.ConsoleStyle;
@@ -31,6 +32,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The task {@code eoslintCheck}. */
+@DirectFileAccess("Gradle skips an unchanged check by its InputDigest.")
 record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings surroundings) {
 
   private static final String STANDARD_OUTPUT = "-";

@@ -11,8 +11,8 @@ import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.source.CompiledClasses;
 import dev.eoslint.analyzer.source.ResolvedModule;
+import dev.eoslint.analyzer.source.path.Disk;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,7 +65,7 @@ record GradleRequest(GradleValues values, Supplier<Linter> linter, Surroundings 
       words.add("--no-baseline");
     }
     for (String file : values.all("config")) {
-      if (!Files.isRegularFile(Path.of(file))) {
+      if (!Disk.isRegularFile(Path.of(file))) {
         throw new UsageException(
             "There is no settings file '%s', which %s names.".formatted(file, property("config")));
       }

@@ -1,5 +1,6 @@
 package dev.eoslint.cli;
 
+import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * What the Gradle plugin has written: lines of {@code name=value}, with URL-encoded values. The
  * plugin runs the jar of its own version, so the format is no contract.
  */
+@DirectFileAccess("Gradle skips an unchanged check by its InputDigest.")
 final class GradleValues {
   private final Map<String, List<String>> values = new HashMap<>();
 

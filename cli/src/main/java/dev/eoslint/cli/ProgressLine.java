@@ -27,8 +27,8 @@ final class ProgressLine implements Progress, AutoCloseable {
     // Some CI systems allocate a terminal, but their logs keep every redraw.
     this.enabled =
         surroundings.terminal()
-            && !surroundings.has("CI")
-            && !"dumb".equals(surroundings.environment().get("TERM"));
+            && !surroundings.has(Variable.CI)
+            && !"dumb".equals(surroundings.value(Variable.TERM));
   }
 
   /** Returns a line that redraws itself until it is closed. */

@@ -5,13 +5,11 @@ import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.reports.ConsoleReport;
 import dev.eoslint.reports.ConsoleStyle;
 import dev.eoslint.reports.ReportFormat;
-import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
 import dev.eoslint.reports.StatisticsReport;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,22 +49,17 @@ final class ReportWriter {
             settings.failOnGaps());
   }
 
+  /** Writes the report that is meant for a file. */
+  void render(LintResult result, ReportFormat format, OutputStream file) throws IOException {
+    format.report(options).write(result, file);
+  }
+
   /**
-   * Writes all reports; notices and the summary always go to standard error.
+   * Prints the report that goes to no file; notices and the summary always go to standard error.
    *
-   * @return why files could not be written; the others are complete
    * @throws IOException when standard output or standard error cannot be written
    */
-  List<ReportNotWritable> write(LintResult result, List<FormatChoice<ReportFormat>> choices)
-      throws IOException {
-    List<ReportNotWritable> failures = new ArrayList<>();
-    for (FormatChoice<ReportFormat> choice : choices) {
-      if (choice.file().isPresent()) {
-        choice
-            .write(choice.format().report(options), result, surroundings)
-            .ifPresent(failures::add);
-      }
-    }
+  void print(LintResult result, List<FormatChoice<ReportFormat>> choices) throws IOException {
     Optional<ReportFormat> standardOutput =
         choices.stream()
             .filter(choice -> choice.file().isEmpty())
@@ -88,7 +81,6 @@ final class ReportWriter {
             textOnOutput && !view.statistics()
                 ? surroundings.forProse(surroundings.out())
                 : OutputStream.nullOutputStream());
-    return failures;
   }
 
   private ConsoleReport console() {

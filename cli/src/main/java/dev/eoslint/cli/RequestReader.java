@@ -9,8 +9,8 @@ import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.lint.SettingsFile;
+import dev.eoslint.analyzer.source.path.Disk;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,8 +69,8 @@ final class RequestReader {
   private Path input(String path) throws UsageException {
     try {
       Path given = surroundings.workingFolder().resolve(path);
-      if (Files.exists(given)) {
-        return given.toRealPath();
+      if (Disk.exists(given)) {
+        return Disk.realPath(given);
       }
     } catch (IOException | InvalidPathException unusable) {
       // The JVM has already replaced the characters that the locale cannot express.
@@ -101,7 +101,7 @@ final class RequestReader {
       return folders.settingsFile();
     }
     Path file = input(named.get());
-    if (!Files.isRegularFile(file)) {
+    if (!Disk.isRegularFile(file)) {
       throw new UsageException("The settings file '%s' is not a file.".formatted(named.get()));
     }
     return Optional.of(file);

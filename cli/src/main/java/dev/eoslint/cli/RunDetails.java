@@ -5,11 +5,11 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.BaselineName;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import dev.eoslint.reports.Printable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ record RunDetails(Arguments arguments, Surroundings surroundings) {
     print("Settings", settingsFile.map(FileNames::toString).orElse("none"));
     Path baseline = BaselineName.in(folders.baselineFolder());
     String state = arguments.has(CheckCommand.NO_BASELINE) ? " (ignored: --no-baseline)" : "";
-    print("Baseline", Files.exists(baseline) ? FileNames.toString(baseline) + state : "none");
+    print("Baseline", Disk.exists(baseline) ? FileNames.toString(baseline) + state : "none");
   }
 
   void ofClassPath(LibrarySettings libraries) throws IOException {

@@ -1,11 +1,16 @@
 package dev.eoslint.cli;
 
 import dev.eoslint.reports.WrappingStream;
+import java.io.File;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * What the process gives to the command.
@@ -28,13 +33,46 @@ record Surroundings(
   private static final int NARROWEST = 50;
 
   /** Returns whether an environment variable is there and not empty. */
-  boolean has(String variable) {
-    return !environment.getOrDefault(variable, "").isEmpty();
+  boolean has(Variable variable) {
+    return !value(variable).isEmpty();
+  }
+
+  /** Returns the value of an environment variable; empty if it is not set. */
+  String value(Variable variable) {
+    return environment.getOrDefault(variable.name(), "");
+  }
+
+  /** Returns all that can make one command line mean or print something else. */
+  List<Object> cacheKey() {
+    return List.of(workingFolder, terminal, Stream.of(Variable.values()).map(this::value).toList());
+  }
+
+  /**
+   * Returns the folder that the launchers keep their archive in; empty if nothing is to be kept.
+   */
+  Optional<Path> cacheFolder() {
+    if (has(Variable.EOSLINT_CACHE)) {
+      return value(Variable.EOSLINT_CACHE).equals("off")
+          ? Optional.empty()
+          : folderIn(Variable.EOSLINT_CACHE);
+    }
+    return (File.separatorChar == '\\' ? folderIn(Variable.LOCALAPPDATA) : Optional.<Path>empty())
+        .or(() -> folderIn(Variable.XDG_CACHE_HOME))
+        .or(() -> folderIn(Variable.HOME).map(home -> home.resolve(".cache")))
+        .map(caches -> caches.resolve("eoslint"));
+  }
+
+  private Optional<Path> folderIn(Variable variable) {
+    try {
+      return has(variable) ? Optional.of(workingFolder.resolve(value(variable))) : Optional.empty();
+    } catch (InvalidPathException unusable) {
+      return Optional.empty();
+    }
   }
 
   /** Returns the width of the terminal, which the launcher passes on; empty in a pipe. */
   OptionalInt columns() {
-    String columns = environment.getOrDefault("COLUMNS", "");
+    String columns = value(Variable.COLUMNS);
     return terminal && columns.matches("[1-9]\\d{1,3}")
         ? OptionalInt.of(Math.max(Integer.parseInt(columns), NARROWEST))
         : OptionalInt.empty();
@@ -48,5 +86,9 @@ record Surroundings(
 
   Surroundings withoutTerminal() {
     return new Surroundings(in, out, err, environment, workingFolder, false);
+  }
+
+  Surroundings writingTo(OutputStream otherOut, OutputStream otherErr) {
+    return new Surroundings(in, otherOut, otherErr, environment, workingFolder, terminal);
   }
 }

@@ -7,9 +7,9 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.SettingsException;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.reports.WhyReport;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
@@ -57,7 +57,7 @@ record WhyCommand(Supplier<Linter> linter, Surroundings surroundings) implements
     String path = place.path();
     LintRequest request = new RequestReader(linter, surroundings).read(arguments, List.of(path));
     Path file = request.inputs().get(0);
-    if (!Files.isRegularFile(file)) {
+    if (!Disk.isRegularFile(file)) {
       throw USAGE.refusal("'%s' is not a file.".formatted(path));
     }
     LintResult result;

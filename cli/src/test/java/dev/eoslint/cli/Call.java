@@ -25,6 +25,7 @@ final class Call {
   private OutputStream standardOutput = out;
   private InputStream in = InputStream.nullInputStream();
   private boolean terminal;
+  private List<Path> ownJars = List.of();
 
   private Call(Path workingFolder) {
     this.workingFolder = workingFolder;
@@ -53,6 +54,12 @@ final class Call {
     return this;
   }
 
+  /** Keeps results in {@code cache}, as the program in {@code jar}. */
+  Call caching(Path cache, Path jar) {
+    ownJars = List.of(jar);
+    return with("EOSLINT_CACHE", cache.toString());
+  }
+
   Call atTerminal() {
     terminal = true;
     return this;
@@ -71,7 +78,7 @@ final class Call {
   Outcome run(String... arguments) {
     Surroundings surroundings =
         new Surroundings(in, standardOutput, err, environment, workingFolder, terminal);
-    int exitCode = new CommandRun(surroundings).exitCode(linter, arguments);
+    int exitCode = new CommandRun(surroundings, ownJars).exitCode(linter, arguments);
     return new Outcome(
         exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }

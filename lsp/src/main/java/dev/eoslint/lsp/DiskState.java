@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.peer.PeerPaths;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.source.WatchedPaths;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -33,7 +34,7 @@ final class DiskState {
     DiskState state = new DiskState();
     try {
       // The root alone may be a link.
-      for (Path entry : FileNames.list(root)) {
+      for (Path entry : Disk.list(root)) {
         Files.walkFileTree(
             entry, state.new Visitor(WatchedPaths::isSkipped, DiskState::bearsOnRuns));
       }

@@ -15,10 +15,9 @@ import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.lint.SettingsFile;
 import dev.eoslint.analyzer.source.Progress;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.reports.Printable;
 import dev.eoslint.rules.BuiltInRules;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -54,12 +53,7 @@ final class Analyzer {
   }
 
   static Analyzer of(Build build, Path startFolder) throws MojoExecutionException {
-    try {
-      return new Analyzer(build.reactor(), startFolder, build.libraries());
-    } catch (IOException unreadable) {
-      throw new MojoExecutionException(
-          "The folder of a module cannot be read: " + unreadable.getMessage(), unreadable);
-    }
+    return new Analyzer(build.reactor(), startFolder, build.libraries());
   }
 
   /**
@@ -89,11 +83,7 @@ final class Analyzer {
             each -> checker(each).run(options.comparison()).withFixesBuilt(),
             Function.identity());
     return new BuildAnalysis(
-        result,
-        reactor,
-        request.settings(),
-        Duration.ofNanos(System.nanoTime() - start),
-        request.modules());
+        result, reactor, request.settings(), Duration.ofNanos(System.nanoTime() - start));
   }
 
   /**
@@ -161,12 +151,26 @@ final class Analyzer {
       throw new MojoExecutionException(
           "eoslint ran out of memory. Give Maven more with MAVEN_OPTS=-Xmx2g.", full);
     } catch (RuntimeException | StackOverflowError | AssertionError fault) {
-      throw new MojoExecutionException(
-          "eoslint failed. Please report this fault with the trace that 'mvn -e' shows.", fault);
+      throw fault(fault);
     }
   }
 
+  static MojoExecutionException fault(Throwable cause) {
+    return new MojoExecutionException(
+        "eoslint failed. Please report this fault with the trace that 'mvn -e' shows.", cause);
+  }
+
   private LintRequest request(AnalysisOptions options) throws MojoExecutionException {
+    ProjectFolders folders = folders();
+    LintSettings settings = settings(options);
+    return folders.request(
+        List.of(folders.service()),
+        settings,
+        settings.libraries().read() ? libraries.addedTo(reactor.resolved()) : reactor.resolved());
+  }
+
+  /** Returns the settings file with the options put over it. No jar is fetched. */
+  LintSettings settings(AnalysisOptions options) throws MojoExecutionException {
     Optional<String> unknown = options.rules().unknownRule(linter.catalogue());
     if (unknown.isPresent()) {
       throw new MojoExecutionException(
@@ -179,10 +183,7 @@ final class Analyzer {
             .withExcludes(folders.inService(options.excludes()));
     LibrarySettings reading =
         libraries.cache().map(settings.libraries()::withCache).orElse(settings.libraries());
-    return folders.request(
-        List.of(folders.service()),
-        options.rules().over(settings.withLibraries(reading), linter.catalogue()),
-        reading.read() ? libraries.addedTo(reactor.resolved()) : reactor.resolved());
+    return options.rules().over(settings.withLibraries(reading), linter.catalogue());
   }
 
   private Checker checker(LintRequest request) {
@@ -235,12 +236,12 @@ final class Analyzer {
   private Path existing(String config, ProjectFolders folders) throws MojoExecutionException {
     Path fromStart = FilePath.of("config", config, startFolder);
     Path fromRoot = FilePath.of("config", config, folders.root());
-    if (Files.isRegularFile(fromStart)) {
+    if (Disk.isRegularFile(fromStart)) {
       return fromStart;
     }
     for (Path folder : folders.upwards()) {
       Path file = FilePath.of("config", config, folder);
-      if (Files.isRegularFile(file)) {
+      if (Disk.isRegularFile(file)) {
         return file;
       }
     }

@@ -1,8 +1,13 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.maven.BuildModule.Role;
+import dev.eoslint.reports.cache.ResultCache;
 import java.io.File;
 import java.io.IOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -150,9 +155,9 @@ final class Build {
   /**
    * Returns all modules, those that are built in the order in which Maven builds them.
    *
-   * @throws IOException when the folder of a module cannot be found
+   * @throws MojoExecutionException when the folder of a module cannot be found
    */
-  Reactor reactor() throws IOException {
+  Reactor reactor() throws MojoExecutionException {
     List<BuildModule> modules = new ArrayList<>();
     for (MavenProject project : session.getProjects()) {
       modules.add(module(project, roleOf(project)));
@@ -162,22 +167,24 @@ final class Build {
         modules.add(module(project, Role.KEEPS_SILENT));
       }
     }
-    return new Reactor(
-        modules, new ModuleResolver(session, resolver).resolveAll(), parentFolders());
+    try {
+      return new Reactor(
+          modules, new ModuleResolver(session, resolver).resolveAll(), parentFolders());
+    } catch (IOException failure) {
+      throw unreadable(failure);
+    }
   }
 
   /**
    * Returns the jars of all modules, also of those that are not built: a part of the build must
    * find what the whole finds.
    *
-   * @throws IOException when the folder of a module cannot be found
+   * @throws MojoExecutionException when the folder of a module cannot be found
    */
-  BuildLibraries libraries() throws IOException {
+  BuildLibraries libraries() throws MojoExecutionException {
     Map<Path, List<MavenProject>> projects = new HashMap<>();
     for (MavenProject project : session.getAllProjects()) {
-      projects
-          .computeIfAbsent(project.getBasedir().toPath().toRealPath(), first -> new ArrayList<>())
-          .add(project);
+      projects.computeIfAbsent(folderOf(project), first -> new ArrayList<>()).add(project);
     }
     ClassPathResolver jars =
         new ClassPathResolver(
@@ -191,6 +198,33 @@ final class Build {
         cacheFolder());
   }
 
+  /** Returns the results of this plugin with the dependencies that it has in this build. */
+  ResultCache resultCache() {
+    return cacheFolder()
+        .map(folder -> ResultCache.in(folder, pluginJars()))
+        .orElse(ResultCache.OFF);
+  }
+
+  /** Returns nothing if the class loader does not tell them. */
+  private static List<Path> pluginJars() {
+    List<Path> jars = new ArrayList<>();
+    if (Build.class.getClassLoader() instanceof URLClassLoader loader) {
+      for (URL jar : loader.getURLs()) {
+        try {
+          jars.add(new File(jar.toURI()).toPath());
+        } catch (URISyntaxException | IllegalArgumentException noFile) {
+          return List.of();
+        }
+      }
+    }
+    return jars;
+  }
+
+  /** Returns the version of Maven, whose classes read the POMs for the analysis. */
+  String mavenVersion() {
+    return session.getSystemProperties().getProperty("maven.version", "");
+  }
+
   /** The local repository outlives {@code mvn clean}, and build servers keep it between runs. */
   private Optional<Path> cacheFolder() {
     Path repository = session.getRepositorySession().getLocalRepository().getBasedir().toPath();
@@ -200,22 +234,34 @@ final class Build {
   }
 
   /** A parent from a repository has no file, or one that ends in {@code .pom}. */
-  private List<Path> parentFolders() throws IOException {
+  private List<Path> parentFolders() throws MojoExecutionException {
     List<Path> folders = new ArrayList<>();
     MavenProject parent = session.getTopLevelProject().getParent();
     while (parent != null
         && parent.getFile() != null
         && !parent.getFile().getName().endsWith(".pom")) {
-      folders.add(parent.getBasedir().toPath().toRealPath());
+      folders.add(folderOf(parent));
       parent = parent.getParent();
     }
     return folders;
   }
 
+  private static BuildModule module(MavenProject project, Role role) throws MojoExecutionException {
+    return new BuildModule(project.getId(), folderOf(project), role);
+  }
+
   /** Links are resolved, as in the paths of the analysis. */
-  private static BuildModule module(MavenProject project, Role role) throws IOException {
-    File folder = project.getBasedir();
-    return new BuildModule(project.getId(), folder.toPath().toRealPath(), role);
+  private static Path folderOf(MavenProject project) throws MojoExecutionException {
+    try {
+      return Disk.realPath(project.getBasedir().toPath());
+    } catch (IOException failure) {
+      throw unreadable(failure);
+    }
+  }
+
+  private static MojoExecutionException unreadable(IOException failure) {
+    return new MojoExecutionException(
+        "The folder of a module cannot be read: " + failure.getMessage(), failure);
   }
 
   /**

@@ -4,30 +4,19 @@ import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.source.ClassPathRecord;
-import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.path.FileNames;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** The analysis of the whole build, which its modules share. */
+/** The analysis of the whole build, and what each module reports of it. */
 final class BuildAnalysis {
 
   private final LintResult result;
   private final Reactor reactor;
   private final LintSettings settings;
   private final Duration elapsed;
-  private final List<ResolvedModule> modules;
-  private final Set<Path> writtenReports = ConcurrentHashMap.newKeySet();
-  private final Set<String> logged = new HashSet<>();
-  private boolean allLogged;
 
   /**
    * Creates an analysis.
@@ -35,31 +24,12 @@ final class BuildAnalysis {
    * @param result what the run found, also in modules that are not built
    * @param settings the settings of the run
    * @param elapsed how long the run took
-   * @param modules the modules with the jars that the run had
    */
-  BuildAnalysis(
-      LintResult result,
-      Reactor reactor,
-      LintSettings settings,
-      Duration elapsed,
-      List<ResolvedModule> modules) {
+  BuildAnalysis(LintResult result, Reactor reactor, LintSettings settings, Duration elapsed) {
     this.result = result;
     this.reactor = reactor;
     this.settings = settings;
     this.elapsed = elapsed;
-    this.modules = List.copyOf(modules);
-  }
-
-  /**
-   * Records the jars of each module for editors.
-   *
-   * @param all false to write only the records that are gone, as {@code clean} of a later module
-   *     deletes its own
-   */
-  void recordClassPaths(boolean all) {
-    modules.stream()
-        .filter(module -> all || !Files.exists(ClassPathRecord.fileIn(module.output())))
-        .forEach(ClassPathRecord::write);
   }
 
   /** Returns the failing level of a module that does not say its own. */
@@ -92,32 +62,10 @@ final class BuildAnalysis {
     return only(reporter -> reporter.map(BuildModule::id).equals(Optional.of(moduleId)));
   }
 
-  /**
-   * Returns whether a module that writes the report {@code file} has to do so: not when another
-   * module has.
-   */
-  boolean lacksReport(Path file) {
-    return writtenReports.add(file);
-  }
-
-  /** Returns whether a module has to log what it reports: not when another has done so for it. */
-  synchronized boolean takeTurn(String moduleId) {
-    logged.add(moduleId);
-    return !allLogged;
-  }
-
-  /** Returns what the modules report that have not had their turn. */
-  synchronized LintResult waiting() {
+  /** Returns what the modules report that have none of these ids. */
+  LintResult reportedExceptBy(List<String> moduleIds) {
     return only(
-        reporter ->
-            !allLogged && reporter.filter(module -> !logged.contains(module.id())).isPresent());
-  }
-
-  /** Returns {@link #waiting}, for a caller that logs it for them. */
-  synchronized LintResult takeAllTurns() {
-    LintResult rest = waiting();
-    allLogged = true;
-    return rest;
+        reporter -> reporter.filter(module -> !moduleIds.contains(module.id())).isPresent());
   }
 
   private LintResult only(Predicate<Optional<BuildModule>> reporters) {

@@ -2,7 +2,9 @@ package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.source.ResolvedModule;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -21,5 +23,12 @@ record BuildLibraries(Function<Path, List<Path>> classPaths, Optional<Path> cach
     return modules.stream()
         .map(module -> module.withClassPath(classPaths.apply(module.folder())))
         .toList();
+  }
+
+  /** Returns libraries that answer with the jars of {@code modules} and ask Maven nothing more. */
+  BuildLibraries fixedTo(List<ResolvedModule> modules) {
+    Map<Path, List<Path>> jars = new HashMap<>();
+    modules.forEach(module -> jars.put(module.folder(), module.classPath()));
+    return new BuildLibraries(folder -> jars.getOrDefault(folder, List.of()), cache);
   }
 }

@@ -2,11 +2,10 @@ package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.FailingLevel;
-import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.maven.SharedAnalyses.Shared;
-import dev.eoslint.reports.BuildFailure;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
+import dev.eoslint.reports.cache.ResultCache;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.nio.file.Path;
@@ -142,6 +141,15 @@ public final class CheckMojo extends AnalysisMojo {
   @Parameter(property = "eoslint.failOnGaps")
   private @Nullable Boolean failOnGaps;
 
+  /**
+   * Analyzes even if nothing has changed since an earlier build, and does not keep the result. The
+   * first module that runs the goal decides.
+   *
+   * @since 0.1.0
+   */
+  @Parameter(property = "eoslint.noCache", defaultValue = "false")
+  private boolean noCache;
+
   /** Creates the goal for one execution in one project. */
   @Inject
   public CheckMojo(
@@ -174,44 +182,54 @@ public final class CheckMojo extends AnalysisMojo {
         ParameterWord.read("failOn", failOn, FailingLevel.words(), FailingLevel::of);
     ReportTargets targets = targets();
     Shared shared = analysis();
-    BuildAnalysis analysis = shared.analysis();
-    analysis.recordClassPaths(shared.fresh());
-    FailingLevel level = ownLevel.orElse(analysis.failOn());
-    boolean gapsFail = failOnGaps == null ? analysis.failOnGaps() : failOnGaps;
+    BuildCheck check = shared.analysis();
+    check.recordClassPaths(shared.fresh());
+    ReportOptions options =
+        new ReportOptions(
+            build.toolVersion(),
+            build.startFolder(),
+            ownLevel.orElse(check.settings().failOn()),
+            failOnGaps == null ? check.settings().failOnGaps() : failOnGaps);
     List<ReportNotWritable> unwritten =
         targets.write(
-            analysis,
-            new ReportOptions(build.toolVersion(), build.startFolder(), level, gapsFail),
+            check,
+            options,
             // Maven 4 prefixes the lines of System.out, which would hide annotations from GitHub.
             new FileOutputStream(FileDescriptor.out),
             file -> build.keep(file, getLog()));
-    LintResult module = analysis.reportedBy(project.getId());
-    ModuleLog log = new ModuleLog(getLog(), build.goalPrefix());
-    if (analysis.takeTurn(project.getId())) {
-      log.write(module);
+    if (check.takeTurn(project.getId())) {
+      ModuleLog.print(check.get(new GoalOutput.Findings(project.getId())), getLog());
     }
     if (shared.fresh()) {
-      log.close(
-          analysis.reported(),
-          analysis.elapsed(),
-          unwritten.isEmpty() ? Optional.of(targets.sarif()) : Optional.empty(),
-          level);
+      Optional<Path> report = unwritten.isEmpty() ? Optional.of(targets.sarif()) : Optional.empty();
+      ModuleLog.print(
+          check.get(new GoalOutput.Summary(report, options.failOn(), build.goalPrefix())),
+          getLog());
+      if (check.isReused()) {
+        getLog().info(ResultCache.REUSED);
+      }
     }
+    pronounce(
+        check,
+        unwritten,
+        new GoalOutput.Failure(
+            project.getId(), options, failOnIncomplete, targets.sarif(), build.goalPrefix()));
+  }
+
+  private void pronounce(
+      BuildCheck check, List<ReportNotWritable> unwritten, GoalOutput.Failure verdict)
+      throws MojoExecutionException, MojoFailureException {
     try {
-      new ModuleVerdict(module, level, failOnIncomplete, gapsFail)
-          .pronounce(
-              unwritten,
-              () ->
-                  log.withPrefix(
-                      BuildFailure.inMaven(module, level, build.startFolder())
-                          .message(targets.sarif())));
+      ModuleVerdict.requireReports(unwritten);
+      Optional<String> message = check.get(verdict).text(GoalOutput.Failure.MESSAGE);
+      if (message.isPresent()) {
+        throw new MojoFailureException(message.get());
+      }
     } catch (MojoExecutionException | MojoFailureException failure) {
       // Maven skips the modules that follow a failure.
-      if (build.isCalledByName() || build.hasKotlin()) {
-        log.writeLater(analysis.takeAllTurns());
-      } else {
-        log.countLater(analysis.waiting());
-      }
+      boolean listAll = build.isCalledByName() || build.hasKotlin();
+      ModuleLog.print(
+          listAll ? check.takeAllTurns() : check.countWaiting(build.goalPrefix()), getLog());
       throw failure;
     }
   }
@@ -232,7 +250,9 @@ public final class CheckMojo extends AnalysisMojo {
             execution.getExecutionId(),
             project.getId(),
             options,
-            agreed -> Analyzer.of(build).analyze(agreed));
+            agreed ->
+                new CheckInputs(build.reactor(), build.startFolder(), agreed, build.mavenVersion())
+                    .start(build.libraries(), noCache ? ResultCache.OFF : build.resultCache()));
   }
 
   private ReportTargets targets() throws MojoExecutionException {

@@ -1,6 +1,6 @@
 package dev.eoslint.maven;
 
-import java.nio.file.Files;
+import dev.eoslint.analyzer.source.path.Disk;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ record ClassPathResolver(
         .filter(this::isExternalJar)
         .map(node -> fileOf(node.getArtifact()))
         // An IDE answers with the output folder of a project that is open in it.
-        .filter(file -> !Files.isDirectory(file))
+        .filter(file -> !Disk.isDirectory(file))
         .toList();
   }
 

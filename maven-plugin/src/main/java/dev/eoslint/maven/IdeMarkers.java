@@ -7,11 +7,11 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.WatchedPaths;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import dev.eoslint.reports.JarPlaces;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -115,7 +115,7 @@ final class IdeMarkers {
 
   /** A module inside this one is a project of its own in the IDE, with its own markers. */
   private boolean isOwn(Path file) {
-    return foldersAbove(file).noneMatch(folder -> Files.exists(folder.resolve(POM)));
+    return foldersAbove(file).noneMatch(folder -> Disk.exists(folder.resolve(POM)));
   }
 
   private Stream<Path> foldersAbove(Path file) {
@@ -124,7 +124,7 @@ final class IdeMarkers {
 
   private Path realModule() throws MojoExecutionException {
     try {
-      return module.toRealPath();
+      return Disk.realPath(module);
     } catch (IOException unreadable) {
       throw new MojoExecutionException(
           "The folder of the module cannot be read: " + unreadable.getMessage(), unreadable);

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.reports.MavenConsoleLines;
 import dev.eoslint.reports.Printable;
+import dev.eoslint.reports.cache.Transcript;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,22 +18,37 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.maven.plugin.logging.Log;
 
-/** Writes results to Maven's log, each line with a call of its own. */
+/** Turns results into the lines of Maven's log, which a transcript holds until they are printed. */
 final class ModuleLog {
 
   static final String PREFIX = "eoslint";
 
-  private final Log log;
-  private final String prefix;
-
-  ModuleLog(Log log) {
-    this(log, PREFIX);
+  private enum Level {
+    DEBUG,
+    INFO,
+    WARN,
+    ERROR
   }
 
+  private final Transcript transcript;
+  private final String prefix;
+
   /** Takes what stands before the name of a goal in the commands that the log advises. */
-  ModuleLog(Log log, String prefix) {
-    this.log = log;
+  ModuleLog(Transcript transcript, String prefix) {
+    this.transcript = transcript;
     this.prefix = prefix;
+  }
+
+  /** Logs each line with a call of its own. */
+  static void print(Transcript lines, Log log) {
+    for (Transcript.Part line : lines.parts()) {
+      switch (Level.valueOf(line.channel())) {
+        case DEBUG -> log.debug(line.text());
+        case INFO -> log.info(line.text());
+        case WARN -> log.warn(line.text());
+        case ERROR -> log.error(line.text());
+      }
+    }
   }
 
   /** Writes the findings, notices and coverage gaps of a module. */
@@ -42,19 +58,19 @@ final class ModuleLog {
       write(finding, lines.of(finding));
       lines.details(finding).forEach(line -> write(finding, line));
       Stream.concat(finding.path().stream(), finding.related().stream())
-          .forEach(place -> log.debug("  " + lines.of(place)));
+          .forEach(place -> add(Level.DEBUG, "  " + lines.of(place)));
     }
     List<CoverageGap> gaps = module.coverage().failingGaps();
-    gaps.forEach(gap -> log.warn(lines.of(gap)));
+    gaps.forEach(gap -> add(Level.WARN, lines.of(gap)));
     module.coverage().gaps().stream()
         .filter(gap -> gap.kind().isAdvisory())
-        .forEach(gap -> log.debug(lines.of(gap)));
+        .forEach(gap -> add(Level.DEBUG, lines.of(gap)));
     Set<Site> logged = gaps.stream().map(CoverageGap::site).collect(Collectors.toSet());
     for (Notice notice : module.notices()) {
       if (notice.level() == Notice.Level.INCOMPLETE && !logged.contains(notice.site())) {
-        log.warn(lines.of(notice));
+        add(Level.WARN, lines.of(notice));
       } else {
-        log.debug(lines.of(notice));
+        add(Level.DEBUG, lines.of(notice));
       }
     }
   }
@@ -64,7 +80,7 @@ final class ModuleLog {
     if (!later.findings().isEmpty()
         || later.incomplete()
         || !later.coverage().failingGaps().isEmpty()) {
-      log.info("In later modules:");
+      add(Level.INFO, "In later modules:");
     }
     write(later);
   }
@@ -89,7 +105,7 @@ final class ModuleLog {
   void close(LintResult build, Duration elapsed, Optional<Path> report, FailingLevel failOn) {
     MavenConsoleLines lines = new MavenConsoleLines(build);
     List<Notice> stale = build.known().staleEntries();
-    lines.staleEntries().forEach(log::warn);
+    lines.staleEntries().forEach(line -> add(Level.WARN, line));
     if (!stale.isEmpty()) {
       advise("To remove stale baseline entries: mvn eoslint:baseline -Deoslint.baseline.prune");
     }
@@ -97,24 +113,28 @@ final class ModuleLog {
     lines.fixable().ifPresent(this::advise);
     advise(lines.summary(Optional.of(elapsed), failOn));
     if (!build.findings().isEmpty()) {
-      report.ifPresent(file -> log.info(Printable.lines("Report: " + file)));
+      report.ifPresent(file -> add(Level.INFO, Printable.lines("Report: " + file)));
     }
   }
 
   private void advise(String line) {
-    log.info(withPrefix(line));
+    add(Level.INFO, withPrefix(line, prefix));
   }
 
   /** Returns advice with the goals named as this build can call them. */
-  String withPrefix(String line) {
+  static String withPrefix(String line, String prefix) {
     return line.replace("mvn " + PREFIX + ":", "mvn " + prefix + ":");
   }
 
   private void write(Finding finding, String line) {
     switch (finding.severity()) {
-      case ERROR -> log.error(line);
-      case WARNING -> log.warn(line);
-      case INFO -> log.info(line);
+      case ERROR -> add(Level.ERROR, line);
+      case WARNING -> add(Level.WARN, line);
+      case INFO -> add(Level.INFO, line);
     }
+  }
+
+  private void add(Level level, String line) {
+    transcript.add(level.name(), line);
   }
 }

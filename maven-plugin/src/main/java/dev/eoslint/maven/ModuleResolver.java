@@ -3,6 +3,7 @@ package dev.eoslint.maven;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.source.CompiledClasses;
 import dev.eoslint.analyzer.source.ResolvedModule;
+import dev.eoslint.analyzer.source.path.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -74,7 +75,7 @@ final class ModuleResolver {
     dependencies.keySet().removeAll(reactorArtifacts);
     // The analysis works on real paths, while Maven keeps symbolic links.
     Path base = project.getBasedir().toPath().toAbsolutePath();
-    Path folder = base.toRealPath();
+    Path folder = Disk.realPath(base);
     Function<String, Path> real =
         path ->
             base.resolve(path).startsWith(base)

@@ -24,19 +24,13 @@ record ModuleVerdict(
    * Passes, or throws what ends the build. A fault is told rather than findings, since more
    * findings may be missing because of it.
    *
-   * @param unwritten reports that could not be written
    * @param onFindings the message for findings that reach the failing level
-   * @throws MojoExecutionException when a report is missing or the analysis is incomplete
+   * @throws MojoExecutionException when the analysis is incomplete
    * @throws MojoFailureException when findings reach the failing level, or on a gap with {@code
    *     failOnGaps}
    */
-  void pronounce(List<ReportNotWritable> unwritten, Supplier<String> onFindings)
-      throws MojoExecutionException, MojoFailureException {
-    if (!unwritten.isEmpty()) {
-      throw new MojoExecutionException(
-          unwritten.stream().map(Throwable::getMessage).collect(Collectors.joining("\n")),
-          unwritten.get(0));
-    }
+  void pronounce(Supplier<String> onFindings) throws MojoExecutionException, MojoFailureException {
+
     if (failOnIncomplete && module.incomplete()) {
       throw new MojoExecutionException(
           "The analysis is incomplete: the warnings above say what was not analyzed.");
@@ -48,6 +42,15 @@ record ModuleVerdict(
       throw new MojoFailureException(
           "eoslint could not check everything, and 'failOnGaps' is set: see the coverage gaps"
               + " above.");
+    }
+  }
+
+  /** Ends the build if reports could not be written. That is told rather than any verdict. */
+  static void requireReports(List<ReportNotWritable> unwritten) throws MojoExecutionException {
+    if (!unwritten.isEmpty()) {
+      throw new MojoExecutionException(
+          unwritten.stream().map(Throwable::getMessage).collect(Collectors.joining("\n")),
+          unwritten.get(0));
     }
   }
 }

@@ -6,41 +6,28 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The modules of the build, and which of them reports what. */
-final class Reactor {
+/**
+ * The modules of the build, and which of them reports what.
+ *
+ * @param modules all modules in build order, also those that are not built this time
+ * @param resolved their source roots and dependencies
+ * @param parentFolders the folders of the local parent POMs of the project that Maven started in
+ */
+record Reactor(List<BuildModule> modules, List<ResolvedModule> resolved, List<Path> parentFolders) {
 
   /** The innermost module comes first; of several in one folder, the one that does the most. */
   private static final Comparator<BuildModule> INNERMOST_FIRST =
       Comparator.comparingInt((BuildModule module) -> -module.folder().getNameCount())
           .thenComparing(BuildModule::role);
 
-  private final List<BuildModule> modules;
-  private final List<ResolvedModule> resolved;
-  private final List<Path> parentFolders;
-
   Reactor(List<BuildModule> modules) {
     this(modules, List.of(), List.of());
   }
 
-  /**
-   * Creates a reactor.
-   *
-   * @param modules all modules in build order, also those that are not built this time
-   * @param resolved their source roots and dependencies
-   * @param parentFolders the folders of the local parent POMs of the project that Maven started in
-   */
-  Reactor(List<BuildModule> modules, List<ResolvedModule> resolved, List<Path> parentFolders) {
-    this.modules = List.copyOf(modules);
-    this.resolved = List.copyOf(resolved);
-    this.parentFolders = List.copyOf(parentFolders);
-  }
-
-  List<ResolvedModule> resolved() {
-    return resolved;
-  }
-
-  List<Path> parentFolders() {
-    return parentFolders;
+  Reactor {
+    modules = List.copyOf(modules);
+    resolved = List.copyOf(resolved);
+    parentFolders = List.copyOf(parentFolders);
   }
 
   /** Returns the folders of all modules. */

@@ -1,5 +1,6 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import dev.eoslint.reports.ReportFiles;
 import dev.eoslint.reports.ReportNotWritable;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * aggregator that is no parent after its modules. No goal of this plugin need run there, so this
  * listens to the events of the build.
  */
+@DirectFileAccess("It reads reports after they are written.")
 final class ReportKeeper implements InvocationHandler {
 
   private final ExecutionListener next;

@@ -1,11 +1,10 @@
 package dev.eoslint.maven;
 
-import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.reports.Report;
 import dev.eoslint.reports.ReportFiles;
 import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
+import dev.eoslint.reports.cache.Transcript;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,33 +72,31 @@ final class ReportTargets {
    * @return why files could not be written; the others are complete
    */
   List<ReportNotWritable> write(
-      BuildAnalysis analysis,
-      ReportOptions options,
-      OutputStream standardOutput,
-      Consumer<Path> written) {
-    LintResult result = analysis.reported();
+      BuildCheck check, ReportOptions options, OutputStream standardOutput, Consumer<Path> written)
+      throws MojoExecutionException {
     List<ReportNotWritable> failures = new ArrayList<>();
-    files.forEach(
-        (file, format) -> {
-          if (analysis.lacksReport(file)) {
-            Report report = format.report(options);
-            try {
-              ReportFiles.write(
-                  file,
-                  out -> {
-                    report.write(result, out);
-                    if (printed.contains(file)) {
-                      // Maven may have left an escape sequence at the start of the line.
-                      standardOutput.write('\n');
-                      report.write(result, standardOutput);
-                    }
-                  });
-              written.accept(file);
-            } catch (ReportNotWritable failure) {
-              failures.add(failure);
-            }
-          }
-        });
+    for (Map.Entry<Path, ReportFormat> target : files.entrySet()) {
+      Path file = target.getKey();
+      if (check.lacksReport(file)) {
+        Transcript.Part report =
+            check.get(new GoalOutput.ReportFile(target.getValue(), options)).parts().get(0);
+        try {
+          ReportFiles.write(
+              file,
+              out -> {
+                report.writeTo(out);
+                if (printed.contains(file)) {
+                  // Maven may have left an escape sequence at the start of the line.
+                  standardOutput.write('\n');
+                  report.writeTo(standardOutput);
+                }
+              });
+          written.accept(file);
+        } catch (ReportNotWritable failure) {
+          failures.add(failure);
+        }
+      }
+    }
     return failures;
   }
 

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.apache.maven.plugin.MojoExecutionException;
 
 /**
- * The analyses that the modules of a build share. The first module that asks runs the analysis, the
- * others wait for it.
+ * The analyses that the modules of a build share. The first module that asks starts the analysis,
+ * the others wait for it.
  */
 final class SharedAnalyses {
 
@@ -26,8 +26,8 @@ final class SharedAnalyses {
    *
    * @param execution the id of the execution; different executions share nothing
    * @param module the id of the module that asks
-   * @throws MojoExecutionException when another module asked with other options, or the analysis
-   *     fails
+   * @throws MojoExecutionException when another module asked with other options, or the settings
+   *     are wrong
    */
   Shared get(String execution, String module, AnalysisOptions options, Run run)
       throws MojoExecutionException {
@@ -35,11 +35,11 @@ final class SharedAnalyses {
       requireOneSetOfOptions(execution, module, options.toString());
       // A module can load the plugin in a class loader of its own, which cannot use the objects of
       // the others; its class objects differ too.
-      List<Object> key = List.of(BuildAnalysis.class, execution);
-      if (shared.get(key) instanceof BuildAnalysis known) {
+      List<Object> key = List.of(BuildCheck.class, execution);
+      if (shared.get(key) instanceof BuildCheck known) {
         return new Shared(known, false);
       }
-      BuildAnalysis fresh = run.analyze(options);
+      BuildCheck fresh = run.analyze(options);
       shared.put(key, fresh);
       return new Shared(fresh, true);
     }
@@ -58,15 +58,15 @@ final class SharedAnalyses {
   }
 
   /**
-   * An analysis and who ran it.
+   * An analysis and who started it.
    *
-   * @param fresh whether the module that asked is the one that ran it
+   * @param fresh whether the module that asked is the one that started it
    */
-  record Shared(BuildAnalysis analysis, boolean fresh) {}
+  record Shared(BuildCheck analysis, boolean fresh) {}
 
-  /** Runs the analysis. */
+  /** Starts the analysis. */
   @FunctionalInterface
   interface Run {
-    BuildAnalysis analyze(AnalysisOptions options) throws MojoExecutionException;
+    BuildCheck analyze(AnalysisOptions options) throws MojoExecutionException;
   }
 }

@@ -12,6 +12,7 @@ import dev.eoslint.maven.BuildModule.Role;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.apache.maven.plugin.MojoExecutionException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ final class BuildAnalysisTest {
   @TempDir private Path root;
 
   private BuildAnalysis analysis;
+  private BuildCheck check;
 
   @BeforeEach
   void analyze() {
@@ -40,8 +42,8 @@ final class BuildAnalysisTest {
                 finding("unbuilt/C.java", Severity.ERROR)),
             List.of(
                 incomplete("."), incomplete("billing/Broken.java"), incomplete("unbuilt/D.java")));
-    analysis =
-        new BuildAnalysis(result, reactor, LintSettings.defaults(), Duration.ZERO, List.of());
+    analysis = new BuildAnalysis(result, reactor, LintSettings.defaults(), Duration.ZERO);
+    check = Results.check(result, reactor);
   }
 
   @Test
@@ -70,35 +72,35 @@ final class BuildAnalysisTest {
   void reportIsWrittenOnce() {
     Path report = root.resolve("eoslint.sarif");
 
-    assertThat(analysis.lacksReport(report)).isTrue();
-    assertThat(analysis.lacksReport(report)).isFalse();
+    assertThat(check.lacksReport(report)).isTrue();
+    assertThat(check.lacksReport(report)).isFalse();
   }
 
   @Test
-  void failingModuleLogsForThoseAfterItOnce() {
+  void failingModuleLogsForThoseAfterItOnce() throws MojoExecutionException {
     RecordingLog log = new RecordingLog();
-    assertThat(analysis.takeTurn("orders")).isTrue();
+    assertThat(check.takeTurn("orders")).isTrue();
 
-    new ModuleLog(log).writeLater(analysis.takeAllTurns());
+    ModuleLog.print(check.takeAllTurns(), log);
 
     assertThat(String.join("\n", log.lines()))
         .contains("In later modules:", "B.java")
         .doesNotContain("A.java", "C.java");
-    assertThat(analysis.takeTurn("billing")).isFalse();
-    assertThat(analysis.takeAllTurns().findings()).isEmpty();
+    assertThat(check.takeTurn("billing")).isFalse();
+    assertThat(check.takeAllTurns().parts()).isEmpty();
   }
 
   @Test
-  void countingTheLaterFindingsLeavesThemToTheirModules() {
+  void countingTheLaterFindingsLeavesThemToTheirModules() throws MojoExecutionException {
     RecordingLog log = new RecordingLog();
-    assertThat(analysis.takeTurn("orders")).isTrue();
+    assertThat(check.takeTurn("orders")).isTrue();
 
-    new ModuleLog(log).countLater(analysis.waiting());
+    ModuleLog.print(check.countWaiting(ModuleLog.PREFIX), log);
 
     assertThat(log.lines())
         .singleElement()
         .asString()
         .contains("Later modules have 1 more finding.");
-    assertThat(analysis.takeTurn("billing")).isTrue();
+    assertThat(check.takeTurn("billing")).isTrue();
   }
 }

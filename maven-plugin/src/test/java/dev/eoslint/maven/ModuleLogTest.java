@@ -16,6 +16,7 @@ import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.reports.cache.Transcript;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,11 +28,11 @@ final class ModuleLogTest {
 
   @TempDir private Path root;
 
-  private final RecordingLog log = new RecordingLog();
+  private final Transcript transcript = new Transcript();
 
   @Test
   void levelFollowsTheSeverity() {
-    new ModuleLog(log)
+    new ModuleLog(transcript, ModuleLog.PREFIX)
         .write(
             result(
                 root,
@@ -41,7 +42,7 @@ final class ModuleLogTest {
                     finding("C.java", Severity.INFO)),
                 List.of()));
 
-    assertThat(log.lines())
+    assertThat(logged())
         .containsExactly(
             "[ERROR] " + root.resolve("A.java") + ":[1,1] a-rule: Something is wrong here.",
             "[WARNING] " + root.resolve("B.java") + ":[1,1] a-rule: Something is wrong here.",
@@ -54,20 +55,20 @@ final class ModuleLogTest {
         result(
             root, List.of(finding("A.java", Severity.INFO), Results.lowered("B.java")), List.of());
 
-    new ModuleLog(log).write(result);
+    new ModuleLog(transcript, ModuleLog.PREFIX).write(result);
     close(result, Optional.empty());
 
-    assertThat(String.join("\n", log.lines()))
+    assertThat(String.join("\n", logged()))
         .containsSubsequence(
             "[INFO] " + root.resolve("B.java"), "A.java", "-Deoslint.strict", "fail on 1 more");
   }
 
   @Test
   void logsAGapInsteadOfItsNotice() {
-    new ModuleLog(log)
+    new ModuleLog(transcript, ModuleLog.PREFIX)
         .write(Results.withGapIn("A.java", result(root, List.of(), List.of(incomplete("A.java")))));
 
-    assertThat(log.lines())
+    assertThat(logged())
         .filteredOn(line -> line.startsWith("[WARNING]"))
         .containsExactly(
             "[WARNING] "
@@ -79,11 +80,11 @@ final class ModuleLogTest {
   void advisoryGapsAreNoWarningsAndTheMainOnesCloseTheRun() {
     LintResult result = Results.withAdvisoryGapIn("A.java", result(root, List.of(), List.of()));
 
-    new ModuleLog(log).write(result);
+    new ModuleLog(transcript, ModuleLog.PREFIX).write(result);
     close(result, Optional.empty());
 
     String place = root.resolve("A.java") + ":[1,1]";
-    assertThat(log.lines())
+    assertThat(logged())
         .startsWith(
             "[DEBUG] " + place + " coverage gap (unseen-code): It is not seen. Fix: Include it.",
             "[INFO] " + place + " coverage gap (unseen-code): It is not seen. Fix: Include it.");
@@ -91,10 +92,10 @@ final class ModuleLogTest {
 
   @Test
   void warnsOnlyOfWhatIsMissing() {
-    new ModuleLog(log)
+    new ModuleLog(transcript, ModuleLog.PREFIX)
         .write(result(root, List.of(), List.of(incomplete("A.java"), note("B.java"))));
 
-    assertThat(log.lines())
+    assertThat(logged())
         .containsExactly(
             "[WARNING] " + root.resolve("A.java") + ":[1,1] It cannot be parsed.",
             "[DEBUG] " + root.resolve("B.java") + ":[1,1] It is not UTF-8.");
@@ -112,9 +113,9 @@ final class ModuleLogTest {
             List.of(new RelatedSite(Site.startOf("C.java"), "the transaction begins")),
             List.of(new RelatedSite(Site.startOf("B.java"), "calls 'pay'")));
 
-    new ModuleLog(log).write(result(root, List.of(finding), List.of()));
+    new ModuleLog(transcript, ModuleLog.PREFIX).write(result(root, List.of(finding), List.of()));
 
-    assertThat(log.lines().subList(1, 4))
+    assertThat(logged().subList(1, 4))
         .containsExactly(
             "[ERROR]   see: the transaction begins (C.java:1)",
             "[DEBUG]   " + root.resolve("B.java") + ":[1,1] calls 'pay'",
@@ -139,9 +140,9 @@ final class ModuleLogTest {
                     new Step(Kind.FAULT, Site.startOf("pay/B.java"), "the POST fails"),
                     new Step(Kind.HARM, Site.startOf("A.java"), "the charge never happens"))));
 
-    new ModuleLog(log).write(result(root, List.of(finding), List.of()));
+    new ModuleLog(transcript, ModuleLog.PREFIX).write(result(root, List.of(finding), List.of()));
 
-    assertThat(log.lines().subList(1, 3))
+    assertThat(logged().subList(1, 3))
         .containsExactly(
             "[WARNING]   how: 1. the POST fails (B.java:1)",
             "[WARNING]        2. the charge never happens (line 1)");
@@ -151,7 +152,7 @@ final class ModuleLogTest {
   void cleanRunClosesWithOneLine() {
     close(result(root, List.of(), List.of()), Optional.of(root));
 
-    assertThat(log.lines())
+    assertThat(logged())
         .containsExactly(
             "[INFO] Analyzed 3 files (1 in depth) in 1.5 s. Recognized no Kafka clients. No"
                 + " findings.");
@@ -163,7 +164,7 @@ final class ModuleLogTest {
         result(root, List.of(finding("A.java", Severity.ERROR)), List.of()),
         Optional.of(root.resolve("eoslint.sarif")));
 
-    assertThat(log.lines())
+    assertThat(logged())
         .containsExactly(
             "[INFO] Analyzed 3 files (1 in depth) in 1.5 s. 1 error. To learn more:"
                 + " mvn eoslint:explain -Deoslint.rule=a-rule",
@@ -172,10 +173,10 @@ final class ModuleLogTest {
 
   @Test
   void advisesTheFullCoordinatesWhereThePrefixIsUnknown() {
-    new ModuleLog(log, "dev.eoslint:eoslint-maven-plugin:1.0")
+    new ModuleLog(transcript, "dev.eoslint:eoslint-maven-plugin:1.0")
         .countLater(result(root, List.of(finding("A.java", Severity.ERROR)), List.of()));
 
-    assertThat(log.lines())
+    assertThat(logged())
         .singleElement()
         .asString()
         .endsWith("To list all: mvn dev.eoslint:eoslint-maven-plugin:1.0:check");
@@ -185,10 +186,17 @@ final class ModuleLogTest {
   void reportThatWasNotWrittenIsNotNamed() {
     close(result(root, List.of(finding("A.java", Severity.ERROR)), List.of()), Optional.empty());
 
-    assertThat(log.lines()).hasSize(1);
+    assertThat(logged()).hasSize(1);
   }
 
   private void close(LintResult result, Optional<Path> report) {
-    new ModuleLog(log).close(result, Duration.ofMillis(1500), report, FailingLevel.WARNING);
+    new ModuleLog(transcript, ModuleLog.PREFIX)
+        .close(result, Duration.ofMillis(1500), report, FailingLevel.WARNING);
+  }
+
+  private List<String> logged() {
+    RecordingLog log = new RecordingLog();
+    ModuleLog.print(transcript, log);
+    return log.lines();
   }
 }

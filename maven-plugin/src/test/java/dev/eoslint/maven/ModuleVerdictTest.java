@@ -31,7 +31,7 @@ final class ModuleVerdictTest {
     assertThatCode(
             () ->
                 new ModuleVerdict(result, FailingLevel.NEVER, true, true)
-                    .pronounce(List.of(), () -> ON_FINDINGS))
+                    .pronounce(() -> ON_FINDINGS))
         .doesNotThrowAnyException();
   }
 
@@ -42,13 +42,13 @@ final class ModuleVerdictTest {
     assertThatCode(
             () ->
                 new ModuleVerdict(result, FailingLevel.NEVER, true, false)
-                    .pronounce(List.of(), () -> ON_FINDINGS))
+                    .pronounce(() -> ON_FINDINGS))
         .doesNotThrowAnyException();
     assertThatExceptionOfType(MojoFailureException.class)
         .isThrownBy(
             () ->
                 new ModuleVerdict(result, FailingLevel.NEVER, false, true)
-                    .pronounce(List.of(), () -> ON_FINDINGS))
+                    .pronounce(() -> ON_FINDINGS))
         .withMessageContaining("'failOnGaps'");
   }
 
@@ -56,8 +56,7 @@ final class ModuleVerdictTest {
   void findingsBelowTheLevelPass() {
     ModuleVerdict verdict = new ModuleVerdict(findings(), FailingLevel.NEVER, false, false);
 
-    assertThatCode(() -> verdict.pronounce(List.of(), () -> ON_FINDINGS))
-        .doesNotThrowAnyException();
+    assertThatCode(() -> verdict.pronounce(() -> ON_FINDINGS)).doesNotThrowAnyException();
   }
 
   @Test
@@ -65,7 +64,7 @@ final class ModuleVerdictTest {
     ModuleVerdict verdict = new ModuleVerdict(findings(), FailingLevel.WARNING, false, false);
 
     assertThatExceptionOfType(MojoFailureException.class)
-        .isThrownBy(() -> verdict.pronounce(List.of(), () -> ON_FINDINGS))
+        .isThrownBy(() -> verdict.pronounce(() -> ON_FINDINGS))
         .withMessage(ON_FINDINGS);
   }
 
@@ -76,22 +75,21 @@ final class ModuleVerdictTest {
     assertThatCode(
             () ->
                 new ModuleVerdict(result, FailingLevel.INFO, false, false)
-                    .pronounce(List.of(), () -> ON_FINDINGS))
+                    .pronounce(() -> ON_FINDINGS))
         .doesNotThrowAnyException();
     assertThatExceptionOfType(MojoExecutionException.class)
         .isThrownBy(
             () ->
                 new ModuleVerdict(result, FailingLevel.INFO, true, false)
-                    .pronounce(List.of(), () -> ON_FINDINGS))
+                    .pronounce(() -> ON_FINDINGS))
         .withMessageStartingWith("The analysis is incomplete");
   }
 
   @Test
-  void missingReportIsToldRatherThanFindings() {
-    ModuleVerdict verdict = new ModuleVerdict(findings(), FailingLevel.WARNING, false, false);
+  void missingReportEndsTheBuild() {
 
     assertThatExceptionOfType(MojoExecutionException.class)
-        .isThrownBy(() -> verdict.pronounce(List.of(unwritable()), () -> ON_FINDINGS))
+        .isThrownBy(() -> ModuleVerdict.requireReports(List.of(unwritable())))
         .withMessage("The report '%s' cannot be written: it is a folder.".formatted(root));
   }
 

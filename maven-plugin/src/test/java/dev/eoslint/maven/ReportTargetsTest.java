@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.eoslint.analyzer.lint.FailingLevel;
-import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.reports.ReportOptions;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.junit.jupiter.api.Test;
@@ -25,13 +23,10 @@ final class ReportTargetsTest {
 
   @Test
   void writesFilesAndPrintsAnnotationsOncePerBuild() throws MojoExecutionException {
-    BuildAnalysis analysis =
-        new BuildAnalysis(
+    BuildCheck analysis =
+        Results.check(
             Results.result(root, List.of(Results.finding("A.java", Severity.ERROR)), List.of()),
-            new Reactor(List.of(new BuildModule("shop", root, BuildModule.Role.REPORTS))),
-            LintSettings.defaults(),
-            Duration.ZERO,
-            List.of());
+            new Reactor(List.of(new BuildModule("shop", root, BuildModule.Role.REPORTS))));
     ReportOptions options = new ReportOptions("0.1.0", root, FailingLevel.ERROR, false);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ReportTargets targets = targets("github", " junit", "", "sarif", "gitlab=quality.json");

@@ -2,6 +2,7 @@ package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.lint.Coverage;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.LintSummary;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.CoverageGap;
@@ -13,7 +14,9 @@ import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceRequest;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.TriggerWords;
+import dev.eoslint.reports.cache.ResultCache;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -99,5 +102,15 @@ final class Results {
         result.sources(),
         Coverage.EMPTY.withGaps(List.of(gap)),
         result.docsUrl());
+  }
+
+  /** Returns a check that has this result and uses no cache. */
+  static BuildCheck check(LintResult result, Reactor reactor) {
+    LintSettings settings = LintSettings.defaults();
+    return new BuildCheck(
+        GoalSettings.of(settings),
+        List.of(),
+        ResultCache.OFF.run(),
+        () -> new BuildAnalysis(result, reactor, settings, Duration.ZERO));
   }
 }

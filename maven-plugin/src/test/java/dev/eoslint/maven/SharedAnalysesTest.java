@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.eoslint.analyzer.check.Comparison;
-import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.maven.SharedAnalyses.Shared;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,14 +102,9 @@ final class SharedAnalysesTest {
     return new SharedAnalyses(shared).get(execution, module, options, this::analyze);
   }
 
-  private BuildAnalysis analyze(AnalysisOptions options) {
+  private BuildCheck analyze(AnalysisOptions options) {
     runs.incrementAndGet();
-    return new BuildAnalysis(
-        result(root, List.of(), List.of()),
-        new Reactor(List.of()),
-        LintSettings.defaults(),
-        Duration.ZERO,
-        List.of());
+    return Results.check(result(root, List.of(), List.of()), new Reactor(List.of()));
   }
 
   private static AnalysisOptions options(Optional<Boolean> includeTests) {

@@ -3,11 +3,11 @@ package dev.eoslint.reports;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.path.AtomicFiles;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,8 +33,8 @@ public final class CommittedMap {
   }
 
   private static Optional<String> difference(Path file, LintResult result) {
-    if (!Files.isRegularFile(file)) {
-      return Optional.of(Files.exists(file) ? "is not a file." : "does not exist.");
+    if (!Disk.isRegularFile(file)) {
+      return Optional.of(Disk.exists(file) ? "is not a file." : "does not exist.");
     }
     try {
       return difference(SourceText.read(file).content(), result);

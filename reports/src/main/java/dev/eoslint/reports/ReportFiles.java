@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.source.path.AtomicFiles;
+import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Writes reports to files so that a reader sees a whole report or none. */
+@DirectFileAccess("It looks only at the file that it replaces.")
 public final class ReportFiles {
 
   private ReportFiles() {}

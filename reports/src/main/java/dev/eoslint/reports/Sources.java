@@ -5,9 +5,9 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.source.path.Disk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +52,7 @@ final class Sources {
 
   private static Optional<String> bytesAsUtf8(SourceFile file) {
     try {
-      return Optional.of(new String(Files.readAllBytes(file.location()), StandardCharsets.UTF_8));
+      return Optional.of(new String(Disk.readAllBytes(file.location()), StandardCharsets.UTF_8));
     } catch (IOException gone) {
       return Optional.empty();
     }

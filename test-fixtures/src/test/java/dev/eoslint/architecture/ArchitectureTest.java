@@ -26,11 +26,14 @@ import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.source.path.DirectFileAccess;
+import dev.eoslint.analyzer.source.path.RunThread;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -180,7 +183,7 @@ final class ArchitectureTest {
         new Room(CHECK, KOTLIN, KAFKA, MODEL, RULE, SOURCE, LIBRARY, PROJECT, LINT, BASELINE, GIT),
         new Room(FIXER, MODEL, RULE, SOURCE, FIX, LINT, CHECK),
         new Room(RULES, KAFKA, MODEL, RULE),
-        new Room(REPORTS, KAFKA, MODEL, RULE, SOURCE, FIX, LINT, FIXER),
+        new Room(REPORTS, GIT, KAFKA, MODEL, RULE, SOURCE, FIX, LINT, FIXER),
         new Room(LSP, MODEL, RULE, SOURCE, CONFIG, FRONTEND, FIX, LINT, BASELINE, CHECK),
         new Room(CLI, LSP, KAFKA, MODEL, RULE, SOURCE, LINT, CHECK, FIXER, RULES, REPORTS),
         new Room(MAVEN, KAFKA, MODEL, RULE, SOURCE, LINT, BASELINE, CHECK, FIXER, RULES, REPORTS));
@@ -389,6 +392,63 @@ final class ArchitectureTest {
   }
 
   @Test
+  void filesAreReadThroughDisk() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(withSubpackages(LSP))
+        .and()
+        .areNotAnnotatedWith(DirectFileAccess.class)
+        .should()
+        .accessTargetWhere(readsFiles())
+        .because("the result cache knows only the inputs that Disk announces")
+        .check(PRODUCT);
+  }
+
+  @Test
+  void workRunsOnThreadsThatAnnounceTheirInputs() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(withSubpackages(ANALYZER), withSubpackages(REPORTS))
+        .and()
+        .areNotAssignableTo(RunThread.class)
+        .and()
+        .areNotAnnotatedWith(DirectFileAccess.class)
+        .should()
+        .accessTargetWhere(
+            isJdk(
+                "Thread.<init>|(Executors|\\w+PoolExecutor|ForkJoin\\w+|Timer)\\..*|.*\\.(parallel\\w*|\\w+Async)"))
+        .check(PRODUCT);
+  }
+
+  @Test
+  void resultsDependOnNoEnvironmentOrClock() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(
+            withSubpackages(CLI), withSubpackages(MAVEN), withSubpackages(LSP), REPORTS + ".cache")
+        .should()
+        .accessTargetWhere(
+            isJdk(
+                "System.(getenv|getPropert\\w+|currentTimeMillis|nanoTime)|Boolean.getBoolean|Integer.getInteger|\\w+\\.now"))
+        .check(PRODUCT);
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(GIT)
+        .and()
+        .areNotAnnotatedWith(DirectFileAccess.class)
+        .should()
+        .accessTargetWhere(isJdk("ProcessBuilder.start|Runtime.exec"))
+        .check(PRODUCT);
+    noClasses()
+        .should()
+        .callMethod(System.class, "getenv", String.class)
+        .orShould()
+        .callMethod(CLI + ".Surroundings", "environment")
+        .because("only a Variable is part of the key of a result")
+        .check(PRODUCT);
+  }
+
+  @Test
   void onlyTheEdgesPrint() {
     noClasses()
         .that()
@@ -463,6 +523,27 @@ final class ArchitectureTest {
     JavaClass owner = access.getTargetOwner();
     return owner.getPackageName().equals("java.util.regex")
         || (owner.isEquivalentTo(String.class) && access.getName().equals("matches"));
+  }
+
+  /** Of {@code Files}, every method counts that is not known to write only. */
+  private static DescribedPredicate<JavaAccess<?>> readsFiles() {
+    return isJdk(
+        "Files\\.(?!write|create|delete|set).*|Path.toRealPath|FileTime.(compareTo|to\\w*)"
+            + "|File\\.(exists|is(File|Directory)|list\\w*|length|lastModified|can\\w+)"
+            + "|(FileInputStream|FileReader|RandomAccessFile|ZipFile|JarFile|Scanner).<init>"
+            + "|FileChannel.open|FileSystems.newFileSystem|URL.open\\w+");
+  }
+
+  /** Matches the members of the JDK as {@code Type.member}. */
+  private static DescribedPredicate<JavaAccess<?>> isJdk(String members) {
+    Pattern pattern = Pattern.compile(members);
+    return DescribedPredicate.describe(
+        "it is " + members,
+        access ->
+            access.getTargetOwner().getName().startsWith("java.")
+                && pattern
+                    .matcher(access.getTargetOwner().getSimpleName() + "." + access.getName())
+                    .matches());
   }
 
   private static String withSubpackages(String packageName) {

@@ -12,10 +12,10 @@ import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.ignore.TreePath;
 import dev.eoslint.analyzer.source.path.AtomicFiles;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
@@ -81,7 +81,7 @@ public final class BaselineFile {
 
   /** Returns the entries by line number; none if there is no file. */
   public Map<Integer, FindingKey> read() throws BaselineException {
-    if (!Files.exists(path)) {
+    if (!Disk.exists(path)) {
       return Map.of();
     }
     SourceText text = text();
@@ -107,7 +107,7 @@ public final class BaselineFile {
    */
   public void write(List<FindingKey> entries) throws BaselineException {
     List<FindingKey> sorted = entries.stream().sorted().toList();
-    String before = Files.isRegularFile(path) ? text().content() : "";
+    String before = Disk.isRegularFile(path) ? text().content() : "";
     if (holds(sorted)) {
       return;
     }
@@ -128,7 +128,7 @@ public final class BaselineFile {
 
   private boolean holds(List<FindingKey> entries) {
     try {
-      return Files.exists(path) && List.copyOf(read().values()).equals(entries);
+      return Disk.exists(path) && List.copyOf(read().values()).equals(entries);
     } catch (BaselineException damaged) {
       return false;
     }
@@ -160,11 +160,11 @@ public final class BaselineFile {
   }
 
   private SourceText text() throws BaselineException {
-    if (!Files.isRegularFile(path)) {
+    if (!Disk.isRegularFile(path)) {
       throw error("The baseline is not a regular file.");
     }
     try {
-      requireSizeWithinLimit(Files.size(path));
+      requireSizeWithinLimit(Disk.size(path));
       return SourceText.read(path);
     } catch (IOException failure) {
       throw error("The baseline cannot be read: " + AtomicFiles.reason(failure) + ".");

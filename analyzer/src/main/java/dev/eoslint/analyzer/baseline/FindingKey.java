@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.baseline;
 
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -53,7 +53,7 @@ public record FindingKey(
   /** Returns whether the file was deleted or renamed. */
   public boolean isFileGone(Path root) {
     try {
-      return !Files.exists(FileNames.resolve(root, file));
+      return !Disk.exists(FileNames.resolve(root, file));
     } catch (InvalidPathException fromAnotherPlatform) {
       return true;
     }

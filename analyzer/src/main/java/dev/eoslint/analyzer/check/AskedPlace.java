@@ -4,9 +4,9 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,13 +47,13 @@ public record AskedPlace(String path, OptionalInt line) {
   public LintRequest narrow(LintRequest build, Path folder) throws CheckException {
     Path file;
     try {
-      file = FileNames.resolve(folder, path).toRealPath();
+      file = Disk.realPath(FileNames.resolve(folder, path));
     } catch (IOException | InvalidPathException missing) {
       throw new CheckException(
           "There is no file '%s'. Give FILE or FILE:LINE, absolute or relative to '%s'."
               .formatted(path, FileNames.toString(folder)));
     }
-    if (!Files.isRegularFile(file)) {
+    if (!Disk.isRegularFile(file)) {
       throw new CheckException("'%s' is not a file.".formatted(path));
     }
     if (!file.startsWith(build.root())) {

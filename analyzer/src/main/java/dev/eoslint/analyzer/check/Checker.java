@@ -15,9 +15,9 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.path.AtomicFiles;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -105,7 +105,7 @@ public final class Checker {
 
   /** Drops the stale entries of the baseline and adds none. */
   public BaselineUpdate pruneBaseline() throws CheckException {
-    if (!Files.exists(baseline.path())) {
+    if (!Disk.exists(baseline.path())) {
       throw new CheckException("There is no baseline '%s' to prune.".formatted(baseline.path()));
     }
     return updateBaseline(finding -> false);

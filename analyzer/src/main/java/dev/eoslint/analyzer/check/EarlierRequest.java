@@ -17,8 +17,8 @@ import dev.eoslint.analyzer.source.SourceRequest;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.TriggerWords;
 import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
-import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
               new RuntimeFacts.PeerEntry(
                   FileNames.toString(original), entry.path(), entry.site()))) {
         if (usable.contains(file)) {
-          Path then = Files.exists(inCopy(file)) ? inCopy(file) : file;
+          Path then = Disk.exists(inCopy(file)) ? inCopy(file) : file;
           entries.add(new RuntimeFacts.PeerEntry(FileNames.toString(then), "", entry.site()));
         }
       }
@@ -114,7 +114,7 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
   private List<Path> inputs(Map<String, String> renames) {
     List<Path> inputs =
         inCopy(request.inputs()).stream()
-            .filter(input -> Files.exists(input, LinkOption.NOFOLLOW_LINKS))
+            .filter(input -> Disk.exists(input, LinkOption.NOFOLLOW_LINKS))
             .toList();
     Set<String> namesWithFindings =
         current.unfolded().stream()
@@ -124,7 +124,7 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
         files.stream()
             .filter(
                 file -> namesWithFindings.contains(Folders.name(renames.getOrDefault(file, file))))
-            .filter(file -> !Files.exists(FileNames.resolve(request.root(), file)))
+            .filter(file -> !Disk.exists(FileNames.resolve(request.root(), file)))
             .map(file -> FileNames.resolve(copy, file))
             .filter(file -> inputs.stream().noneMatch(file::startsWith));
     return Stream.concat(inputs.stream(), moved).toList();

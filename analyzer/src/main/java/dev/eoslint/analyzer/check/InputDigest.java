@@ -10,12 +10,12 @@ import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceRequest;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.TriggerWords;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -97,11 +97,11 @@ public final class InputDigest {
   /** A checksum and the size notice an edit, and take far less time than a hash of all jars. */
   private static String line(Path file) {
     String name = FileNames.toString(file);
-    if (!Files.isRegularFile(file)) {
-      return name + (Files.exists(file) ? " is no file" : " is missing");
+    if (!Disk.isRegularFile(file)) {
+      return name + (Disk.exists(file) ? " is no file" : " is missing");
     }
     CRC32 checksum = new CRC32();
-    try (InputStream in = new CheckedInputStream(Files.newInputStream(file), checksum)) {
+    try (InputStream in = new CheckedInputStream(Disk.newInputStream(file), checksum)) {
       long size = in.transferTo(OutputStream.nullOutputStream());
       return name + " " + size + " " + checksum.getValue();
     } catch (IOException unreadable) {

@@ -14,11 +14,11 @@ import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,7 @@ final class KotlinChanges {
     }
     for (String file : files.stream().filter(KotlinText::isKotlin).toList()) {
       Path old = FileNames.resolve(copy, file);
-      if (Files.isRegularFile(old)) {
+      if (Disk.isRegularFile(old)) {
         changes.earlier.put(renames.getOrDefault(file, file), new KotlinText(SourceText.read(old)));
         Files.delete(old);
       }
@@ -85,10 +85,10 @@ final class KotlinChanges {
       Path target = copy.resolve(current.root().relativize(file));
       // The times tell whether the classes are current. A link in the copy is never followed.
       if (Stream.iterate(target, each -> !each.equals(copy), Path::getParent)
-          .noneMatch(Files::isSymbolicLink)) {
+          .noneMatch(Disk::isSymbolicLink)) {
         Files.createDirectories(Objects.requireNonNull(target.getParent()));
-        Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
-        Files.setLastModifiedTime(target, Files.getLastModifiedTime(file));
+        Files.write(target, Disk.readAllBytes(file));
+        Files.setLastModifiedTime(target, Disk.getLastModifiedTime(file));
       }
     }
     return changes;

@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.check;
 
+import dev.eoslint.analyzer.source.path.DirectFileAccess;
+import dev.eoslint.analyzer.source.path.RunInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,6 +10,7 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /** A private folder that is deleted on closing, or when the process is told to stop. */
+@DirectFileAccess("It reads only the folder that it has made.")
 final class TemporaryFolder implements AutoCloseable {
 
   private final Path path;
@@ -15,6 +18,7 @@ final class TemporaryFolder implements AutoCloseable {
 
   TemporaryFolder() throws IOException {
     path = Files.createTempDirectory("eoslint-").toRealPath();
+    new RunInput(RunInput.Kind.SCRATCH_FOLDER, path).announce();
     cleanup = new Thread(this::delete, "eoslint-cleanup");
     Runtime.getRuntime().addShutdownHook(cleanup);
   }

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.fixer;
 import dev.eoslint.analyzer.source.DecodedText;
 import dev.eoslint.analyzer.source.index.FileBytes;
 import dev.eoslint.analyzer.source.path.AtomicFiles;
+import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.Arrays;
 
 /** A file as it was before any fix, with what it takes to write other text the same way. */
+@DirectFileAccess("A run that fixes files is never reused.")
 final class Snapshot {
 
   private static final String CHANGED = "it changed after it was read";

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.git;
 
+import dev.eoslint.analyzer.source.path.RunThread;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,9 +99,7 @@ record Git(Path folder) {
 
   private static <T> Future<T> inBackground(Callable<T> work) {
     FutureTask<T> task = new FutureTask<>(work);
-    Thread thread = new Thread(task, "eoslint-git");
-    thread.setDaemon(true);
-    thread.start();
+    new RunThread(task, "eoslint-git", 0).start();
     return task;
   }
 

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.git;
 
+import dev.eoslint.analyzer.source.path.RunInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -30,6 +31,7 @@ public final class MergeBase {
    * @param root a folder in a work tree; all paths are relative to it
    */
   public static MergeBase find(Path root, String revision) throws GitException {
+    new RunInput(RunInput.Kind.MERGE_BASE, root, List.of(revision)).announce();
     Git git = new Git(root);
     Optional<String> other =
         revision.startsWith("-")
@@ -74,6 +76,13 @@ public final class MergeBase {
    */
   public Set<String> added() throws GitException {
     return Set.copyOf(changes("A", "--name-only"));
+  }
+
+  /**
+   * Returns a text that changes with the answer of any other method. The commit fixes its files.
+   */
+  public String state() throws GitException {
+    return commit + String.join("\0", changes("AR", "--name-status"));
   }
 
   private List<String> changes(String kinds, String format) throws GitException {

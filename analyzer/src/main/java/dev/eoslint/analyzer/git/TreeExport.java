@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.git;
 
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.io.InputStream;
@@ -91,7 +92,7 @@ final class TreeExport {
 
   private void exportSubmodule(TreeEntry submodule) throws GitException, IOException {
     Path checkout = FileNames.resolve(workTree, submodule.path());
-    if (!Files.exists(checkout.resolve(".git"))) {
+    if (!Disk.exists(checkout.resolve(".git"))) {
       return;
     }
     if (new Git(checkout).query("cat-file", "-e", submodule.object()).isEmpty()) {

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.kotlin;
 
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -43,12 +43,12 @@ final class ClassFolders {
       if (size > MAX_SIZE) {
         throw new IOException("It is larger than " + (MAX_SIZE >> 20) + " MiB.");
       }
-      return Files.readAllBytes(location);
+      return Disk.readAllBytes(location);
     }
   }
 
   ClassFolders(List<Path> folders) {
-    this.folders = folders.stream().filter(Files::isDirectory).distinct().toList();
+    this.folders = folders.stream().filter(Disk::isDirectory).distinct().toList();
   }
 
   /**
@@ -89,15 +89,14 @@ final class ClassFolders {
   private static Map<String, List<ClassFile>> list(Path folder, String packageFolder) {
     Map<String, List<ClassFile>> classes = new TreeMap<>();
     try {
-      List<Path> files =
-          new ArrayList<>(Files.isDirectory(folder) ? FileNames.list(folder) : List.of());
+      List<Path> files = new ArrayList<>(Disk.isDirectory(folder) ? Disk.list(folder) : List.of());
       files.sort(
           Comparator.comparing((Path file) -> FileNames.name(file).length())
               .thenComparing(FileNames::name));
       for (Path file : files) {
         String name = FileNames.name(file);
         if (name.endsWith(CLASS)) {
-          BasicFileAttributes state = Files.readAttributes(file, BasicFileAttributes.class);
+          BasicFileAttributes state = Disk.readAttributes(file);
           classes
               .computeIfAbsent(name.replaceFirst("[$.].*", ""), any -> new ArrayList<>())
               .add(
@@ -117,8 +116,8 @@ final class ClassFolders {
     for (Path folder : folders) {
       try {
         Path file = FileNames.resolve(folder, path).normalize();
-        if (file.startsWith(folder) && Files.isRegularFile(file) && Files.size(file) <= MAX_SIZE) {
-          return Optional.of(Files.readAllBytes(file));
+        if (file.startsWith(folder) && Disk.isRegularFile(file) && Disk.size(file) <= MAX_SIZE) {
+          return Optional.of(Disk.readAllBytes(file));
         }
       } catch (IOException | InvalidPathException unreadable) {
         // Such a class only helps to read another, which does without it.

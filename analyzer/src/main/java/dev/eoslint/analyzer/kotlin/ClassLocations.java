@@ -3,10 +3,10 @@ package dev.eoslint.analyzer.kotlin;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
+import dev.eoslint.analyzer.source.path.Disk;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,18 +43,16 @@ public record ClassLocations(
         : told;
   }
 
-  /**
-   * Returns whether a class that was written at {@code compiled} can be that of the file as it is
-   * now.
-   */
-  boolean isCurrent(Path module, SourceFile file, SourceText text, FileTime compiled) {
+  /** Returns whether the class files {@code compiled} can be those of the file as it is now. */
+  boolean isCurrent(Path module, SourceFile file, SourceText text, List<Path> compiled) {
     try {
       if (unsaved.containsKey(file.location())
           && !SourceText.read(file.location()).content().equals(text.content())) {
         return false;
       }
       return resolved(module).filter(each -> each.classes().current()).isPresent()
-          || Files.getLastModifiedTime(file.location()).compareTo(compiled) <= 0;
+          || compiled.stream()
+              .anyMatch(each -> !Disk.isOlder(each, file.location(), Duration.ZERO));
     } catch (IOException neverSaved) {
       return false;
     }

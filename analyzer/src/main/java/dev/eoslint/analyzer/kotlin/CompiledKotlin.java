@@ -11,13 +11,13 @@ import dev.eoslint.analyzer.source.LibraryFile;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.TriggerWords;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,7 +136,7 @@ public final class CompiledKotlin {
       built |= build.isPresent();
 
       if (build
-          .filter(it -> locations.isCurrent(folderOf(module), file, text.text(), it.time()))
+          .filter(it -> locations.isCurrent(folderOf(module), file, text.text(), it.files()))
           .isPresent()) {
         read.add(file.path());
         build
@@ -152,23 +152,28 @@ public final class CompiledKotlin {
     }
   }
 
-  /** The classes of one source file in one folder, and when the last of them was written. */
-  private record Build(List<KotlinClass> classes, FileTime time) {}
+  /** The classes of one source file in one folder, and their class files. */
+  private record Build(List<KotlinClass> classes, List<Path> files) {
+
+    boolean endedBefore(Path file) {
+      return files.stream().allMatch(own -> Disk.isOlder(own, file, Duration.ZERO));
+    }
+  }
 
   /** A project that is built with two tools has two folders. */
   private Optional<Build> latestBuild(
       SourceFile source, List<Collection<List<ClassFile>>> folders, List<Path> context) {
     List<Build> builds = new ArrayList<>();
     for (Collection<List<ClassFile>> folder : folders) {
-      Map<KotlinClass, FileTime> classes = new LinkedHashMap<>();
+      Map<KotlinClass, Path> classes = new LinkedHashMap<>();
       folder.forEach(
           files ->
               cache
                   .get(files, context)
                   .filter(type -> type.sourceFile().equals(Folders.name(source.path())))
-                  .ifPresent(type -> classes.put(type, files.get(0).modified())));
+                  .ifPresent(type -> classes.put(type, files.get(0).location())));
       if (!classes.isEmpty()) {
-        FileTime latest = Collections.max(classes.values());
+        List<Path> written = List.copyOf(classes.values());
         // Maven keeps the class of a declaration that has been removed from the file.
         Set<String> declared =
             sources.derived(source, KotlinText.OF_FILE).declarations().stream()
@@ -179,11 +184,15 @@ public final class CompiledKotlin {
             .removeIf(
                 each ->
                     !declared.contains(Folders.name(each.getKey().name()))
-                        && each.getValue().toInstant().plusSeconds(2).isBefore(latest.toInstant()));
-        builds.add(new Build(List.copyOf(classes.keySet()), latest));
+                        && written.stream()
+                            .anyMatch(
+                                other ->
+                                    Disk.isOlder(each.getValue(), other, Duration.ofSeconds(2))));
+        builds.add(new Build(List.copyOf(classes.keySet()), written));
       }
     }
-    return builds.stream().max(Comparator.comparing(Build::time));
+    return builds.stream()
+        .reduce((one, other) -> other.files().stream().anyMatch(one::endedBefore) ? other : one);
   }
 
   /** Returns the tree in which the classes that were found take the place of their Kotlin files. */

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.library;
 
+import dev.eoslint.analyzer.source.path.Disk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ final class Archive implements AutoCloseable {
   }
 
   private ZipFile zip() throws IOException {
-    ZipFile zip = open == null ? new ZipFile(location.toFile()) : open;
+    ZipFile zip = open == null ? Disk.openArchive(location) : open;
     open = zip;
     return zip;
   }

@@ -2,9 +2,9 @@ package dev.eoslint.analyzer.library;
 
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.path.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -63,9 +63,9 @@ public final class Jar implements AutoCloseable {
       throw new UnreadableJarException(
           "could not be resolved by the build",
           "Make it available to the build, since the jars that it depends on are missing too.");
-    } else if (!Files.isRegularFile(location)) {
+    } else if (!Disk.isRegularFile(location)) {
       throw new UnreadableJarException(
-          Files.isDirectory(location) ? "is a folder, and only jars are read" : "does not exist");
+          Disk.isDirectory(location) ? "is a folder, and only jars are read" : "does not exist");
     }
     Jar jar = new Jar(location);
     try {

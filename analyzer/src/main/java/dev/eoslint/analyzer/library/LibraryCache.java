@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.library;
 
 import dev.eoslint.analyzer.source.path.AtomicFiles;
+import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.zip.CRC32;
  * Keeps texts that were derived from jars, under a digest of all that they depend on. A file that
  * is missing or damaged is derived again, and a folder that cannot be written only costs time.
  */
+@DirectFileAccess("Its texts follow from the jars, which are inputs.")
 public record LibraryCache(Optional<Path> folder) {
   /** Changes with whatever changes a derived text, such as the decompiler or its options. */
   private static final String FORMAT = "3";

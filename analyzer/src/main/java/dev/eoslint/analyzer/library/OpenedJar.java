@@ -1,8 +1,9 @@
 package dev.eoslint.analyzer.library;
 
+import dev.eoslint.analyzer.source.path.Disk;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,7 +20,8 @@ final class OpenedJar {
   private record Stamp(Path file, long size, FileTime modified) {
     static Stamp of(Path file) {
       try {
-        return new Stamp(file, Files.size(file), Files.getLastModifiedTime(file));
+        BasicFileAttributes state = Disk.readAttributes(file);
+        return new Stamp(file, state.size(), state.lastModifiedTime());
       } catch (IOException gone) {
         return new Stamp(file, -1, FileTime.fromMillis(0));
       }

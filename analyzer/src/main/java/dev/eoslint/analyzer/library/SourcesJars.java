@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.library;
 
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public final class SourcesJars {
             Stream.concat(Stream.of(folder), gradleSiblings(folder))
                 .map(each -> FileNames.resolve(each, name)))
         .flatMap(files -> files)
-        .filter(Files::isRegularFile)
+        .filter(Disk::isRegularFile)
         .findFirst();
   }
 
@@ -38,7 +38,7 @@ public final class SourcesJars {
       return Stream.empty();
     }
     try {
-      return FileNames.list(version).stream().sorted();
+      return Disk.list(version).stream().sorted();
     } catch (IOException unreadable) {
       return Stream.empty();
     }

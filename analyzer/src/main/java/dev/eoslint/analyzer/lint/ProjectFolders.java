@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.source.BaselineName;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.ignore.TreePath;
-import java.nio.file.Files;
+import dev.eoslint.analyzer.source.path.Disk;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,6 +131,6 @@ public record ProjectFolders(Path root, Path service) {
   }
 
   private static boolean hasBaseline(Path folder) {
-    return Files.exists(BaselineName.in(folder));
+    return Disk.exists(BaselineName.in(folder));
   }
 }

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.project.EnclosingProject;
-import java.nio.file.Files;
+import dev.eoslint.analyzer.source.path.Disk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +62,7 @@ public final class ProjectRoot {
    * repository.
    */
   static Path around(Path folder) {
-    if (!isMarked(folder) || Files.exists(folder.resolve(REPOSITORY))) {
+    if (!isMarked(folder) || Disk.exists(folder.resolve(REPOSITORY))) {
       return folder;
     }
     Optional<Path> outer = upwardsFrom(folder).skip(1).filter(ProjectRoot::isMarked).findFirst();
@@ -70,7 +70,7 @@ public final class ProjectRoot {
       return around(outer.or(() -> EnclosingProject.of(folder)).orElse(folder));
     }
     boolean hasWrapper =
-        Files.exists(folder.resolve(WRAPPER)) && Files.exists(folder.resolve("pom.xml"));
+        Disk.exists(folder.resolve(WRAPPER)) && Disk.exists(folder.resolve("pom.xml"));
     return outer
         .filter(above -> hasWrapper && isMarkedOnPurpose(above))
         .filter(above -> !EnclosingProject.within(above, folder).equals(folder))
@@ -85,7 +85,7 @@ public final class ProjectRoot {
    * @return empty when it lies in none
    */
   public static Optional<Path> repositoryOf(Path folder) {
-    return upwardsFrom(folder).filter(each -> Files.exists(each.resolve(REPOSITORY))).findFirst();
+    return upwardsFrom(folder).filter(each -> Disk.exists(each.resolve(REPOSITORY))).findFirst();
   }
 
   static Stream<Path> upwardsFrom(Path folder) {
@@ -94,7 +94,7 @@ public final class ProjectRoot {
   }
 
   private static Path folder(Path input) {
-    return Files.isDirectory(input) ? input : parent(Optional.of(input)).orElse(input);
+    return Disk.isDirectory(input) ? input : parent(Optional.of(input)).orElse(input);
   }
 
   private static Optional<Path> parent(Optional<Path> folder) {
@@ -113,10 +113,10 @@ public final class ProjectRoot {
   }
 
   private static boolean isMarked(Path folder) {
-    return isMarkedOnPurpose(folder) || Files.exists(folder.resolve(WRAPPER));
+    return isMarkedOnPurpose(folder) || Disk.exists(folder.resolve(WRAPPER));
   }
 
   private static boolean isMarkedOnPurpose(Path folder) {
-    return MARKS.stream().anyMatch(mark -> Files.exists(folder.resolve(mark)));
+    return MARKS.stream().anyMatch(mark -> Disk.exists(folder.resolve(mark)));
   }
 }

@@ -9,9 +9,9 @@ import dev.eoslint.analyzer.model.guarantee.Promise;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class SettingsFile {
 
   /** Returns the settings file in {@code root}. */
   public static Optional<Path> find(Path root) {
-    return SPELLINGS.stream().map(root::resolve).filter(Files::isRegularFile).findFirst();
+    return SPELLINGS.stream().map(root::resolve).filter(Disk::isRegularFile).findFirst();
   }
 
   /**

@@ -1,9 +1,8 @@
 package dev.eoslint.analyzer.project;
 
 import dev.eoslint.analyzer.project.maven.ListedModules;
+import dev.eoslint.analyzer.source.path.Disk;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -94,24 +93,24 @@ public final class EnclosingProject {
   /** Services that are built one by one form a project if they are deployed together. */
   private static boolean isDeploymentRoot(Path folder) {
     return !has(folder, BUILD_FILES)
-        && DEPLOYMENT.stream().anyMatch(name -> Files.exists(folder.resolve(name)))
+        && DEPLOYMENT.stream().anyMatch(name -> Disk.exists(folder.resolve(name)))
         && holdsModules(folder);
   }
 
   private static boolean isModule(Path folder) {
-    return has(folder, BUILD_FILES) || Files.isDirectory(folder.resolve("src/main"));
+    return has(folder, BUILD_FILES) || Disk.isDirectory(folder.resolve("src/main"));
   }
 
   private static boolean holdsModules(Path folder) {
-    try (Stream<Path> children = Files.list(folder)) {
-      return children.anyMatch(EnclosingProject::isModule);
-    } catch (IOException | UncheckedIOException notAReadableFolder) {
+    try {
+      return Disk.subfolders(folder).stream().anyMatch(EnclosingProject::isModule);
+    } catch (IOException notAReadableFolder) {
       return false;
     }
   }
 
   private static boolean has(Path folder, List<String> files) {
-    return files.stream().anyMatch(name -> Files.isRegularFile(folder.resolve(name)));
+    return files.stream().anyMatch(name -> Disk.isRegularFile(folder.resolve(name)));
   }
 
   private static Stream<Path> ancestors(Path path) {

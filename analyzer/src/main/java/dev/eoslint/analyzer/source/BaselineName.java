@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.source;
 
-import java.nio.file.Files;
+import dev.eoslint.analyzer.source.path.Disk;
 import java.nio.file.Path;
 
 /** What the baseline is called, for those who look for it without reading it. */
@@ -15,6 +15,6 @@ public final class BaselineName {
   public static Path in(Path folder) {
     Path usual = folder.resolve(USUAL);
     Path inCapitals = folder.resolve(FileKind.withUpperCaseExtension(USUAL));
-    return !Files.exists(usual) && Files.exists(inCapitals) ? inCapitals : usual;
+    return !Disk.exists(usual) && Disk.exists(inCapitals) ? inCapitals : usual;
   }
 }

@@ -1,13 +1,14 @@
 package dev.eoslint.analyzer.source;
 
 import dev.eoslint.analyzer.source.path.AtomicFiles;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -71,12 +72,12 @@ public record ClassPathRecord(Path file, List<Path> jars) {
   private static Optional<ClassPathRecord> read(Path module, String output) {
     Path file = fileIn(module.resolve(output));
     try {
-      if (!Files.isRegularFile(file)
-          || Files.size(file) > MAX_SIZE
-          || buildChangedSince(Files.getLastModifiedTime(file), module)) {
+      if (!Disk.isRegularFile(file)
+          || Disk.size(file) > MAX_SIZE
+          || buildChangedSince(file, module)) {
         return Optional.empty();
       }
-      String text = Files.readString(file);
+      String text = new String(Disk.readAllBytes(file), StandardCharsets.UTF_8);
       List<Path> jars = text.lines().map(Path::of).toList();
       return text.endsWith("\n") && jars.stream().allMatch(ClassPathRecord::isLocalJar)
           ? Optional.of(new ClassPathRecord(file, jars))
@@ -86,11 +87,11 @@ public record ClassPathRecord(Path file, List<Path> jars) {
     }
   }
 
-  private static boolean buildChangedSince(FileTime recorded, Path module) throws IOException {
+  private static boolean buildChangedSince(Path recorded, Path module) {
     for (Path folder = module; folder != null; folder = folder.getParent()) {
       for (String name : BUILD_FILES) {
         Path file = folder.resolve(name);
-        if (Files.exists(file) && Files.getLastModifiedTime(file).compareTo(recorded) > 0) {
+        if (Disk.isOlder(recorded, file, Duration.ZERO)) {
           return true;
         }
       }
@@ -103,6 +104,6 @@ public record ClassPathRecord(Path file, List<Path> jars) {
     return jar.isAbsolute()
         && !jar.toString().startsWith("\\\\")
         && FileKind.withLowerCaseExtension(FileNames.name(jar)).endsWith(".jar")
-        && Files.isRegularFile(jar);
+        && Disk.isRegularFile(jar);
   }
 }

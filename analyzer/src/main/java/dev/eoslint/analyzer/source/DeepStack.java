@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.source.path.RunThread;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
@@ -17,8 +18,7 @@ public final class DeepStack {
   public static <T> T call(Supplier<T> work) {
     Callable<T> callable = work::get;
     FutureTask<T> task = new FutureTask<>(callable);
-    Thread thread = new Thread(null, task, "eoslint", Workers.STACK_BYTES);
-    thread.setDaemon(true);
+    Thread thread = new RunThread(task, "eoslint", Workers.STACK_BYTES);
     thread.start();
     try {
       return Workers.await(task);

@@ -2,6 +2,10 @@ package dev.eoslint.analyzer.source;
 
 import dev.eoslint.analyzer.source.ignore.GitIgnores;
 import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.path.Disk;
+import dev.eoslint.analyzer.source.path.FileNames;
+import java.io.IOException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /**
@@ -21,5 +25,17 @@ record Folder(TreePath path, Path location, Scope scope, GitIgnores ignores) {
   String name() {
     Path name = location.getFileName();
     return name == null ? "" : name.toString();
+  }
+
+  /** Compares names, since some file systems find {@code Build} when asked for {@code build}. */
+  boolean exists() {
+    try {
+      return Disk.isDirectory(location, LinkOption.NOFOLLOW_LINKS)
+          && Disk.subfolders(location.resolveSibling("")).stream()
+              .map(FileNames::name)
+              .anyMatch(name()::equals);
+    } catch (IOException gone) {
+      return false;
+    }
   }
 }

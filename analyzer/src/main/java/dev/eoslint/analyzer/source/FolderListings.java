@@ -4,9 +4,9 @@ import dev.eoslint.analyzer.source.ignore.Excludes;
 import dev.eoslint.analyzer.source.ignore.GitIgnore;
 import dev.eoslint.analyzer.source.ignore.GitIgnores;
 import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -65,7 +65,7 @@ final class FolderListings {
   private void start(Path input, Listing found) {
     TreePath path = TreePath.of(request.root(), input);
     try {
-      BasicFileAttributes attributes = Files.readAttributes(input, BasicFileAttributes.class);
+      BasicFileAttributes attributes = Disk.readAttributes(input);
       if (!liesInRoot(input)) {
         notices.incomplete(path.toString(), Notices.INPUT_OUTSIDE_ROOT);
       } else if (excludes.excludesFolderAbove(path)) {
@@ -85,7 +85,7 @@ final class FolderListings {
   }
 
   private boolean liesInRoot(Path location) throws IOException {
-    return location.toRealPath().startsWith(request.root().toRealPath());
+    return Disk.realPath(location).startsWith(Disk.realPath(request.root()));
   }
 
   private GitIgnores gitIgnoresAbove(TreePath path) {
@@ -100,7 +100,7 @@ final class FolderListings {
 
   private GitIgnores withGitIgnoreOf(TreePath folder, Path location, GitIgnores above) {
     Path file = location.resolve(GitIgnore.FILE_NAME);
-    if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+    if (!Disk.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
       return above;
     }
     try {
@@ -127,7 +127,7 @@ final class FolderListings {
     Listing listing = new Listing();
     List<Path> locations;
     try {
-      locations = FileNames.list(folder.location());
+      locations = RelevantFiles.in(folder.location());
     } catch (IOException unreadable) {
       notices.incomplete(folder.path().toString(), Notices.FOLDER_UNREADABLE);
       return listing;
@@ -140,9 +140,12 @@ final class FolderListings {
     Set<String> libraries = LibrarySources.in(folder);
     for (Path location : locations) {
       String name = FileNames.name(location);
-      if (!ProjectLayout.isNeverRead(name) && !libraries.contains(name)) {
+      if (!libraries.contains(name)) {
         addEntry(folder, location, entries, ignores, listing);
       }
+    }
+    if (ProjectLayout.isModule(entries)) {
+      addOutputs(folder, ignores, listing);
     }
     for (Path location : unsaved) {
       if (folder.location().equals(location.getParent()) && !locations.contains(location)) {
@@ -155,13 +158,22 @@ final class FolderListings {
     return listing;
   }
 
+  private void addOutputs(Folder module, GitIgnores ignores, Listing listing) {
+    for (String name : ProjectLayout.BUILD_OUTPUT) {
+      TreePath path = module.path().child(name);
+      if (!ignores.ignores(path, true) && !excludes.excludesFolder(path)) {
+        listing.outputs.add(
+            new Folder(path, module.location().resolve(name), Scope.SKIPPED, ignores));
+      }
+    }
+  }
+
   private void addEntry(
       Folder folder, Path location, List<String> siblings, GitIgnores ignores, Listing listing) {
     String name = FileNames.name(location);
     TreePath path = folder.path().child(name);
     try {
-      BasicFileAttributes attributes =
-          Files.readAttributes(location, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+      BasicFileAttributes attributes = Disk.readAttributes(location, LinkOption.NOFOLLOW_LINKS);
       boolean irrelevant = attributes.isRegularFile() && FileKind.of(name).isEmpty();
       if (irrelevant || ignores.ignores(path, attributes.isDirectory())) {
         return;
@@ -226,16 +238,16 @@ final class FolderListings {
   }
 
   private void addLink(TreePath path, Path location, Listing listing) throws IOException {
-    boolean relevant = FileKind.of(path.toString()).isPresent() || Files.isDirectory(location);
+    boolean relevant = FileKind.of(path.toString()).isPresent() || Disk.isDirectory(location);
     boolean excluded = excludes.excludesFile(path) || excludes.excludesFolder(path);
     if (!relevant || excluded) {
       return;
     }
     if (!leadsIntoRoot(location)) {
       notices.note(path.toString(), Notices.LINK_OUTSIDE_ROOT);
-    } else if (Files.isRegularFile(location)) {
-      TreePath target = TreePath.of(request.root().toRealPath(), location.toRealPath());
-      var content = new FoundFile.OnDisk(Files.readAttributes(location, BasicFileAttributes.class));
+    } else if (Disk.isRegularFile(location)) {
+      TreePath target = TreePath.of(Disk.realPath(request.root()), Disk.realPath(location));
+      var content = new FoundFile.OnDisk(Disk.readAttributes(location));
       addFile(path, location, content, Optional.of(target.toString()), listing);
     }
   }
@@ -248,10 +260,15 @@ final class FolderListings {
     }
   }
 
-  /** What a folder holds. */
-  record Listing(List<Folder> folders, List<FoundFile> files) {
+  /**
+   * What a folder holds.
+   *
+   * @param outputs where a build may write. They need not exist: a run that never asks has the same
+   *     inputs before and after a build
+   */
+  record Listing(List<Folder> folders, List<Folder> outputs, List<FoundFile> files) {
     Listing() {
-      this(new ArrayList<>(), new ArrayList<>());
+      this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
   }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds the files that are in the scope of a run. What the build declares overrides names. */
 final class FolderWalk {
@@ -42,17 +43,19 @@ final class FolderWalk {
             .map(file -> file.with(folder.scope().inherit(file.scope())))
             .filter(file -> !ProjectLayout.isJavaAmongResources(file))
             .forEach(file -> add(file, files));
-        for (Folder child : listing.folders()) {
-          Scope scope = scopeOf(child, folder, layout);
-          if (includes(scope) || layout.requires(child.path().toString())) {
-            next.add(child.with(scope));
-          }
-        }
+        entered(listing.folders(), folder, layout).forEach(next::add);
+        entered(listing.outputs(), folder, layout).filter(Folder::exists).forEach(next::add);
       }
       level = next;
     }
     removeAliases(files);
     return files;
+  }
+
+  private Stream<Folder> entered(List<Folder> children, Folder parent, SourceLayout layout) {
+    return children.stream()
+        .map(child -> child.with(scopeOf(child, parent, layout)))
+        .filter(child -> includes(child.scope()) || layout.requires(child.path().toString()));
   }
 
   private static Scope scopeOf(Folder child, Folder parent, SourceLayout layout) {

@@ -3,11 +3,11 @@ package dev.eoslint.analyzer.source;
 import dev.eoslint.analyzer.source.ignore.TreePath;
 import dev.eoslint.analyzer.source.index.FileBuffer;
 import dev.eoslint.analyzer.source.index.FileBytes;
+import dev.eoslint.analyzer.source.path.Disk;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
@@ -94,6 +94,6 @@ record FoundFile(
     }
     return content instanceof InMemory memory
         ? new ByteArrayInputStream(memory.bytes())
-        : Files.newInputStream(location);
+        : Disk.newInputStream(location);
   }
 }

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.source;
 
-import java.nio.file.Files;
+import dev.eoslint.analyzer.source.path.Disk;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -44,7 +44,7 @@ final class LibrarySources {
 
     boolean liesIn(Folder folder) {
       return ("/" + folder.path()).endsWith("/" + parent)
-          && Files.exists(folder.location().resolve(landmark));
+          && Disk.exists(folder.location().resolve(landmark));
     }
   }
 }

@@ -2,17 +2,16 @@ package dev.eoslint.analyzer.source;
 
 import dev.eoslint.analyzer.knowledge.DataTable;
 import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** What the names of folders and files tell about tests, build output and generated code. */
 final class ProjectLayout {
@@ -31,7 +30,7 @@ final class ProjectLayout {
    * Build output when they lie in the folder of a module. Elsewhere they are packages: {@code out}
    * is where hexagonal applications keep their adapters to Kafka.
    */
-  private static final Set<String> BUILD_OUTPUT = Set.of("bin", "build", "out", "target");
+  static final Set<String> BUILD_OUTPUT = Set.of("bin", "build", "out", "target");
 
   /** Entries that Maven, Gradle and IDEs create directly in their output folders. */
   private static final List<String> OUTPUT_ENTRIES =
@@ -48,7 +47,7 @@ final class ProjectLayout {
 
   /** Returns what the name of a subfolder suggests, given all entries of its parent. */
   static Scope scopeOf(Folder parent, String name, List<String> siblings) {
-    if (GENERATED.contains(name) || (isBuildOutput(name) && isModule(siblings))) {
+    if (GENERATED.contains(name)) {
       return Scope.SKIPPED;
     }
     if (isTestFolder(
@@ -67,15 +66,24 @@ final class ProjectLayout {
    */
   static boolean mayBeHandWritten(Folder folder) {
     Path location = folder.location();
-    if (!isBuildOutput(folder.name())
-        || OUTPUT_ENTRIES.stream().map(location::resolve).anyMatch(Files::exists)) {
+    try {
+      return isBuildOutput(folder.name())
+          && Disk.isDirectory(location, LinkOption.NOFOLLOW_LINKS)
+          && OUTPUT_ENTRIES.stream().map(location::resolve).noneMatch(Disk::exists)
+          && !holdsClasses(location);
+    } catch (IOException unreadable) {
       return false;
     }
-    try (Stream<Path> files = Files.walk(location)) {
-      return files.noneMatch(file -> file.toString().endsWith(".class"));
-    } catch (IOException | UncheckedIOException unreadable) {
-      return false;
+  }
+
+  private static boolean holdsClasses(Path folder) throws IOException {
+    for (Path entry : Disk.list(folder)) {
+      if (FileNames.name(entry).endsWith(".class")
+          || (Disk.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) && holdsClasses(entry))) {
+        return true;
+      }
     }
+    return false;
   }
 
   /** A build copies such a file, often a template, and does not compile it. */
@@ -129,9 +137,9 @@ final class ProjectLayout {
   static boolean isModuleInSourceFolder(Path parent, String name) {
     Path folder = FileNames.resolve(parent, name);
     return !isTestWord(name)
-        && !Files.isDirectory(parent.resolve("main"))
-        && (Files.isDirectory(folder.resolve("src/main"))
-            || BUILD_FILES.stream().map(folder::resolve).anyMatch(Files::exists));
+        && !Disk.isDirectory(parent.resolve("main"))
+        && (Disk.isDirectory(folder.resolve("src/main"))
+            || BUILD_FILES.stream().map(folder::resolve).anyMatch(Disk::exists));
   }
 
   /**

@@ -4,9 +4,9 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.ignore.Excludes;
 import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -38,7 +38,7 @@ public record SkippedKafkaFile(String path, boolean excluded) {
     while (!open.isEmpty()) {
       Path next = open.remove();
       TreePath path = TreePath.of(request.root(), next);
-      if (next.equals(request.root()) || Files.isDirectory(next, LinkOption.NOFOLLOW_LINKS)) {
+      if (next.equals(request.root()) || Disk.isDirectory(next, LinkOption.NOFOLLOW_LINKS)) {
         open.addAll(entries(next));
       } else if (isCandidate(next, read.file(path.toString()), request)
           && KAFKA.matcher(FileContents.of(next)).find()) {
@@ -64,7 +64,7 @@ public record SkippedKafkaFile(String path, boolean excluded) {
 
   private static boolean isFileIn(Path root, Path file) {
     try {
-      return Files.isRegularFile(file) && file.toRealPath().startsWith(root.toRealPath());
+      return Disk.isRegularFile(file) && Disk.realPath(file).startsWith(Disk.realPath(root));
     } catch (IOException gone) {
       return false;
     }
@@ -72,7 +72,7 @@ public record SkippedKafkaFile(String path, boolean excluded) {
 
   private static List<Path> entries(Path folder) {
     try {
-      return FileNames.list(folder).stream()
+      return Disk.list(folder).stream()
           .filter(entry -> !WatchedPaths.isSkipped(entry))
           .sorted()
           .toList();

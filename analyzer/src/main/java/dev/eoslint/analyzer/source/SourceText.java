@@ -3,9 +3,9 @@ package dev.eoslint.analyzer.source;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.index.FileBuffer;
 import dev.eoslint.analyzer.source.index.FileBytes;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ public final class SourceText {
 
   /** Reads a file outside a {@link SourceTree}, with the same encodings and size limit. */
   public static SourceText read(Path file) throws IOException {
-    FileBytes bytes = new FileBuffer().read(file, Files.size(file), SourceTree.MAXIMAL_SIZE);
+    FileBytes bytes = new FileBuffer().read(file, Disk.size(file), SourceTree.MAXIMAL_SIZE);
     return new SourceText(FileNames.toString(file), DecodedText.of(bytes).content());
   }
 

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.source;
 
 import dev.eoslint.analyzer.source.ignore.GitIgnore;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ public final class WatchedPaths {
     Path parent = folder.getParent();
     try {
       return parent != null
-          && ProjectLayout.isModule(FileNames.list(parent).stream().map(FileNames::name).toList());
+          && ProjectLayout.isModule(Disk.list(parent).stream().map(FileNames::name).toList());
     } catch (IOException gone) {
       return false;
     }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.source;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.eoslint.analyzer.source.path.RunThread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -69,9 +70,7 @@ public final class Workers {
     List<FutureTask<Void>> started = new ArrayList<>();
     for (int number = 0; number < threads; number++) {
       FutureTask<Void> task = new FutureTask<>(work, null);
-      Thread thread = new Thread(null, task, "eoslint-worker", STACK_BYTES);
-      thread.setDaemon(true);
-      thread.start();
+      new RunThread(task, "eoslint-worker", STACK_BYTES).start();
       started.add(task);
     }
     return started;

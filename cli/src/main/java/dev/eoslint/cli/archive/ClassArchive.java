@@ -1,5 +1,6 @@
 package dev.eoslint.cli.archive;
 
+import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import dev.eoslint.reports.ReportFormat;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +20,7 @@ import java.util.zip.ZipFile;
  * the rest of eoslint's classes. An archive only serves the Java build that made it, so it cannot
  * be shipped.
  */
+@DirectFileAccess("It is a program of its own.")
 public final class ClassArchive {
 
   private static final String OWN_CODE = "dev/eoslint/";
@@ -110,10 +112,13 @@ public final class ClassArchive {
         .toList();
   }
 
-  private static int java(List<String> arguments) throws IOException, InterruptedException {
+  private int java(List<String> arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(arguments);
     command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    return new ProcessBuilder(command).inheritIO().start().waitFor();
+    ProcessBuilder process = new ProcessBuilder(command).inheritIO();
+    // The classes of the result cache belong in the archive, but the samples' result is of no use.
+    process.environment().put("EOSLINT_CACHE", scratch.resolve("cache").toString());
+    return process.start().waitFor();
   }
 
   private static void delete(Path folder) throws IOException {

@@ -6,8 +6,8 @@ import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -130,7 +130,7 @@ public record OwnMap(
   private boolean exists(String path) {
     try {
       return Folders.resolve("", path)
-          .filter(inside -> Files.exists(FileNames.resolve(sources.root(), inside)))
+          .filter(inside -> Disk.exists(FileNames.resolve(sources.root(), inside)))
           .isPresent();
     } catch (InvalidPathException fromAnotherPlatform) {
       return false;

@@ -4,9 +4,9 @@ import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.path.AtomicFiles;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,7 +50,7 @@ public final class PeerFiles {
       if (found.isEmpty() && !(single && OwnMap.isNamedAsOwn(start, home))) {
         // A shared folder is empty until the first repository has written its map.
         files.notices.add(
-            Files.isDirectory(start)
+            Disk.isDirectory(start)
                 ? new Notice(
                     Notice.Level.NOTE,
                     entry.site(),
@@ -107,17 +107,17 @@ public final class PeerFiles {
   }
 
   private static byte[] content(Path file) {
-    if (!Files.isRegularFile(file)) {
+    if (!Disk.isRegularFile(file)) {
       throw new DamagedMapException(1, "The map of this peer is not a regular file.");
     }
     try {
-      if (Files.size(file) > MAXIMAL_SIZE) {
+      if (Disk.size(file) > MAXIMAL_SIZE) {
         throw new DamagedMapException(
             1,
             "The map of this peer exceeds the limit of %s MiB. Write one map per service."
                 .formatted(MAXIMAL_SIZE >> 20));
       }
-      return Files.readAllBytes(file);
+      return Disk.readAllBytes(file);
     } catch (IOException unreadable) {
       throw new DamagedMapException(
           1, "The map of this peer cannot be read: " + AtomicFiles.reason(unreadable) + ".");

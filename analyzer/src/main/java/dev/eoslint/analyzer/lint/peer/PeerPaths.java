@@ -3,9 +3,9 @@ package dev.eoslint.analyzer.lint.peer;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.source.ignore.Excludes;
 import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -32,14 +32,14 @@ public final class PeerPaths {
 
   /** Returns whether an entry names one file, which then must be a map. */
   static boolean isSingle(Path root, RuntimeFacts.PeerEntry entry) {
-    return !isPattern(entry.path()) && !Files.isDirectory(start(root, entry));
+    return !isPattern(entry.path()) && !Disk.isDirectory(start(root, entry));
   }
 
   /** Returns the files that exist, in order. Of a folder or a pattern, these are the JSON files. */
   public static List<Path> find(Path root, RuntimeFacts.PeerEntry entry) {
     Path start = start(root, entry);
     if (isSingle(root, entry)) {
-      return Files.exists(start) ? List.of(start) : List.of();
+      return Disk.exists(start) ? List.of(start) : List.of();
     }
     String path = slashed(entry);
     List<String> steps =
@@ -54,10 +54,10 @@ public final class PeerPaths {
   }
 
   private static void collect(Path path, List<String> steps, int depth, Set<Path> found) {
-    if (!Files.isDirectory(path)) {
+    if (!Disk.isDirectory(path)) {
       if (steps.stream().allMatch("**"::equals)
           && FileNames.name(path).toLowerCase(Locale.ROOT).endsWith(".json")
-          && Files.exists(path)) {
+          && Disk.exists(path)) {
         found.add(path);
       }
       return;
@@ -72,7 +72,7 @@ public final class PeerPaths {
       collect(path, rest, depth, found);
       // A link to a folder can lead in a circle.
       children(path)
-          .filter(child -> !Files.isSymbolicLink(child) || !Files.isDirectory(child))
+          .filter(child -> !Disk.isSymbolicLink(child) || !Disk.isDirectory(child))
           .forEach(child -> collect(child, steps, depth + 1, found));
     } else {
       Excludes pattern = new Excludes(List.of(step));
@@ -85,8 +85,7 @@ public final class PeerPaths {
   /** As in a shell, a wildcard does not match hidden names, such as {@code .git}. */
   private static Stream<Path> children(Path folder) {
     try {
-      return FileNames.list(folder).stream()
-          .filter(child -> !FileNames.name(child).startsWith("."));
+      return Disk.list(folder).stream().filter(child -> !FileNames.name(child).startsWith("."));
     } catch (IOException unreadable) {
       return Stream.empty();
     }

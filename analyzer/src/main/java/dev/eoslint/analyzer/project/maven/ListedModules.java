@@ -3,9 +3,9 @@ package dev.eoslint.analyzer.project.maven;
 import dev.eoslint.analyzer.project.model.BuildFileException;
 import dev.eoslint.analyzer.project.model.BuildSources;
 import dev.eoslint.analyzer.source.SourceText;
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class ListedModules {
   public static List<Path> of(Path folder) {
     Path file = folder.resolve(Pom.FILE_NAME);
     try {
-      if (!Files.isRegularFile(file) || Files.size(file) > BuildSources.MAX_LENGTH) {
+      if (!Disk.isRegularFile(file) || Disk.size(file) > BuildSources.MAX_LENGTH) {
         return List.of();
       }
       String content = SourceText.read(file).content();

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.source.index;
 
+import dev.eoslint.analyzer.source.path.Disk;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
@@ -26,7 +26,7 @@ public final class FileBuffer {
   public FileBytes read(Path path, long expected, int limit) throws IOException {
     int likely = (int) Math.min(expected, limit);
     int length = 0;
-    try (InputStream stream = Files.newInputStream(path)) {
+    try (InputStream stream = Disk.newInputStream(path)) {
       while (length < limit) {
         // One byte more than expected, so that a shorter read shows the end of the file.
         int wanted = length <= likely ? likely + 1 - length : CHUNK;

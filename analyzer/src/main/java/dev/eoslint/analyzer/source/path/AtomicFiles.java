@@ -16,6 +16,7 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Replaces files so that a reader sees the old content or all of the new. */
+@DirectFileAccess("It looks only at the file that it replaces.")
 public final class AtomicFiles {
 
   private AtomicFiles() {}

@@ -1,15 +1,10 @@
 package dev.eoslint.analyzer.source.path;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Converts between paths and strings in any locale.
@@ -24,15 +19,6 @@ public final class FileNames {
   private static final char REPLACEMENT = '\uFFFD';
 
   private FileNames() {}
-
-  /** Returns the entries of a folder, in no particular order. */
-  public static List<Path> list(Path folder) throws IOException {
-    try (Stream<Path> entries = Files.list(folder)) {
-      return entries.toList();
-    } catch (UncheckedIOException failure) {
-      throw failure.getCause();
-    }
-  }
 
   /** Returns the last name of a path; empty for a root. */
   public static String name(Path path) {

@@ -105,8 +105,10 @@ public final class EoslintCommand {
   }
 
   private Outcome run(String subcommand, Path tree) throws IOException, InterruptedException {
+    // A reused result would falsify the time. Earlier releases do not know --no-cache.
     List<String> command =
-        new ArrayList<>(List.of(program.toString(), subcommand, "--format=json"));
+        new ArrayList<>(
+            List.of("env", "EOSLINT_CACHE=off", program.toString(), subcommand, "--format=json"));
     command.addAll(options);
     command.add(".");
     return ChildProcess.run(command, tree, patience);

@@ -102,7 +102,8 @@ public final class EditingCommand implements Callable<Integer> {
   }
 
   private double coldRun(Path root) throws IOException, InterruptedException {
-    List<String> command = List.of(eoslint.toString(), "--fail-on", "never", root.toString());
+    List<String> command =
+        List.of(eoslint.toString(), "--no-cache", "--fail-on", "never", root.toString());
     List<Double> seconds = new ArrayList<>();
     for (int round = 0; round < 3; round++) {
       seconds.add(ChildProcess.run(command, root, Duration.ofMinutes(10)).wall().toMillis() / 1e3);

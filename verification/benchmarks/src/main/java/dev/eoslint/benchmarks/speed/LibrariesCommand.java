@@ -92,6 +92,7 @@ public final class LibrariesCommand implements Callable<Integer> {
                 "EOSLINT_CACHE=" + cache,
                 eoslint.toAbsolutePath().toString(),
                 "check",
+                "--no-cache",
                 "--fail-on=never"));
     command.addAll(List.of(options));
     return command;

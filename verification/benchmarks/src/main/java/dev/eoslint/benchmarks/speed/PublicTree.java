@@ -34,10 +34,6 @@ record PublicTree(String repository, String commit, String goal) {
     return Optional.of(trees.resolve(folder())).filter(Files::isDirectory);
   }
 
-  String title() {
-    return "%s (goal for PMD / eoslint: %s)".formatted(repository, goal);
-  }
-
   String howToGet() {
     return "Check out %s at %s as %s to measure it.".formatted(repository, commit, folder());
   }

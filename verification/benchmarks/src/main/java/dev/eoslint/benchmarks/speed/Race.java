@@ -42,7 +42,7 @@ final class Race {
   static Map<String, Series> run(
       List<Competitor> competitors, Path tree, int rounds, Preparation preparation)
       throws IOException, InterruptedException {
-    measure(competitors.get(0), tree, new Series());
+    warmUp(competitors.get(0), tree);
     Map<String, Series> measured = new LinkedHashMap<>();
     for (int round = 0; round < rounds; round++) {
       preparation.run();
@@ -52,6 +52,11 @@ final class Race {
       }
     }
     return measured;
+  }
+
+  /** Runs a program once without measuring it. */
+  static void warmUp(Competitor competitor, Path tree) throws IOException, InterruptedException {
+    measure(competitor, tree, new Series());
   }
 
   private static void measure(Competitor competitor, Path tree, Series series)

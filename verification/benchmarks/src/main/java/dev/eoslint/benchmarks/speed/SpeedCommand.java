@@ -10,11 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -97,7 +99,7 @@ public final class SpeedCommand implements Callable<Integer> {
         race("Tree " + tree.get(), tree.get().toRealPath());
       }
       if (publicTrees.isPresent()) {
-        racePublic(publicTrees.get());
+        racePublic(publicTrees.get(), work);
       }
       if (!withoutCopies) {
         grow(tree.isPresent() ? tree.get().toRealPath() : service, work.resolve("copies"));
@@ -108,15 +110,40 @@ public final class SpeedCommand implements Callable<Integer> {
     return 0;
   }
 
-  private void racePublic(Path folder) throws IOException, InterruptedException {
+  private void racePublic(Path folder, Path work) throws IOException, InterruptedException {
+    Map<PublicTree, Map<String, Series>> measured = new LinkedHashMap<>();
     for (PublicTree listed : PublicTree.all()) {
       Optional<Path> checkout = listed.in(folder);
       if (checkout.isPresent()) {
-        race(listed.title(), checkout.get().toRealPath());
+        out.printf("Measuring %s%n", listed.repository());
+        measured.put(
+            listed, coldAndRepeated(checkout.get().toRealPath(), work.resolve(listed.commit())));
       } else {
-        out.printf("%n%s%n", listed.howToGet());
+        out.printf("%s%n", listed.howToGet());
       }
     }
+    out.printf("%n== Public trees: median seconds of %d rounds%n", rounds);
+    out.print(SpeedReport.publicTrees(measured));
+    out.flush();
+  }
+
+  private Map<String, Series> coldAndRepeated(Path root, Path pmdCache)
+      throws IOException, InterruptedException {
+    // The race begins with an unmeasured run of the first program, which fills the result cache.
+    List<Competitor> competitors =
+        new ArrayList<>(
+            List.of(
+                eoslint(SpeedReport.REPEATED, "check", "--fail-on=never"),
+                eoslint(),
+                eoslint(SpeedReport.VERSION, "--version")));
+    if (pmd.isPresent() && pmdRule.isPresent()) {
+      Competitor cached =
+          pmd(SpeedReport.PMD_CACHED, pmd.get(), pmdRule.get(), "--cache=" + pmdCache);
+      Race.warmUp(cached, root);
+      competitors.add(pmd(SpeedReport.PMD, pmd.get(), pmdRule.get(), "--no-cache"));
+      competitors.add(cached);
+    }
+    return Race.run(competitors, root, rounds);
   }
 
   private void race(String title, Path root) throws IOException, InterruptedException {
@@ -159,7 +186,7 @@ public final class SpeedCommand implements Callable<Integer> {
             Set.of(0)));
     competitors.add(eoslint());
     if (pmd.isPresent() && pmdRule.isPresent()) {
-      competitors.add(pmd(pmd.get(), pmdRule.get()));
+      competitors.add(pmd(SpeedReport.PMD, pmd.get(), pmdRule.get(), "--no-cache"));
     }
     return competitors;
   }
@@ -175,17 +202,22 @@ public final class SpeedCommand implements Callable<Integer> {
         .forEach(out::println);
   }
 
-  /** What cannot be parsed ends eoslint with 3, which is no reason to measure nothing. */
   private Competitor eoslint() {
+    return eoslint(SpeedReport.EOSLINT, "check", "--no-cache", "--fail-on=never");
+  }
+
+  /** What cannot be parsed ends eoslint with 3, which is no reason to measure nothing. */
+  private Competitor eoslint(String name, String... arguments) {
     return new Competitor(
-        SpeedReport.EOSLINT,
-        List.of(eoslint.toAbsolutePath().toString(), "check", "--fail-on=never"),
+        name,
+        Stream.concat(Stream.of(eoslint.toAbsolutePath().toString()), Stream.of(arguments))
+            .toList(),
         Set.of(0, 3));
   }
 
-  private static Competitor pmd(Path libraries, Path rule) {
+  private static Competitor pmd(String name, Path libraries, Path rule, String cacheOption) {
     return new Competitor(
-        SpeedReport.PMD,
+        name,
         List.of(
             java(),
             "-cp",
@@ -194,7 +226,7 @@ public final class SpeedCommand implements Callable<Integer> {
             "check",
             "--rulesets",
             rule.toAbsolutePath().toString(),
-            "--no-cache",
+            cacheOption,
             "--no-progress",
             "--format",
             "text",

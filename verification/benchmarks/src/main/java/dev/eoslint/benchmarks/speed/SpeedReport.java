@@ -13,6 +13,9 @@ final class SpeedReport {
 
   static final String SCAN = "byte scan";
   static final String PMD = "PMD, one rule";
+  static final String PMD_CACHED = "PMD cached";
+  static final String REPEATED = "repeated";
+  static final String VERSION = "--version";
 
   static final String WITHOUT_JARS = "without jars";
   static final String COLD = "jars, cold cache";
@@ -41,6 +44,48 @@ final class SpeedReport {
   /** Returns the times of all programs, and their ratios. */
   static String race(Map<String, Series> measured) {
     return times(measured) + ratio(measured, EOSLINT, SCAN, 1) + ratio(measured, PMD, EOSLINT, 1);
+  }
+
+  /** Returns one row for each tree; a dash stands for what was not measured. */
+  static String publicTrees(Map<PublicTree, Map<String, Series>> trees) {
+    TextTable table =
+        new TextTable(
+            1,
+            "tree",
+            PMD,
+            PMD_CACHED,
+            "cold",
+            REPEATED,
+            VERSION,
+            "PMD / cold",
+            "goal",
+            "PMD / repeated",
+            "cold MiB");
+    trees.forEach(
+        (tree, measured) ->
+            table.row(
+                tree.repository(),
+                median(measured, PMD),
+                median(measured, PMD_CACHED),
+                median(measured, EOSLINT),
+                median(measured, REPEATED),
+                median(measured, VERSION),
+                pmdOver(measured, EOSLINT),
+                tree.goal(),
+                pmdOver(measured, REPEATED),
+                decimal(measured.getOrDefault(EOSLINT, new Series()).peakMebibytes(), 0)));
+    return table.render();
+  }
+
+  private static String median(Map<String, Series> measured, String name) {
+    Series series = measured.get(name);
+    return series == null ? "-" : decimal(series.median(), 2);
+  }
+
+  private static String pmdOver(Map<String, Series> measured, String name) {
+    Series pmd = measured.get(PMD);
+    Series own = measured.get(name);
+    return pmd == null || own == null ? "-" : decimal(pmd.median() / own.median(), 2);
   }
 
   /** Returns the times with and without a class path, and their ratios. */

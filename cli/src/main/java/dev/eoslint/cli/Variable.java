@@ -1,0 +1,16 @@
+package dev.eoslint.cli;
+
+/**
+ * The environment variables that the command reads. A result is reused only under the same values.
+ */
+enum Variable {
+  CI,
+  COLUMNS,
+  EOSLINT_CACHE,
+  FORCE_COLOR,
+  HOME,
+  LOCALAPPDATA,
+  NO_COLOR,
+  TERM,
+  XDG_CACHE_HOME
+}

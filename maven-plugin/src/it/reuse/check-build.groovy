@@ -1,0 +1,36 @@
+import java.nio.file.Files
+
+def sarif = new File(basedir, 'target/eoslint/eoslint.sarif')
+def verify = { String... options ->
+  assert new File(basedir, 'target').deleteDir()
+  // With the repositories that the invoker gives its own builds.
+  def line = ["${System.getProperty('maven.home')}/bin/mvn${File.separator == '/' ? '' : '.cmd'}", '-B', '-nsu', 'verify',
+              '-gs', new File(basedir.parentFile, 'interpolated-settings.xml'), "-Dmaven.repo.local=$localRepositoryPath", *options]
+  def builder = new ProcessBuilder(line*.toString()).directory(basedir).redirectErrorStream(true)
+  builder.environment().remove('EOSLINT_CACHE')
+  builder.environment().MAVEN_OPTS = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
+  def process = builder.start()
+  def log = process.inputStream.getText('UTF-8')
+  println log
+  assert process.waitFor() == 1
+  [reused: log.contains('an earlier run is reused'), problems: log.readLines().grep(~/\[(WARNING|ERROR)].*/), report: sarif.text]
+}
+
+// The invoker's own build has not used the cache.
+def uncached = sarif.text
+assert new File(localRepositoryPath, '.cache/eoslint/results').deleteDir()
+def first = verify()
+assert !first.reused && first.report == uncached
+assert first.problems.any { it.contains('relay-1') }
+
+// The module fails as before, and the deleted report is back.
+assert verify() == first + [reused: true]
+assert verify('-Deoslint.noCache') == first
+
+// This edit keeps the size and the time of the file.
+def source = new File(basedir, 'relay/src/main/java/Relay.java')
+def written = Files.getLastModifiedTime(source.toPath())
+source.text = source.text.replace('relay-1', 'relay-2')
+Files.setLastModifiedTime(source.toPath(), written)
+def edited = verify()
+assert !edited.reused && edited.report.contains('relay-2')

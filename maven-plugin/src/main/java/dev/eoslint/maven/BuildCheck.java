@@ -1,0 +1,137 @@
+package dev.eoslint.maven;
+
+import dev.eoslint.analyzer.source.ClassPathRecord;
+import dev.eoslint.analyzer.source.ResolvedModule;
+import dev.eoslint.analyzer.source.path.Disk;
+import dev.eoslint.reports.cache.CachedRun;
+import dev.eoslint.reports.cache.Transcript;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The check that the modules of a build share. It analyzes the build once, as soon as a module
+ * needs an output that the result cache lacks.
+ */
+final class BuildCheck {
+
+  private final GoalSettings settings;
+  private final List<ResolvedModule> modules;
+  private final CachedRun run;
+  private final Callable<BuildAnalysis> analyzer;
+  private final Set<Path> writtenReports = ConcurrentHashMap.newKeySet();
+  private final Set<String> logged = new TreeSet<>();
+  private boolean allLogged;
+  private @Nullable BuildAnalysis analysis;
+
+  /** Creates a check of {@code modules}, which have the jars that the analysis gets. */
+  BuildCheck(
+      GoalSettings settings,
+      List<ResolvedModule> modules,
+      CachedRun run,
+      Callable<BuildAnalysis> analyzer) {
+    this.settings = settings;
+    this.modules = List.copyOf(modules);
+    this.run = run;
+    this.analyzer = analyzer;
+  }
+
+  /** Returns what holds for a module that does not set the parameters itself. */
+  GoalSettings settings() {
+    return settings;
+  }
+
+  /**
+   * Returns an output, from the cache or from the analysis.
+   *
+   * @throws MojoExecutionException when the settings are wrong or eoslint fails
+   */
+  synchronized Transcript get(GoalOutput output) throws MojoExecutionException {
+    return findOrMake(
+        run,
+        output,
+        () -> {
+          if (analysis == null) {
+            analysis = analyzer.call();
+            run.discardIfUnrepeatable(analysis.whole());
+          }
+          Transcript transcript = new Transcript();
+          output.render(analysis, transcript);
+          return transcript;
+        });
+  }
+
+  /** Returns whether all outputs so far came from the cache. */
+  synchronized boolean isReused() {
+    return analysis == null;
+  }
+
+  /**
+   * Records the jars of each module for editors.
+   *
+   * @param all false to write only the records that are gone, as {@code clean} of a later module
+   *     deletes its own
+   */
+  void recordClassPaths(boolean all) {
+    modules.stream()
+        .filter(module -> all || !Disk.exists(ClassPathRecord.fileIn(module.output())))
+        .forEach(ClassPathRecord::write);
+  }
+
+  /**
+   * Returns whether a module that writes the report {@code file} has to do so: not when another
+   * module has.
+   */
+  boolean lacksReport(Path file) {
+    return writtenReports.add(file);
+  }
+
+  /** Returns whether a module has to log what it reports: not when another has done so for it. */
+  synchronized boolean takeTurn(String moduleId) {
+    logged.add(moduleId);
+    return !allLogged;
+  }
+
+  /** Returns the log line that counts the findings of the modules that have not had their turn. */
+  synchronized Transcript countWaiting(String goalPrefix) throws MojoExecutionException {
+    return allLogged
+        ? new Transcript()
+        : get(new GoalOutput.LaterCount(List.copyOf(logged), goalPrefix));
+  }
+
+  /**
+   * Returns the log of the modules that have not had their turn, for a caller that writes it for
+   * them.
+   */
+  synchronized Transcript takeAllTurns() throws MojoExecutionException {
+    Transcript rest =
+        allLogged ? new Transcript() : get(new GoalOutput.LaterFindings(List.copyOf(logged)));
+    allLogged = true;
+    return rest;
+  }
+
+  /** Returns the stored output of this name, or has {@code work} make it and stores it. */
+  static Transcript findOrMake(CachedRun run, Object name, Callable<Transcript> work)
+      throws MojoExecutionException {
+    Optional<Transcript> earlier = run.find(name);
+    if (earlier.isPresent()) {
+      return earlier.get();
+    }
+    try {
+      Transcript made = run.record(work);
+      run.store(name, made);
+      return made;
+    } catch (ExecutionException wrapped) {
+      throw wrapped.getCause() instanceof MojoExecutionException explained
+          ? explained
+          : Analyzer.fault(wrapped);
+    }
+  }
+}

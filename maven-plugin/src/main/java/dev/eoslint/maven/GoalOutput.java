@@ -1,0 +1,95 @@
+package dev.eoslint.maven;
+
+import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.reports.BuildFailure;
+import dev.eoslint.reports.ReportFormat;
+import dev.eoslint.reports.ReportOptions;
+import dev.eoslint.reports.cache.Transcript;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugin.MojoFailureException;
+
+/**
+ * Something that the goal logs, writes or fails with. Each is a record of all that it depends on
+ * besides the analysis, and so is its own name in the result cache.
+ */
+sealed interface GoalOutput {
+
+  void render(BuildAnalysis analysis, Transcript to) throws IOException, MojoExecutionException;
+
+  /** A report on all modules, as one part. */
+  record ReportFile(ReportFormat format, ReportOptions options) implements GoalOutput {
+
+    @Override
+    public void render(BuildAnalysis analysis, Transcript to) throws IOException {
+      format.report(options).write(analysis.reported(), to.newPart(format.word()));
+    }
+  }
+
+  /** The log of one module. */
+  record Findings(String module) implements GoalOutput {
+
+    @Override
+    public void render(BuildAnalysis analysis, Transcript to) {
+      new ModuleLog(to, ModuleLog.PREFIX).write(analysis.reportedBy(module));
+    }
+  }
+
+  /** The log of all modules but those that are {@code done}. */
+  record LaterFindings(List<String> done) implements GoalOutput {
+
+    @Override
+    public void render(BuildAnalysis analysis, Transcript to) {
+      new ModuleLog(to, ModuleLog.PREFIX).writeLater(analysis.reportedExceptBy(done));
+    }
+  }
+
+  /** The number of findings in all modules but those that are {@code done}. */
+  record LaterCount(List<String> done, String goalPrefix) implements GoalOutput {
+
+    @Override
+    public void render(BuildAnalysis analysis, Transcript to) {
+      new ModuleLog(to, goalPrefix).countLater(analysis.reportedExceptBy(done));
+    }
+  }
+
+  /** The lines that close the run. */
+  record Summary(Optional<Path> report, FailingLevel failOn, String goalPrefix)
+      implements GoalOutput {
+
+    @Override
+    public void render(BuildAnalysis analysis, Transcript to) {
+      new ModuleLog(to, goalPrefix).close(analysis.reported(), analysis.elapsed(), report, failOn);
+    }
+  }
+
+  /** Why a module fails the build; nothing if it passes. */
+  record Failure(
+      String module,
+      ReportOptions options,
+      boolean failOnIncomplete,
+      Path report,
+      String goalPrefix)
+      implements GoalOutput {
+
+    static final String MESSAGE = "message";
+
+    @Override
+    public void render(BuildAnalysis analysis, Transcript to) throws MojoExecutionException {
+      LintResult result = analysis.reportedBy(module);
+      try {
+        new ModuleVerdict(result, options.failOn(), failOnIncomplete, options.failOnGaps())
+            .pronounce(
+                () ->
+                    BuildFailure.inMaven(result, options.failOn(), options.workingFolder())
+                        .message(report));
+      } catch (MojoFailureException failure) {
+        to.add(MESSAGE, ModuleLog.withPrefix(String.valueOf(failure.getMessage()), goalPrefix));
+      }
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package dev.eoslint.maven;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.check.Comparison;
+import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.lint.RuleSelection;
+import dev.eoslint.analyzer.source.ResolvedModule;
+import dev.eoslint.reports.ReportFormat;
+import dev.eoslint.reports.ReportOptions;
+import dev.eoslint.reports.cache.ResultCache;
+import dev.eoslint.reports.cache.Transcript;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What Maven tells the goal decides whether a result is reused. */
+final class CheckInputsTest {
+
+  @TempDir private Path root;
+  @TempDir private Path cache;
+  private String clients = "3.9.0";
+  private BuildModule.Role role = BuildModule.Role.REPORTS;
+  private Optional<Boolean> strict = Optional.empty();
+  private Function<Path, List<Path>> jars = module -> List.of();
+
+  @BeforeEach
+  void buildOnce() throws IOException, MojoExecutionException {
+    root = root.toRealPath();
+    Files.writeString(root.resolve(".eoslint.yml"), "");
+    assertMissThenHit();
+  }
+
+  private BuildCheck build() throws MojoExecutionException {
+    ResolvedModule module =
+        new ResolvedModule(
+            root,
+            List.of(),
+            List.of(),
+            root.resolve("target"),
+            Map.of(),
+            Map.of("org.apache.kafka:kafka-clients", clients));
+    Reactor reactor =
+        new Reactor(List.of(new BuildModule("shop", root, role)), List.of(module), List.of());
+    AnalysisOptions options =
+        new AnalysisOptions(
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            strict,
+            RuleSelection.NONE,
+            Comparison.BASELINE);
+    BuildCheck check =
+        new CheckInputs(reactor, root, options, "3.9.9")
+            .start(
+                new BuildLibraries(jars, Optional.empty()),
+                ResultCache.in(cache, List.of(cache.resolve("plugin.jar"))));
+    check.get(new GoalOutput.Findings("shop"));
+    return check;
+  }
+
+  private void assertMissThenHit() throws MojoExecutionException {
+    assertThat(build().isReused()).isFalse();
+    assertThat(build().isReused()).isTrue();
+  }
+
+  @Test
+  void versionFromABomCounts() throws Exception {
+    clients = "2.8.0";
+    assertMissThenHit();
+  }
+
+  @Test
+  void selectionOfModulesCounts() throws Exception {
+    role = BuildModule.Role.KEEPS_SILENT;
+    assertMissThenHit();
+  }
+
+  @Test
+  void parameterCounts() throws Exception {
+    strict = Optional.of(true);
+    assertMissThenHit();
+  }
+
+  @Test
+  void furtherJarCounts() throws Exception {
+    jars = module -> List.of(cache.resolve("starter.jar"));
+    assertMissThenHit();
+  }
+
+  @Test
+  void settingsHoldInAReusedBuild() throws Exception {
+    Files.writeString(
+        root.resolve(".eoslint.yml"), "failOn: info\nfailOnGaps: true\nreadLibraries: false\n");
+    jars =
+        module -> {
+          throw new AssertionError("Jars are fetched.");
+        };
+
+    assertMissThenHit();
+    assertThat(build().settings()).isEqualTo(new GoalSettings(FailingLevel.INFO, true, false));
+  }
+
+  @Test
+  void outputThatNoBuildHasMadeStartsTheAnalysis() throws Exception {
+    BuildCheck check = build();
+
+    Transcript report =
+        check.get(
+            new GoalOutput.ReportFile(
+                ReportFormat.JUNIT, new ReportOptions("1", root, FailingLevel.ERROR, false)));
+
+    assertThat(report.parts().get(0).text()).contains("<testsuite");
+    assertThat(check.isReused()).isFalse();
+  }
+}
