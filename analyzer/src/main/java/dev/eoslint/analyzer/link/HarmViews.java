@@ -60,25 +60,25 @@ record HarmViews(List<DeliveryHazard> stated) {
         site, harm.work(), transaction, words, harm.stake() == ProvenHarm.Stake.DELIBERATE);
   }
 
-  List<EarlyCommit> earlyCommits(Site poll) {
+  List<EarlyCommit> earlyCommits(Site poll, Site consumer) {
     return inLoops(
         Kind.EARLY_COMMIT,
-        loop -> loop.poll().equals(poll),
+        loop -> loop.isAt(poll, consumer),
         (harm, loop) ->
             new EarlyCommit(harm.site(), harm.work(), loop.betweenRecords(), harm.path()));
   }
 
-  List<SkippedFailure> skippedFailures(Site poll) {
+  List<SkippedFailure> skippedFailures(Site poll, Site consumer) {
     return inLoops(
         Kind.SWALLOWED,
-        loop -> loop.poll().equals(poll),
+        loop -> loop.isAt(poll, consumer),
         (harm, loop) -> new SkippedFailure(harm.site(), harm.other(), loop.commit(), harm.path()));
   }
 
-  List<HandOver> handOvers(Site poll) {
+  List<HandOver> handOvers(Site poll, Site consumer) {
     return inLoops(
         Kind.HAND_OFF,
-        loop -> loop.poll().equals(poll),
+        loop -> loop.isAt(poll, consumer),
         (harm, loop) -> new HandOver(harm.site(), harm.work(), harm.path()));
   }
 

@@ -152,14 +152,16 @@ public final class ModelAssembly {
     boolean transactional =
         facts.pipelines().stream()
             .anyMatch(each -> each.entry().equals(loop.poll()) && !each.transactions().isEmpty());
+    Consumer consumer =
+        loop.consumer().map(clients::consumer).orElseGet(() -> clients.unseen(loop.poll()));
     return new ConsumerLoop(
-        loop.consumer().map(clients::consumer).orElseGet(() -> clients.unseen(loop.poll())),
+        consumer,
         loop.poll(),
         transactional,
         loop.keepsPositions(),
-        harms.earlyCommits(loop.poll()),
-        harms.skippedFailures(loop.poll()),
-        harms.handOvers(loop.poll()),
+        harms.earlyCommits(loop.poll(), consumer.creation()),
+        harms.skippedFailures(loop.poll(), consumer.creation()),
+        harms.handOvers(loop.poll(), consumer.creation()),
         loop.modeWithoutCommit());
   }
 

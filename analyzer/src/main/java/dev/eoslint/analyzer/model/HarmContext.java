@@ -13,11 +13,22 @@ public sealed interface HarmContext
   /**
    * A poll loop without a transaction.
    *
+   * @param consumer the creation of its consumer, since several can run the same code
    * @param commit the first commit in its code; empty if only auto-commit stores its offsets
    * @param betweenRecords whether the cause stands inside the loop over the records of a poll
    */
-  record Loop(Site poll, Optional<Site> commit, boolean autoCommit, boolean betweenRecords)
-      implements HarmContext {}
+  record Loop(
+      Site poll, Site consumer, Optional<Site> commit, boolean autoCommit, boolean betweenRecords)
+      implements HarmContext {
+
+    /**
+     * Returns whether it is the loop in which the consumer of {@code creation} polls at {@code
+     * call}.
+     */
+    public boolean isAt(Site call, Site creation) {
+      return poll.equals(call) && consumer.equals(creation);
+    }
+  }
 
   /** A framework commits the offset when the record is acknowledged or its listener returns. */
   record Acknowledgment() implements HarmContext {}

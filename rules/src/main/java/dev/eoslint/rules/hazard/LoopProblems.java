@@ -28,7 +28,7 @@ final class LoopProblems {
     for (ConsumerLoop loop : application.plainConsuming().plainLoops()) {
       for (ProvenHarm harm : harms) {
         harm.context(HarmContext.Loop.class)
-            .filter(context -> context.poll().equals(loop.poll()))
+            .filter(context -> context.isAt(loop.poll(), loop.consumer().creation()))
             .flatMap(
                 context ->
                     problem(harm, context, loop, AutoCommit.of(loop.consumer(), application)))

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.pipeline.decision;
 import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.checker.Violation.Cause;
 import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.model.DeliveryHazard;
@@ -75,6 +76,7 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
 
   private ProvenHarm inLoop(ProvenHarm harm, PollLoop loop) {
     Site poll = loop.poll().site();
+    Site consumer = loop.consumer().map(ClientFact::creation).orElse(poll);
     boolean plain =
         !code.has(event -> event.calls("beginTransaction"))
             && !facts.loops().loop(loop.consumer(), poll).keepsPositions();
@@ -91,7 +93,9 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
     boolean betweenRecords =
         code.has(it -> it.site().equals(harm.site()) && it.frame().iterations().size() > depth);
     return plain && commits
-        ? harm.in(new HarmContext.Loop(poll, commit, automatic, betweenRecords), Explanation.NONE)
+        ? harm.in(
+            new HarmContext.Loop(poll, consumer, commit, automatic, betweenRecords),
+            Explanation.NONE)
         : harm;
   }
 

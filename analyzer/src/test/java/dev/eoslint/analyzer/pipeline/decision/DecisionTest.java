@@ -109,4 +109,29 @@ final class DecisionTest {
         .extracting(ProvenHarm::kind)
         .containsExactly(ProvenHarm.Kind.OUT_OF_ORDER);
   }
+
+  @Test
+  void lossInASharedLoopBelongsToItsOwnConsumer() {
+    Sample sample =
+        new Sample(
+            """
+      public void direct() {
+        read(new KafkaConsumer<>(Map.of("group.id", "a")), order -> store(order));
+      }
+      public void pooled() {
+        read(new KafkaConsumer<>(Map.of("group.id", "b")), order -> pool.execute(() -> store(order))); // here
+      }
+      private void read(KafkaConsumer<String, String> consumer, java.util.function.Consumer<String> work) {
+        consumer.subscribe(List.of("orders"));
+        while (true) {
+          for (var record : consumer.poll(Duration.ofSeconds(1))) work.accept(record.value());
+        }
+      }
+      """);
+
+    assertThat(sample.analyze(folder).plainConsuming().loops())
+        .hasSize(2)
+        .allMatch(
+            loop -> loop.handOvers().isEmpty() != sample.isMarked(loop.consumer().creation()));
+  }
 }
