@@ -36,6 +36,9 @@ record ClassPathOption(Arguments arguments, Surroundings surroundings) {
               + " jars and 'FOLDER/*', separated as for java, or @FILE with such a list or one"
               + " path per line. Nothing is downloaded. Repeatable.");
 
+  /** A library that sets up Kafka can make a broken promise hold. */
+  private static final String UNMET_GUARANTEE = "unmet-guarantee";
+
   private static final int LARGEST_LIST = 8 << 20;
 
   /** A build lists its output folders even before it has created them. */
@@ -78,10 +81,10 @@ record ClassPathOption(Arguments arguments, Surroundings surroundings) {
     Optional<ClassPathRecord> recorded =
         Stream.concat(
                 result.findings().stream()
-                    .filter(each -> advises(each.why() + each.fix()))
+                    .filter(each -> each.rule().equals(UNMET_GUARANTEE))
                     .map(Finding::site),
                 result.coverage().gaps().stream()
-                    .filter(gap -> advises(gap.remedy()))
+                    .filter(gap -> gap.advice().given())
                     .map(CoverageGap::site))
             .flatMap(site -> Folders.upwardsFrom(Folders.parent(site.file())).stream())
             .distinct()
@@ -95,10 +98,6 @@ record ClassPathOption(Arguments arguments, Surroundings surroundings) {
           "note: A build has recorded the jars of this project. To have them read, add --classpath @"
               + FileNames.toString(file.startsWith(here) ? here.relativize(file) : file));
     }
-  }
-
-  private static boolean advises(String text) {
-    return text.contains("--" + CLASSPATH.getLongOpt());
   }
 
   private void print(String line) throws IOException {

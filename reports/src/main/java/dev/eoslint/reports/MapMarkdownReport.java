@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSummary;
+import dev.eoslint.analyzer.model.ClassPathAdvice;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.guarantee.Advice;
@@ -131,7 +132,7 @@ record MapMarkdownReport(int format) implements Report {
                 items(
                     "Not known",
                     grounds.gaps(),
-                    it -> it.reason() + " " + withoutHint(it.remedy())))
+                    it -> it.reason() + " " + withoutHint(it.remedy(), it.advice())))
             .flatMap(Function.identity())
             .distinct()
             .collect(joining());
@@ -213,12 +214,13 @@ record MapMarkdownReport(int format) implements Report {
   }
 
   private static CoverageGap withoutHint(CoverageGap gap) {
-    return new CoverageGap(gap.site(), gap.kind(), gap.reason(), withoutHint(gap.remedy()));
+    return new CoverageGap(
+        gap.site(), gap.kind(), gap.reason(), withoutHint(gap.remedy(), gap.advice()));
   }
 
   /** The guess at a dependency is advice for one run, and would make committed maps stale. */
-  private static String withoutHint(String remedy) {
-    return remedy.replaceFirst(" It may be in .*--classpath.*", "");
+  private static String withoutHint(String remedy, ClassPathAdvice advice) {
+    return remedy.replace(advice.guess(), "");
   }
 
   private static String filesNotChecked(LintResult result) {

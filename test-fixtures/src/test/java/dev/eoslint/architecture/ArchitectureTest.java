@@ -28,6 +28,7 @@ import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import dev.eoslint.analyzer.source.path.RunThread;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -446,6 +447,26 @@ final class ArchitectureTest {
         .callMethod(CLI + ".Surroundings", "environment")
         .because("only a Variable is part of the key of a result")
         .check(PRODUCT);
+  }
+
+  @Test
+  void noConditionTestsOurOwnSentences() throws IOException {
+    assertThat(ProseConditions.in(ProseConditions.product()))
+        .as("give the fact an enum or a flag")
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "effect.reason().contains(word)",
+        "words.anyMatch(guard.description().toLowerCase(Locale.ROOT)::contains)",
+        "gap.remedy().equals(FINDING)",
+        "ORDER.indexOf(gap.remedy())",
+        "name = \"failed items of \" + call; name.startsWith(\"failed items\")"
+      })
+  void conditionOnASentenceIsFound(String code) {
+    assertThat(ProseConditions.in(Map.of("A.java", code))).hasSize(1);
   }
 
   @Test

@@ -40,7 +40,9 @@ public record ConfigFile(
   /** Returns the same content at other places, for a text that was cut out of a larger one. */
   public ConfigFile mapSites(UnaryOperator<Site> mapping) {
     UnaryOperator<Notice> moved =
-        notice -> new Notice(notice.level(), mapping.apply(notice.site()), notice.message());
+        notice ->
+            new Notice(
+                notice.level(), mapping.apply(notice.site()), notice.message(), notice.isFault());
     return new ConfigFile(
         documents.stream().map(each -> each.map(entry -> entry.mapSites(mapping))).toList(),
         notices.stream().map(moved).toList(),

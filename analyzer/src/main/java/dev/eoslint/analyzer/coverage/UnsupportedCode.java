@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.coverage;
 import dev.eoslint.analyzer.coverage.UnsupportedFramework.SettingMarker;
 import dev.eoslint.analyzer.kotlin.CompiledKotlin;
 import dev.eoslint.analyzer.kotlin.KotlinText;
+import dev.eoslint.analyzer.model.ClassPathAdvice;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.CoverageGap.Kind;
 import dev.eoslint.analyzer.model.Site;
@@ -77,7 +78,8 @@ public final class UnsupportedCode {
                     site,
                     Kind.UNREACHED_CODE,
                     "The build depends on Kafka, but no code was found that consumes or sends records.",
-                    "If a library does that for this project, have it read with --classpath or the Maven or Gradle plugin."));
+                    "If a library does that for this project, have it read with --classpath or the Maven or Gradle plugin.",
+                    new ClassPathAdvice(true, "")));
   }
 
   private void inspect(SourceFile file) {

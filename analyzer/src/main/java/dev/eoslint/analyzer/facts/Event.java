@@ -54,8 +54,10 @@ public record Event(int order, What what, Site site, Frame frame, List<Frame> st
    * A call whose code is not seen.
    *
    * @param call class and method for people
+   * @param isFunction whether it is a function without a name, which {@code call} describes
    */
-  public record Unseen(String call, Risk risk, Optional<String> type, Obstacle obstacle)
+  public record Unseen(
+      String call, Risk risk, Optional<String> type, Obstacle obstacle, boolean isFunction)
       implements What {}
 
   /**
@@ -63,7 +65,7 @@ public record Event(int order, What what, Site site, Frame frame, List<Frame> st
    *
    * @param predicate what a sentence says of the call: {@code is not in the sources}
    */
-  public record Obstacle(String predicate, String remedy) {}
+  public record Obstacle(Grounds.GapKind kind, String predicate, String remedy) {}
 
   /** What unseen code is taken to be able to do. */
   public enum Risk {

@@ -91,6 +91,7 @@ public final class FlowFacts {
   /** Returns the gap of a flow whose entry point the engine did not follow to its end. */
   public static Grounds givenUp(MethodSymbol root) {
     return Grounds.open(
+        Grounds.GapKind.ANALYSIS_LIMIT,
         Grounds.Doubt.LOSS_AND_DUPLICATE,
         root.declaration().nameSite(),
         "The code that '%s' leads to was not followed to its end.".formatted(root.displayName()),

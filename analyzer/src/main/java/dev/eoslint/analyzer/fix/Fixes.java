@@ -116,7 +116,7 @@ public final class Fixes {
     } catch (RuntimeException | StackOverflowError fault) {
       String consequence = "The fix for %s could not be built".formatted(place.rule());
       String message = Notice.ofFault(place.site(), consequence, fault).message();
-      faults.put(place, new Notice(Notice.Level.NOTE, place.site(), message));
+      faults.put(place, new Notice(Notice.Level.NOTE, place.site(), message, true));
       return Optional.empty();
     }
   }

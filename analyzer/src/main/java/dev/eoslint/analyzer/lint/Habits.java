@@ -100,7 +100,7 @@ final class Habits {
 
   private static Optional<Habit> habitOf(Suspect suspect, Flow flow) {
     Site site = suspect.site();
-    boolean isCatch = suspect.kind() == Suspect.Kind.HANDLER && suspect.name().startsWith(CATCH);
+    boolean isCatch = suspect.form() == Suspect.Form.CATCH_BLOCK;
     if (isCatch || suspect.outcome() == Suspect.Outcome.WORK) {
       return Stream.of(List.of(flow.origin().declaration()), flow.reached(), flow.review().code())
           .flatMap(List::stream)
@@ -110,7 +110,7 @@ final class Habits {
     }
     // The listener of a bulk write is told of failed items and of a failed request in two ways.
     boolean isOperator =
-        suspect.kind() == Suspect.Kind.HANDLER && !suspect.name().startsWith("failed items");
+        suspect.kind() == Suspect.Kind.HANDLER && suspect.form() == Suspect.Form.CALL;
     // The functions of a topology are steps of their own, although one file holds them all.
     return (suspect.kind() == Suspect.Kind.HAND_OFF || isOperator)
             && flow.origin().kind() != Flow.Kind.TOPOLOGY

@@ -69,7 +69,8 @@ public record Inspection(
                         it.name(),
                         it.outcome(),
                         mask.apply(it.reason()),
-                        it.evidence()))
+                        it.evidence(),
+                        it.form()))
             .distinct()
             .sorted(Comparator.comparing(Suspect::site))
             .toList(),

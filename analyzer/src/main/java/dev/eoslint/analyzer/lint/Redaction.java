@@ -48,7 +48,7 @@ record Redaction(SecretMask secrets) {
             .map(each -> new SuppressedFinding(of(each.finding()), of(each.reason())))
             .toList(),
         result.notices().stream()
-            .map(each -> new Notice(each.level(), each.site(), of(each.message())))
+            .map(each -> new Notice(each.level(), each.site(), of(each.message()), each.isFault()))
             .toList(),
         result.rules(),
         result.summary(),
@@ -102,7 +102,8 @@ record Redaction(SecretMask secrets) {
         of(gap.reason()),
         of(gap.remedy()),
         gap.pipelines(),
-        gap.uncompiled());
+        gap.uncompiled(),
+        gap.advice().mapText(this::of));
   }
 
   private List<RelatedSite> of(List<RelatedSite> places) {

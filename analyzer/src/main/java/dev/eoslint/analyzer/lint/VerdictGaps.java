@@ -15,32 +15,6 @@ import java.util.TreeSet;
 /** Brings what the verdicts leave open into the one list of coverage gaps. */
 final class VerdictGaps {
 
-  /** The kind follows from how the remedy begins. No beginning is the start of another. */
-  private static final Map<Kind, List<String>> REMEDIES =
-      Map.of(
-          Kind.UNSEEN_CODE,
-          List.of(
-              "Assign that object",
-              "Declare what it does",
-              "Include its sources",
-              "Pass a lambda",
-              "Return a lambda"),
-          Kind.ANALYSIS_LIMIT,
-          List.of(
-              "Fix its syntax",
-              "Review its failure paths",
-              "Review that its work is finished",
-              "Call what handles it"),
-          Kind.UNKNOWN_SETTING,
-          List.of(
-              "Set it in the sources",
-              "Set it to a constant",
-              "Set it unconditionally",
-              "Set one ack mode",
-              "Include the module or library",
-              "Name the profiles",
-              "Select the profile"));
-
   private record Place(Site site, String remedy) {}
 
   private VerdictGaps() {}
@@ -61,7 +35,14 @@ final class VerdictGaps {
         CoverageGap gap =
             byPlace.getOrDefault(
                 new Place(open.site(), open.remedy()),
-                new CoverageGap(open.site(), kindOf(open), open.reason(), open.remedy()));
+                new CoverageGap(
+                    open.site(),
+                    kindOf(open),
+                    open.reason(),
+                    open.remedy(),
+                    List.of(),
+                    false,
+                    open.advice()));
         ids.computeIfAbsent(gap, first -> new TreeSet<>()).add(pipeline.id());
       }
     }
@@ -71,10 +52,11 @@ final class VerdictGaps {
   }
 
   private static Kind kindOf(Grounds.Gap gap) {
-    return REMEDIES.entrySet().stream()
-        .filter(kind -> kind.getValue().stream().anyMatch(gap.remedy()::startsWith))
-        .map(Map.Entry::getKey)
-        .findFirst()
-        .orElse(Kind.UNDECIDED);
+    return switch (gap.kind()) {
+      case UNSEEN_CODE -> Kind.UNSEEN_CODE;
+      case ANALYSIS_LIMIT, UNREACHED_CALL -> Kind.ANALYSIS_LIMIT;
+      case UNKNOWN_SETTING -> Kind.UNKNOWN_SETTING;
+      case UNDECIDED, FINDING, REJECTED_CALL, UNKNOWN_CONDITION -> Kind.UNDECIDED;
+    };
   }
 }

@@ -12,9 +12,16 @@ import java.util.List;
  * @param remedy one sentence: what would close the gap
  * @param pipelines the ids of the pipelines in whose verdicts it is a gap, in order
  * @param uncompiled whether it is Kotlin code whose classes are missing or old
+ * @param advice what the remedy says about the class path
  */
 public record CoverageGap(
-    Site site, Kind kind, String reason, String remedy, List<String> pipelines, boolean uncompiled)
+    Site site,
+    Kind kind,
+    String reason,
+    String remedy,
+    List<String> pipelines,
+    boolean uncompiled,
+    ClassPathAdvice advice)
     implements Comparable<CoverageGap> {
   private static final Comparator<CoverageGap> ORDER =
       Comparator.comparing(CoverageGap::site)
@@ -25,6 +32,22 @@ public record CoverageGap(
   /** Copies the ids. */
   public CoverageGap {
     pipelines = List.copyOf(pipelines);
+  }
+
+  /** Creates a gap that a class path would not close. */
+  public CoverageGap(
+      Site site,
+      Kind kind,
+      String reason,
+      String remedy,
+      List<String> pipelines,
+      boolean uncompiled) {
+    this(site, kind, reason, remedy, pipelines, uncompiled, ClassPathAdvice.NONE);
+  }
+
+  /** Creates a gap whose remedy ends with the guess of {@code advice}. */
+  public CoverageGap(Site site, Kind kind, String reason, String remedy, ClassPathAdvice advice) {
+    this(site, kind, reason, remedy + advice.guess(), List.of(), false, advice);
   }
 
   /** Creates a gap that compiling would not close. */
@@ -39,7 +62,7 @@ public record CoverageGap(
 
   /** Returns the same gap in the verdicts of other pipelines. */
   public CoverageGap withPipelines(List<String> ids) {
-    return new CoverageGap(site, kind, reason, remedy, ids, uncompiled);
+    return new CoverageGap(site, kind, reason, remedy, ids, uncompiled, advice);
   }
 
   @Override

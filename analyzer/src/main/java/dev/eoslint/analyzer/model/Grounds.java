@@ -67,7 +67,35 @@ public record Grounds(
    * @param reason one sentence: what is not known
    * @param remedy one sentence: what would settle it
    */
-  public record Gap(Doubt doubt, Site site, String reason, String remedy) {}
+  public record Gap(
+      Doubt doubt, Site site, String reason, String remedy, GapKind kind, ClassPathAdvice advice) {
+
+    /** Creates a gap that the code leaves undecided. */
+    public Gap(Doubt doubt, Site site, String reason, String remedy) {
+      this(doubt, site, reason, remedy, GapKind.UNDECIDED, ClassPathAdvice.NONE);
+    }
+
+    /** Returns the same gap with another doubt. */
+    public Gap withDoubt(Doubt other) {
+      return new Gap(other, site, reason, remedy, kind, advice);
+    }
+  }
+
+  /** Why a gap is open. Later releases may add more. */
+  public enum GapKind {
+    UNDECIDED,
+    UNSEEN_CODE,
+    ANALYSIS_LIMIT,
+    UNKNOWN_SETTING,
+    /** A finding is at its place. */
+    FINDING,
+    /** The producer may reject a call in its current state. */
+    REJECTED_CALL,
+    /** A harm depends on a condition whose outcome is not known. */
+    UNKNOWN_CONDITION,
+    /** No failure was tried at a call. */
+    UNREACHED_CALL
+  }
 
   /** What a failure can do to a record. */
   public enum Harm {
@@ -111,8 +139,23 @@ public record Grounds(
 
   /** Returns grounds that hold one gap. */
   public static Grounds open(Doubt doubt, Site site, String reason, String remedy) {
-    return new Grounds(
-        List.of(), List.of(), List.of(), List.of(new Gap(doubt, site, reason, remedy)));
+    return open(new Gap(doubt, site, reason, remedy));
+  }
+
+  /** Returns grounds that hold one gap of a kind. */
+  public static Grounds open(GapKind kind, Doubt doubt, Site site, String reason, String remedy) {
+    return open(kind, doubt, site, reason, remedy, ClassPathAdvice.NONE);
+  }
+
+  /** Returns grounds that hold one gap, whose remedy ends with the guess of {@code advice}. */
+  public static Grounds open(
+      GapKind kind, Doubt doubt, Site site, String reason, String remedy, ClassPathAdvice advice) {
+    return open(new Gap(doubt, site, reason, remedy + advice.guess(), kind, advice));
+  }
+
+  /** Returns grounds that hold this gap. */
+  public static Grounds open(Gap gap) {
+    return new Grounds(List.of(), List.of(), List.of(), List.of(gap));
   }
 
   /** Returns all of {@code parts} together. */
@@ -149,7 +192,15 @@ public record Grounds(
             .map(it -> new Assumption(it.site, text.apply(it.text), it.kind))
             .toList(),
         gaps.stream()
-            .map(it -> new Gap(it.doubt, it.site, text.apply(it.reason), text.apply(it.remedy)))
+            .map(
+                it ->
+                    new Gap(
+                        it.doubt,
+                        it.site,
+                        text.apply(it.reason),
+                        text.apply(it.remedy),
+                        it.kind,
+                        it.advice.mapText(text)))
             .toList());
   }
 }

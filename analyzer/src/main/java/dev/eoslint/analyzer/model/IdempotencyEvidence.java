@@ -10,12 +10,39 @@ import java.util.Optional;
  * @param accepted whether it holds: a key that is random at each execution does not
  * @param domain the system that remembers, when it is a memory of its own; empty when the effect
  *     itself carries the evidence or when the system is not known
+ * @param kind how it guards
  */
 public record IdempotencyEvidence(
-    Site site, String description, boolean accepted, Optional<FailureDomain> domain) {
+    Site site, String description, boolean accepted, Optional<FailureDomain> domain, Kind kind) {
+
+  /** Creates evidence of no particular kind. */
+  public IdempotencyEvidence(
+      Site site, String description, boolean accepted, Optional<FailureDomain> domain) {
+    this(site, description, accepted, domain, Kind.OTHER);
+  }
 
   /** Creates evidence that the effect itself carries. */
   public IdempotencyEvidence(Site site, String description, boolean accepted) {
     this(site, description, accepted, Optional.empty());
+  }
+
+  /** Creates evidence of a kind that the effect itself carries. */
+  public IdempotencyEvidence(Site site, String description, boolean accepted, Kind kind) {
+    this(site, description, accepted, Optional.empty(), kind);
+  }
+
+  /** The ways to guard an effect. Later releases may add more. */
+  public enum Kind {
+    /** The request has an idempotency key, as in a header or a field of its body. */
+    KEY,
+    /** A lookup before the effect finds that the record was handled. */
+    DUPLICATE_CHECK,
+    /** The write tests a column that it changes, so a second one matches no row. */
+    COLUMN_CONDITION,
+    /** An insert fails for a duplicate, and so stops the code after it. */
+    REJECTING_INSERT,
+    /** The write violates a unique constraint, and that is caught. */
+    CAUGHT_VIOLATION,
+    OTHER
   }
 }

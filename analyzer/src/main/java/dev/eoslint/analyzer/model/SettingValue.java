@@ -118,10 +118,14 @@ public record SettingValue(Optional<String> text, Site site, Grounds caveats) {
 
   private static SettingValue of(Setting setting, boolean complete) {
     if (setting.overridable()) {
-      return unknown(
+      return new SettingValue(
+          Optional.empty(),
           setting.site(),
-          "Settings from outside the sources can override %s.".formatted(setting.key()),
-          "Set it after them.");
+          Grounds.open(
+              Grounds.Doubt.LOSS_AND_DUPLICATE,
+              setting.site(),
+              "Settings from outside the sources can override %s.".formatted(setting.key()),
+              "Set it after them."));
     }
     return setting.conditional()
         ? unknown(
@@ -164,7 +168,12 @@ public record SettingValue(Optional<String> text, Site site, Grounds caveats) {
     return new SettingValue(
         Optional.empty(),
         site,
-        Grounds.open(Grounds.Doubt.LOSS_AND_DUPLICATE, site, reason, remedy));
+        Grounds.open(
+            Grounds.GapKind.UNKNOWN_SETTING,
+            Grounds.Doubt.LOSS_AND_DUPLICATE,
+            site,
+            reason,
+            remedy));
   }
 
   /** Returns whether the value is known to be one of {@code values}. */
@@ -176,7 +185,7 @@ public record SettingValue(Optional<String> text, Site site, Grounds caveats) {
   public Grounds caveats(Grounds.Doubt doubt) {
     return caveats.gaps().stream()
         .findFirst()
-        .map(gap -> Grounds.open(doubt, gap.site(), gap.reason(), gap.remedy()))
+        .map(gap -> Grounds.open(gap.withDoubt(doubt)))
         .orElse(caveats);
   }
 }

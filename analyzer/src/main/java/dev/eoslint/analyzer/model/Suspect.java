@@ -8,6 +8,7 @@ import java.util.Optional;
  * @param name the call or handler, for people
  * @param reason full sentences: why it has this outcome, and for a call what it is taken to do
  * @param evidence the class of the loss that is reported here, if it has one
+ * @param form what stands in the source
  */
 public record Suspect(
     Site site,
@@ -15,7 +16,19 @@ public record Suspect(
     String name,
     Outcome outcome,
     String reason,
-    Optional<EvidenceClass> evidence) {
+    Optional<EvidenceClass> evidence,
+    Form form) {
+
+  /** Creates a suspect that is a call. */
+  public Suspect(
+      Site site,
+      Kind kind,
+      String name,
+      Outcome outcome,
+      String reason,
+      Optional<EvidenceClass> evidence) {
+    this(site, kind, name, outcome, reason, evidence, Form.CALL);
+  }
 
   /** Creates a suspect without an evidence class. */
   public Suspect(Site site, Kind kind, String name, Outcome outcome, String reason) {
@@ -51,6 +64,14 @@ public record Suspect(
     public String label() {
       return label;
     }
+  }
+
+  /** What stands at the place. Later releases may add more. */
+  public enum Form {
+    CALL,
+    CATCH_BLOCK,
+    /** Code that a response or a listener tells of the failed items of a bulk write. */
+    FAILED_ITEMS
   }
 
   /** What was decided. Later releases may add more. */

@@ -11,8 +11,10 @@ import java.util.Comparator;
  * @param level whether the analysis is incomplete because of it
  * @param site the place; the start of the file when no better place is known
  * @param message one full sentence without line breaks
+ * @param isFault whether the cause is a bug in eoslint rather than the input
  */
-public record Notice(Level level, Site site, String message) implements Comparable<Notice> {
+public record Notice(Level level, Site site, String message, boolean isFault)
+    implements Comparable<Notice> {
 
   private static final String PLEASE_REPORT = "Please report this fault of eoslint.";
 
@@ -20,6 +22,11 @@ public record Notice(Level level, Site site, String message) implements Comparab
       Comparator.comparing(Notice::site)
           .thenComparing(Notice::level)
           .thenComparing(Notice::message);
+
+  /** Creates a notice about the input. */
+  public Notice(Level level, Site site, String message) {
+    this(level, site, message, false);
+  }
 
   /**
    * Returns a notice of a fault of the analysis itself.
@@ -36,12 +43,8 @@ public record Notice(Level level, Site site, String message) implements Comparab
     return new Notice(
         Level.INCOMPLETE,
         site,
-        "%s: %s%s. %s".formatted(consequence, fault.getClass().getName(), place, PLEASE_REPORT));
-  }
-
-  /** Returns whether the cause is a bug in eoslint rather than the input. */
-  public boolean isFault() {
-    return message.endsWith(PLEASE_REPORT);
+        "%s: %s%s. %s".formatted(consequence, fault.getClass().getName(), place, PLEASE_REPORT),
+        true);
   }
 
   /** Orders by path, position, level and message. */

@@ -75,8 +75,11 @@ final class Revision {
    * revision serves one run only.
    */
   boolean isFaulty() {
-    return !notices.isEmpty()
-        && notices.stream().anyMatch(notice -> !notice.message().equals(Notices.GUESSED_ENCODING));
+    return !notices.isEmpty() && !notices.equals(Set.of(guessedEncoding()));
+  }
+
+  private Notice guessedEncoding() {
+    return Notices.of(Notice.Level.NOTE, file.path(), Notices.GUESSED_ENCODING);
   }
 
   Set<Notice> notices() {
@@ -90,7 +93,7 @@ final class Revision {
     }
     DecodedText decoded = DecodedText.of(content(new FileBuffer(), false));
     if (decoded.guessed() && file.matters()) {
-      notices.add(Notices.of(Notice.Level.NOTE, file.path(), Notices.GUESSED_ENCODING));
+      notices.add(guessedEncoding());
     }
     SourceText read = new SourceText(file.path(), decoded.content());
     text = new WeakReference<>(read);

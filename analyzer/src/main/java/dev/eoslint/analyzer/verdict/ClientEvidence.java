@@ -189,6 +189,7 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
       return stated
           ? Grounds.NONE
           : Grounds.open(
+              Grounds.GapKind.UNKNOWN_SETTING,
               Doubt.DUPLICATE,
               flow.entry(),
               "The code that creates the consumer was not found, so its settings are not known.",

@@ -102,26 +102,33 @@ final class Surroundings {
     boolean wiredByFramework = flow.origin().kind() == Flow.Kind.LISTENER;
     Stream<Grounds> atEntry =
         gapsBySite.getOrDefault(flow.entry(), List.of()).stream()
-            .map(
-                gap ->
-                    Grounds.open(Doubt.LOSS_AND_DUPLICATE, gap.site(), gap.reason(), gap.remedy()));
+            .map(gap -> repeated(gap, gap.reason()));
     Stream<Grounds> inModule =
         hiddenFiles.stream()
             .filter(gap -> isSourceOf(flow.module(), gap.site().file()) || reaches(flow, gap))
             .map(
                 gap ->
                     wiredByFramework || reaches(flow, gap)
-                        ? Grounds.open(
-                            Doubt.LOSS_AND_DUPLICATE,
-                            gap.site(),
+                        ? repeated(
+                            gap,
                             "'%s' was not analyzed and can change this pipeline."
-                                .formatted(gap.site().file()),
-                            gap.remedy())
+                                .formatted(gap.site().file()))
                         : Grounds.assumed(
                             gap.site(),
                             "'%s', which was not analyzed, does not change this pipeline."
                                 .formatted(gap.site().file())));
     return Grounds.all(Stream.concat(atEntry, inModule));
+  }
+
+  private static Grounds repeated(CoverageGap gap, String reason) {
+    return Grounds.open(
+        new Grounds.Gap(
+            Doubt.LOSS_AND_DUPLICATE,
+            gap.site(),
+            reason,
+            gap.remedy(),
+            Grounds.GapKind.UNDECIDED,
+            gap.advice()));
   }
 
   private static boolean reaches(Flow flow, CoverageGap gap) {

@@ -66,9 +66,7 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
     List<Site> handlers =
         application.flows().stream()
             .flatMap(flow -> flow.review().suspects().stream())
-            .filter(
-                suspect ->
-                    suspect.kind() == Suspect.Kind.HANDLER && suspect.name().startsWith("catch"))
+            .filter(suspect -> suspect.form() == Suspect.Form.CATCH_BLOCK)
             .map(Suspect::site)
             .toList();
     for (Pipeline pipeline : application.pipelines()) {

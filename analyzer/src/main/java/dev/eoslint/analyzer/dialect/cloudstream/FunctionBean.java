@@ -121,6 +121,7 @@ record FunctionBean(MethodSymbol method, boolean isFactory, JavaType signature) 
   /** Returns what a verdict lacks if the bean method gets the function from a library. */
   Grounds unseenCode() {
     return Grounds.open(
+        Grounds.GapKind.UNSEEN_CODE,
         Grounds.Doubt.LOSS_AND_DUPLICATE,
         site(),
         "The function could not be traced to its code.",

@@ -169,10 +169,13 @@ record InputJudgement(
           entry, "The binding resets its offsets at each start.", "Remove reset-offsets.");
     }
     if (!inAllProfiles) {
-      flow.leavesOpen(
-          entry,
-          "The binder is transactional only in some profiles.",
-          "Select the profile that is deployed.");
+      flow.note(
+          Grounds.open(
+              Grounds.GapKind.UNKNOWN_SETTING,
+              Grounds.Doubt.LOSS_AND_DUPLICATE,
+              entry,
+              "The binder is transactional only in some profiles.",
+              "Select the profile that is deployed."));
     }
     if (listener.isReactive()) {
       flow.leavesOpen(

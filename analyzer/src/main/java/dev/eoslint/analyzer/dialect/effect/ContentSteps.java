@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.dialect.effect.call.FieldUses;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Value;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ record ContentSteps(CallObjects objects, Draft draft) {
     Optional<AbstractValue> first = objects.argument(step, 0);
     switch (step.kind()) {
       case IDENTIFIES -> first.ifPresent(draft::identity);
-      case GUARDS -> draft.condition(step.text());
+      case GUARDS -> draft.condition(step.text(), IdempotencyEvidence.Kind.OTHER);
       case GUARDS_ONLY_AT -> guardsOnlyAt(step.text());
       case HASHED ->
           first

@@ -323,7 +323,7 @@ final class Receiving implements LibrarySemantics, PublisherSource {
                 call,
                 CoverageGap.Kind.UNRESOLVED_FACTORY,
                 "The settings of this receiver were not checked: what creates it is missing or ambiguous.",
-                "Include the module that creates the receiver, or review its options manually."
-                    + new ClassPathHint(module).forSetup(packageAt(call))));
+                "Include the module that creates the receiver, or review its options manually.",
+                new ClassPathHint(module).forSetup(packageAt(call))));
   }
 }

@@ -1,13 +1,14 @@
 package dev.eoslint.analyzer.dialect.spi;
 
 import dev.eoslint.analyzer.library.LikelyArtifacts;
+import dev.eoslint.analyzer.model.ClassPathAdvice;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * What ends the remedy of a gap that a class path could close: nothing if one is known, or if no
- * dependency would be read. The committed map leaves it out, and finds it by its first words.
+ * dependency would be read. The committed map leaves it out.
  */
 public final class ClassPathHint {
 
@@ -23,14 +24,14 @@ public final class ClassPathHint {
   }
 
   /** Returns the hint for a call that the code named {@code user} makes on {@code type}. */
-  public String forCode(Optional<String> type, String user) {
+  public ClassPathAdvice forCode(Optional<String> type, String user) {
     return type.stream().allMatch(LikelyArtifacts::wouldBeRead)
         ? naming(type.flatMap(name -> artifacts.holding(name, user)).stream().toList())
-        : "";
+        : ClassPathAdvice.NONE;
   }
 
   /** Returns the hint for a factory or client that the code named {@code user} relies on. */
-  public String forSetup(String user) {
+  public ClassPathAdvice forSetup(String user) {
     return naming(artifacts.settingUpKafka(user));
   }
 
@@ -44,10 +45,12 @@ public final class ClassPathHint {
     return artifacts.settingUpKafka(user).stream().filter(id -> id.contains("kafka")).findFirst();
   }
 
-  private String naming(List<String> likely) {
+  private ClassPathAdvice naming(List<String> likely) {
     return artifacts.isEmpty()
-        ? ""
-        : " It may be in %s: to have that read, use --classpath or the Maven or Gradle plugin."
-            .formatted(likely.isEmpty() ? "a dependency" : String.join(" or ", likely));
+        ? ClassPathAdvice.NONE
+        : new ClassPathAdvice(
+            true,
+            " It may be in %s: to have that read, use --classpath or the Maven or Gradle plugin."
+                .formatted(likely.isEmpty() ? "a dependency" : String.join(" or ", likely)));
   }
 }

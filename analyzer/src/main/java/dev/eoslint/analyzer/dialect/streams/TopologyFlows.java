@@ -227,6 +227,7 @@ final class TopologyFlows {
   /** Returns the gap for a function or processor whose code is not known. */
   static Grounds unseenCode(Invocation call) {
     return Grounds.open(
+        Grounds.GapKind.UNSEEN_CODE,
         Doubt.LOSS_AND_DUPLICATE,
         call.site(),
         "The function given to %s() could not be traced to its code and may have an effect."

@@ -30,6 +30,8 @@ record EarlierMap(MapReader reader) {
           "The worker writes the records in a transaction.",
           "The sink commits its transaction when a checkpoint completes.");
 
+  private static final String READS_UNCOMMITTED = "isolation.level is read_uncommitted";
+
   private static final Pattern ID =
       Pattern.compile("instances share the transactional id '([^'$<(\\s]+)'");
 
@@ -71,7 +73,7 @@ record EarlierMap(MapReader reader) {
   private Stream<Service.Read> reads(JsonNode pipeline) {
     Optional<JsonNode> uncommitted =
         statements(pipeline)
-            .filter(each -> each.text("text").startsWith("isolation.level is read_uncommitted"))
+            .filter(each -> each.text("text").startsWith(READS_UNCOMMITTED))
             .findFirst();
     return pipeline.list("inputs").stream()
         .map(

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.model.gap;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Gap;
+import dev.eoslint.analyzer.model.Grounds.GapKind;
 import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
@@ -23,19 +24,25 @@ public final class SecondaryGaps {
   private static final String UNREACHED =
       "Review that its work is finished, and its failure noticed, before the record counts as done.";
 
-  /** The remedies that identify them. Of two at one place, the earlier one is told. */
-  private static final List<String> ORDER = List.of(FINDING, REJECTED, CONDITIONAL, UNREACHED);
+  /** Of two at one place, the earlier one is told. */
+  private static final List<GapKind> ORDER =
+      List.of(
+          GapKind.FINDING,
+          GapKind.REJECTED_CALL,
+          GapKind.UNKNOWN_CONDITION,
+          GapKind.UNREACHED_CALL);
 
   private SecondaryGaps() {}
 
   /** Returns the gap that a finding leaves in a verdict. */
   public static Grounds ofFinding(Doubt doubt, Site site, String reason) {
-    return Grounds.open(doubt, site, reason, FINDING);
+    return Grounds.open(GapKind.FINDING, doubt, site, reason, FINDING);
   }
 
   /** Returns the gap of a call that the producer may reject in its current state. */
   public static Grounds ofRejectedCall(Site site) {
     return Grounds.open(
+        GapKind.REJECTED_CALL,
         Doubt.LOSS_AND_DUPLICATE,
         site,
         "The producer can be in a state that does not allow this call, and then it throws.",
@@ -44,12 +51,13 @@ public final class SecondaryGaps {
 
   /** Returns the gap of a harm that depends on code whose outcome is not known. */
   public static Grounds ofCondition(Doubt doubt, Site condition, String reason) {
-    return Grounds.open(doubt, condition, reason, CONDITIONAL);
+    return Grounds.open(GapKind.UNKNOWN_CONDITION, doubt, condition, reason, CONDITIONAL);
   }
 
   /** Returns the gap of a call at which no failure was tried. */
   public static Grounds ofUnreachedCall(Doubt doubt, Site call) {
     return Grounds.open(
+        GapKind.UNREACHED_CALL,
         doubt,
         call,
         "eoslint could not work out when this call runs, so a failure in it was not checked.",
@@ -74,19 +82,17 @@ public final class SecondaryGaps {
 
   /** Any other gap comes first, with -1. */
   private static int rank(Gap gap) {
-    return ORDER.indexOf(gap.remedy());
+    return ORDER.indexOf(gap.kind());
   }
 
   private static Gap widened(Gap gap, Doubt more) {
-    return gap.doubt() == more
-        ? gap
-        : new Gap(Doubt.LOSS_AND_DUPLICATE, gap.site(), gap.reason(), gap.remedy());
+    return gap.doubt() == more ? gap : gap.withDoubt(Doubt.LOSS_AND_DUPLICATE);
   }
 
   private static boolean repeatsFinding(Gap gap, Grounds grounds) {
     return rank(gap) >= 0
         && (grounds.gaps().stream()
-                .anyMatch(it -> it.site().equals(gap.site()) && it.remedy().equals(FINDING))
+                .anyMatch(it -> it.site().equals(gap.site()) && it.kind() == GapKind.FINDING)
             || grounds.weaknesses().stream()
                 .anyMatch(it -> it.site().equals(gap.site()) && it.harm() == Harm.LOSS));
   }

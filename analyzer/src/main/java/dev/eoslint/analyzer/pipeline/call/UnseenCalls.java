@@ -41,7 +41,8 @@ public record UnseenCalls(CallDefaults defaults) {
                     name,
                     risk,
                     call.type().filter(type -> type.symbol().isEmpty()).map(JavaType::name),
-                    UnseenReasons.of(call)));
+                    UnseenReasons.of(call),
+                    false));
   }
 
   /** Returns whether a call saves something in a database transaction, and so in its database. */
@@ -84,7 +85,7 @@ public record UnseenCalls(CallDefaults defaults) {
   }
 
   private static Event.Unseen unknownFunction(String name, Risk risk) {
-    return new Event.Unseen(name, risk, Optional.empty(), UnseenReasons.UNKNOWN_FUNCTION);
+    return new Event.Unseen(name, risk, Optional.empty(), UnseenReasons.UNKNOWN_FUNCTION, true);
   }
 
   private Optional<Risk> risk(UnfollowedCall call) {

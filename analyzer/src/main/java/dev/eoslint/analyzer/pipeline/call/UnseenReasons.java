@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.facts.Event.Obstacle;
+import dev.eoslint.analyzer.model.Grounds.GapKind;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -15,26 +16,33 @@ final class UnseenReasons {
 
   static final Obstacle UNKNOWN_FUNCTION =
       new Obstacle(
+          GapKind.UNSEEN_CODE,
           "could not be traced to its code",
           "Pass a lambda or a method reference here, or review what the function does.");
 
   private static final Obstacle NOT_IN_SOURCES =
-      new Obstacle("is not in the sources", DECLARE + ", or include its sources.");
+      new Obstacle(
+          GapKind.UNSEEN_CODE, "is not in the sources", DECLARE + ", or include its sources.");
   private static final Obstacle UNKNOWN_RECEIVER =
       new Obstacle(
+          GapKind.UNSEEN_CODE,
           "is called on an object of unknown type",
           "Assign that object to a variable with an explicit type, or review what the call does.");
   private static final Obstacle UNKNOWN_IMPLEMENTATION =
       new Obstacle(
+          GapKind.UNSEEN_CODE,
           "could not be traced to an implementation",
           DECLARE + ", or include the code that implements and creates it.");
   private static final Obstacle NOT_DECLARED =
       new Obstacle(
+          GapKind.UNSEEN_CODE,
           "has no declaration that eoslint could find",
           "Include its sources if they are generated, or review what the call does.");
-  private static final Obstacle MALFORMED = new Obstacle("cannot be parsed", "Fix its syntax.");
+  private static final Obstacle MALFORMED =
+      new Obstacle(GapKind.ANALYSIS_LIMIT, "cannot be parsed", "Fix its syntax.");
   private static final Obstacle TOO_MUCH_CODE =
       new Obstacle(
+          GapKind.ANALYSIS_LIMIT,
           "lies past the limit on how much code eoslint follows",
           "Review its failure paths yourself.");
 
@@ -73,6 +81,7 @@ final class UnseenReasons {
     return parents.isEmpty()
         ? NOT_DECLARED
         : new Obstacle(
+            GapKind.UNSEEN_CODE,
             "seems to be inherited from %s outside the sources".formatted(parents),
             NOT_IN_SOURCES.remedy());
   }

@@ -288,7 +288,8 @@ public final class Decision {
                     .orElse(loss.cause() == Cause.DROPPED ? "error handler" : loss.step().name()),
                 reason.outcome(),
                 reason.text(),
-                worst.flatMap(reported -> evidenceOf(reported, same, lead))));
+                worst.flatMap(reported -> evidenceOf(reported, same, lead)),
+                lead.map(Lead::form).orElse(Suspect.Form.CALL)));
   }
 
   /** Of the losses that matter as much as the reported one, the best evidence counts. */
@@ -305,7 +306,16 @@ public final class Decision {
   }
 
   private void record(Lead lead, Outcome outcome, String reason) {
-    code.flow().decided(new Suspect(lead.site(), lead.kind(), lead.name(), outcome, reason));
+    code.flow()
+        .decided(
+            new Suspect(
+                lead.site(),
+                lead.kind(),
+                lead.name(),
+                outcome,
+                reason,
+                Optional.empty(),
+                lead.form()));
   }
 
   /** No input is read again for an entry that a punctuator has forwarded and deleted. */

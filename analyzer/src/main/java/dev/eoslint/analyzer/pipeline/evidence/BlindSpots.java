@@ -94,7 +94,7 @@ public record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPat
     if (risk == Risk.HOLDS_CLIENT || hasEffect(unseen, site)) {
       noteLack(unseen, site);
     }
-    String subject = subjectOf(call) + " " + unseen.obstacle().predicate();
+    String subject = subjectOf(unseen) + " " + unseen.obstacle().predicate();
     String remedy = unseen.obstacle().remedy();
     Optional<SdkCall> sdk =
         SdkCall.around(event, code).filter(outer -> outer.answers() || event.starters().isEmpty());
@@ -103,31 +103,39 @@ public record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPat
     } else if (risk == Risk.PAST_A_LIMIT) {
       flow.note(
           Grounds.open(
-              Doubt.LOSS_AND_DUPLICATE, site, subject + ", so it was not checked.", remedy));
+              unseen.obstacle().kind(),
+              Doubt.LOSS_AND_DUPLICATE,
+              site,
+              subject + ", so it was not checked.",
+              remedy));
     } else if (risk == Risk.HOLDS_CLIENT) {
       flow.note(
           Grounds.open(
+              Grounds.GapKind.UNSEEN_CODE,
               Doubt.LOSS_AND_DUPLICATE,
               site,
               subject + " and can send or commit with what it is given.",
-              "Include its sources, or make these calls in the pipeline itself."
-                  + hint.forCode(unseen.type(), flow.origin().qualifiedName())));
+              "Include its sources, or make these calls in the pipeline itself.",
+              hint.forCode(unseen.type(), flow.origin().qualifiedName())));
     } else if (risk == Risk.SENDS && code.trace().meanings().isDropped(site)) {
       flow.note(
           Grounds.open(
+              Grounds.GapKind.UNDECIDED,
               Doubt.LOSS_AND_DUPLICATE,
               site,
               subject + " and may return before Kafka has the record.",
-              "Wait for its result if it has one, or include its sources."
-                  + hint.forCode(unseen.type(), flow.origin().qualifiedName())));
+              "Wait for its result if it has one, or include its sources.",
+              hint.forCode(unseen.type(), flow.origin().qualifiedName())));
     } else if (hasEffect(unseen, site)) {
       flow.noteUnseenWork(
           Grounds.open(
+                  unseen.obstacle().kind(),
                   Doubt.DUPLICATE,
                   site,
                   subject + " and may have an effect.",
-                  remedy + hint.forCode(unseen.type(), flow.origin().qualifiedName()))
-              .and(Grounds.assumed(site, subjectOf(call) + " has done its work when it returns."))
+                  remedy,
+                  hint.forCode(unseen.type(), flow.origin().qualifiedName()))
+              .and(Grounds.assumed(site, subjectOf(unseen) + " has done its work when it returns."))
               .and(search.grounds().of(event)));
     } else if (risk == Risk.COMPUTES || call.contains(".")) {
       flow.noteUnseenWork(
@@ -138,8 +146,9 @@ public record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPat
   }
 
   /** The name of an anonymous class holds a line number, which no text of a verdict may. */
-  private static String subjectOf(String call) {
-    return call.startsWith("the function ")
+  private static String subjectOf(Event.Unseen unseen) {
+    String call = unseen.call();
+    return unseen.isFunction()
         ? "T" + call.substring(1)
         : "'" + call.replaceFirst("^\\(anonymous.*\\)\\.", "") + "'";
   }

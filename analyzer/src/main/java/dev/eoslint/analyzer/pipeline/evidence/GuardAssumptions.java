@@ -110,7 +110,7 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
         !checks.isEmpty()
             && checks.stream().noneMatch(Step.Check::claims)
             && guards().stream()
-                .allMatch(guard -> guard.description().endsWith("checks for a duplicate"));
+                .allMatch(guard -> guard.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK);
     boolean rolledBack =
         onlyLookups
             && isRelational()
@@ -134,7 +134,7 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
   private Stream<Grounds> conditions(List<Step.Check> checks) {
     boolean testsColumn = checks.stream().anyMatch(check -> !check.column().isEmpty());
     return guards().stream()
-        .filter(guard -> testsColumn || guard.description().startsWith("the condition on"))
+        .filter(guard -> testsColumn || guard.kind() == IdempotencyEvidence.Kind.COLUMN_CONDITION)
         .limit(1)
         .map(
             guard ->
@@ -147,7 +147,8 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
     return guards().stream()
         .filter(
             guard ->
-                guard.domain().isEmpty() && guard.description().endsWith("checks for a duplicate"))
+                guard.domain().isEmpty()
+                    && guard.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK)
         .map(
             guard ->
                 Grounds.assumed(

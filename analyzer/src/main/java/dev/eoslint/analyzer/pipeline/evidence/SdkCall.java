@@ -40,6 +40,7 @@ record SdkCall(CallStep step, boolean answers) {
   Grounds asIfUnread() {
     String call = "'" + step.description() + "'";
     return Grounds.open(
+            Grounds.GapKind.UNSEEN_CODE,
             Doubt.DUPLICATE,
             step.site(),
             call + " is only followed in part into its library, and may have an effect.",

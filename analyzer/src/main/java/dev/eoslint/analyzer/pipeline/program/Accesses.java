@@ -21,7 +21,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Describes the calls that read or change a system outside Kafka. */
 public final class Accesses {
@@ -171,7 +170,7 @@ public final class Accesses {
             .filter(each -> each.domain().isEmpty() || each.site().equals(effect.site()))
             .filter(
                 each ->
-                    !each.description().endsWith("checks for a duplicate")
+                    each.kind() != IdempotencyEvidence.Kind.DUPLICATE_CHECK
                         || each.domain().isEmpty())
             .toList();
     if (effect.repetition() == Effect.Repetition.READS_ONLY) {
@@ -182,11 +181,7 @@ public final class Accesses {
       return Repetition.ABSORBED;
     } else if (!carried.isEmpty()) {
       return !effect.kind().domain().remembers()
-              && carried.stream()
-                  .allMatch(
-                      each ->
-                          Stream.of("header", "key", "token", "body", "field")
-                              .anyMatch(each.description().toLowerCase(Locale.ROOT)::contains))
+              && carried.stream().allMatch(each -> each.kind() == IdempotencyEvidence.Kind.KEY)
           ? Repetition.KEYED
           : Repetition.ABSORBED;
     }
@@ -202,7 +197,8 @@ public final class Accesses {
         && effect.evidence().stream()
             .allMatch(
                 each ->
-                    each.site().equals(effect.site()) && !each.description().endsWith("is caught"));
+                    each.site().equals(effect.site())
+                        && each.kind() != IdempotencyEvidence.Kind.CAUGHT_VIOLATION);
   }
 
   private static boolean expectsViolation(Effect effect) {
@@ -212,8 +208,8 @@ public final class Accesses {
   }
 
   private static boolean isViolation(IdempotencyEvidence evidence) {
-    return evidence.description().endsWith("constraint violation is caught")
-        || evidence.description().endsWith("rejects a duplicate");
+    return evidence.kind() == IdempotencyEvidence.Kind.CAUGHT_VIOLATION
+        || evidence.kind() == IdempotencyEvidence.Kind.REJECTING_INSERT;
   }
 
   private static boolean returnsStatus(Call call, String name) {

@@ -394,7 +394,7 @@ final class CallActions {
     boolean command =
         port
             || unseen
-                .filter(each -> !each.call().contains(" "))
+                .filter(each -> !each.isFunction())
                 .filter(
                     each ->
                         each.risk().isWork(trace.meanings().isDropped(event.orElseThrow().site())))

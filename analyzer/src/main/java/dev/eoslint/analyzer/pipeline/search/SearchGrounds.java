@@ -100,6 +100,7 @@ public record SearchGrounds(FlowCode code, Search search, HazardGrounds hazards)
             .map(
                 incomplete ->
                     Grounds.open(
+                        Grounds.GapKind.ANALYSIS_LIMIT,
                         Doubt.LOSS_AND_DUPLICATE,
                         code.flow().entry(),
                         "This pipeline has more paths than eoslint tries, so some failures were not checked.",

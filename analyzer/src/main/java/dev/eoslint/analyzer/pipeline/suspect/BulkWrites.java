@@ -69,7 +69,7 @@ final class BulkWrites {
   private static Lead failureAt(Site site, Call call, Work work) {
     String name = "failed items of " + work.meaning().name();
     return new Lead(Suspect.Kind.HANDLER, site, name, call.scope().path(), List.of(work))
-        .ofResponse();
+        .as(Suspect.Form.FAILED_ITEMS);
   }
 
   /** Returns whether an {@code if} asks for failed items, which makes it their handler. */

@@ -131,11 +131,12 @@ final class CatchBlocks {
     Lead lead =
         pass.add(
             new Lead(
-                Suspect.Kind.HANDLER,
-                handler.site(),
-                "catch (%s)".formatted(name),
-                scope.path(),
-                caught.stream().map(Escape::work).toList()));
+                    Suspect.Kind.HANDLER,
+                    handler.site(),
+                    "catch (%s)".formatted(name),
+                    scope.path(),
+                    caught.stream().map(Escape::work).toList())
+                .as(Suspect.Form.CATCH_BLOCK));
     Statement.Catch last = attempt.handlers().get(attempt.handlers().size() - 1);
     if (last.types().stream().map(TypeName::simpleName).anyMatch(Failures::isAny)) {
       lead.precedes(last.site());

@@ -18,7 +18,7 @@ public final class Lead {
   private final List<CallStep> path;
   private List<Work> work;
   private boolean remote;
-  private boolean ofResponse;
+  private Suspect.Form form = Suspect.Form.CALL;
   private boolean post;
   private Optional<Site> store = Optional.empty();
   private Optional<Site> buffer = Optional.empty();
@@ -131,11 +131,15 @@ public final class Lead {
 
   /** Returns whether the failure is told by a response or to a listener, and is not thrown. */
   public boolean isOfResponse() {
-    return ofResponse;
+    return form == Suspect.Form.FAILED_ITEMS;
   }
 
-  Lead ofResponse() {
-    ofResponse = true;
+  public Suspect.Form form() {
+    return form;
+  }
+
+  Lead as(Suspect.Form other) {
+    form = other;
     return this;
   }
 
@@ -174,7 +178,7 @@ public final class Lead {
 
   Lead at(Site place) {
     Lead again = new Lead(kind, place, name, path, work);
-    again.ofResponse = ofResponse;
+    again.form = form;
     again.post = post;
     again.remote = remote;
     again.lastHandler = lastHandler;

@@ -34,6 +34,7 @@ public final class Draft {
   private static final String BODY = "body";
   private static final String KEY = "idempotency key";
   private static final String KEY_NAME = "idempotency key name";
+  private static final String KEY_KIND = "idempotency key kind";
   private static final String UNSEEN = "partly unseen";
   private static final String FAMILY = "client family";
   private static final String CALL = "call";
@@ -44,6 +45,7 @@ public final class Draft {
   private static final String KIND = "kind of effect";
   private static final String ACCUMULATES = "accumulates";
   private static final String CONDITION = "condition";
+  private static final String CONDITION_KIND = "condition kind";
   private static final String DEFERRED = "deferred effect";
   private static final String DEFERRED_REASON = "deferred reason";
   private static final String DEFERRED_BASIS = "deferred basis";
@@ -75,11 +77,14 @@ public final class Draft {
   public void add(Draft other) {
     other.attributes.forEach(
         (name, value) -> {
-          if (!name.equals(KEY) && !name.equals(KEY_NAME)) {
+          if (!name.equals(KEY) && !name.equals(KEY_NAME) && !name.equals(KEY_KIND)) {
             attributes.put(name, value);
           }
         });
-    other.get(KEY).ifPresent(value -> other.get(KEY_NAME).ifPresent(name -> key(name, value)));
+    other
+        .get(KEY)
+        .ifPresent(
+            value -> other.get(KEY_NAME).ifPresent(name -> key(name, value, other.kind(KEY_KIND))));
   }
 
   public Optional<String> verb() {
@@ -152,15 +157,21 @@ public final class Draft {
    * @param site where it is set
    */
   public void key(String description, AbstractValue value, Site site) {
-    key(AbstractValue.known(description, site), value);
+    key(AbstractValue.known(description, site), value, IdempotencyEvidence.Kind.KEY);
+  }
+
+  /** Adds the id of a message or workflow, which its broker or engine accepts only once. */
+  public void uniqueId(String description, AbstractValue value, Site site) {
+    key(AbstractValue.known(description, site), value, IdempotencyEvidence.Kind.OTHER);
   }
 
   /** A key that holds is not replaced by one that does not. */
-  private void key(AbstractValue name, AbstractValue value) {
+  private void key(AbstractValue name, AbstractValue value, IdempotencyEvidence.Kind kind) {
     boolean worse = attributes.containsKey(KEY) && IdempotencyKeys.flaw(value).isPresent();
     if (!worse) {
       attributes.put(KEY_NAME, name);
       attributes.put(KEY, value);
+      attributes.put(KEY_KIND, CallObjects.constant(kind.name()));
     }
   }
 
@@ -177,7 +188,10 @@ public final class Draft {
       Site set = name.get().asValue().innermostOrigin().orElse(site);
       found.add(
           IdempotencyKeys.evidence(
-              name.get().text().orElse(""), get(KEY).orElseGet(AbstractValue::opaque), set));
+              name.get().text().orElse(""),
+              get(KEY).orElseGet(AbstractValue::opaque),
+              set,
+              kind(KEY_KIND)));
     }
     body()
         .flatMap(body -> BodyKey.in(body, call.state()))
@@ -186,7 +200,9 @@ public final class Draft {
     // A key that is given replaces the content-based deduplication of a FIFO queue.
     condition()
         .filter(condition -> !hasKey())
-        .ifPresent(condition -> found.add(new IdempotencyEvidence(site, condition, true)));
+        .ifPresent(
+            condition ->
+                found.add(new IdempotencyEvidence(site, condition, true, kind(CONDITION_KIND))));
     return found;
   }
 
@@ -321,12 +337,14 @@ public final class Draft {
     return text(CONDITION);
   }
 
-  public void condition(String description) {
+  public void condition(String description, IdempotencyEvidence.Kind kind) {
+    attributes.put(CONDITION_KIND, CallObjects.constant(kind.name()));
     attributes.put(CONDITION, AbstractValue.of(Value.known(description)));
   }
 
   public void dropCondition() {
     attributes.remove(CONDITION);
+    attributes.remove(CONDITION_KIND);
   }
 
   /** Returns whether it asks for an access token (RFC 6749, section 4). */
@@ -357,7 +375,7 @@ public final class Draft {
       judgement.evidence().stream()
           .filter(IdempotencyEvidence::accepted)
           .findFirst()
-          .ifPresent(guard -> condition(guard.description()));
+          .ifPresent(guard -> condition(guard.description(), guard.kind()));
     }
   }
 
@@ -370,6 +388,12 @@ public final class Draft {
 
   Optional<String> text(String attribute) {
     return get(attribute).flatMap(AbstractValue::text);
+  }
+
+  private IdempotencyEvidence.Kind kind(String attribute) {
+    return text(attribute)
+        .map(IdempotencyEvidence.Kind::valueOf)
+        .orElse(IdempotencyEvidence.Kind.OTHER);
   }
 
   private Optional<AbstractValue> get(String attribute) {

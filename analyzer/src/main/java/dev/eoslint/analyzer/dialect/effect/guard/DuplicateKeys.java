@@ -37,7 +37,10 @@ public final class DuplicateKeys {
         .map(
             exception ->
                 new IdempotencyEvidence(
-                    write.site(), "the unique constraint violation is caught", true));
+                    write.site(),
+                    "the unique constraint violation is caught",
+                    true,
+                    IdempotencyEvidence.Kind.CAUGHT_VIOLATION));
   }
 
   /**

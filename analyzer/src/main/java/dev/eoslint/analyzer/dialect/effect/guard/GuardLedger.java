@@ -67,7 +67,11 @@ public final class GuardLedger {
     }
     IdempotencyEvidence evidence =
         new IdempotencyEvidence(
-            insert.site(), "'%s' rejects a duplicate".formatted(call), true, store.domain());
+            insert.site(),
+            "'%s' rejects a duplicate".formatted(call),
+            true,
+            store.domain(),
+            IdempotencyEvidence.Kind.REJECTING_INSERT);
     insert.state().addFact(new Barrier(evidence));
     if (store.isRelational()) {
       UnitOfWork.around(insert.frame()).ifPresent(unit -> rolledBackBy.putIfAbsent(unit, evidence));
@@ -103,7 +107,10 @@ public final class GuardLedger {
     if (check.kind() == Check.Kind.UNSEEN_LOOKUP) {
       return Optional.of(
               new IdempotencyEvidence(
-                  check.site(), "'%s' checks for a duplicate".formatted(check.call()), true))
+                  check.site(),
+                  "'%s' checks for a duplicate".formatted(check.call()),
+                  true,
+                  IdempotencyEvidence.Kind.DUPLICATE_CHECK))
           .filter(any -> !guard.found().orElse(true) && commanded.contains(check.store()));
     }
     // A test of what rows of an unknown table hold may be any validation.
@@ -123,7 +130,12 @@ public final class GuardLedger {
                 ? "' checks for a duplicate"
                 : "' reads a store that the processing never writes");
     return Optional.of(
-        new IdempotencyEvidence(check.site(), description, holds, check.store().domain()));
+        new IdempotencyEvidence(
+            check.site(),
+            description,
+            holds,
+            check.store().domain(),
+            holds ? IdempotencyEvidence.Kind.DUPLICATE_CHECK : IdempotencyEvidence.Kind.OTHER));
   }
 
   private boolean stopsRetry(Guard guard) {

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
@@ -216,7 +217,12 @@ public record RequestSteps(
   }
 
   private void key(AbstractValue key) {
-    draft.key("'%s'".formatted(EffectReporter.callOf(invocation)), key, invocation.site());
+    String call = EffectReporter.callOf(invocation);
+    if (LibraryName.IDEMPOTENCY_KEY_SETTER.matches(call)) {
+      draft.key("'" + call + "'", key, invocation.site());
+    } else {
+      draft.uniqueId("'" + call + "'", key, invocation.site());
+    }
   }
 
   // ------------------------------------------------------------------ that it is sent

@@ -13,14 +13,24 @@ public final class IdempotencyKeys {
 
   /** Returns the evidence that a second execution fails the condition on {@code field}. */
   public static IdempotencyEvidence condition(String field, Site site) {
-    return new IdempotencyEvidence(site, "the condition on '%s'".formatted(field), true);
+    return new IdempotencyEvidence(
+        site,
+        "the condition on '%s'".formatted(field),
+        true,
+        IdempotencyEvidence.Kind.COLUMN_CONDITION);
   }
 
   /** Judges a key; {@code holder} names its header or field for messages. */
   public static IdempotencyEvidence evidence(String holder, AbstractValue key, Site site) {
+    return evidence(holder, key, site, IdempotencyEvidence.Kind.KEY);
+  }
+
+  /** Judges a value that works like a key, such as the id of a message. */
+  public static IdempotencyEvidence evidence(
+      String holder, AbstractValue key, Site site, IdempotencyEvidence.Kind kind) {
     Optional<String> flaw = flaw(key);
     return new IdempotencyEvidence(
-        site, flaw.map(text -> holder + " " + text).orElse(holder), flaw.isEmpty());
+        site, flaw.map(text -> holder + " " + text).orElse(holder), flaw.isEmpty(), kind);
   }
 
   /**

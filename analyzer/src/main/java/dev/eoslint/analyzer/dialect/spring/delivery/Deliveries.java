@@ -117,11 +117,12 @@ public final class Deliveries {
     if (settings.isSetUpElsewhere(container, mode)) {
       flow.note(
           Grounds.open(
+              Grounds.GapKind.UNDECIDED,
               Grounds.Doubt.LOSS,
               container.annotation().site(),
               "The listener takes an Acknowledgment, but nothing in the sources sets up its container.",
-              "Review that the ack mode is manual, and what becomes of a failed record."
-                  + unread.forSetup(flow.origin().qualifiedName())));
+              "Review that the ack mode is manual, and what becomes of a failed record.",
+              unread.forSetup(flow.origin().qualifiedName())));
     } else if (!handlers.any() && !mayHaveUnseenHandler(container, flow, at)) {
       failures.stateDefault(handling, container, container.ownFactory(at));
       new PostProcessors(beans)

@@ -51,6 +51,7 @@ public final class ListenerFlows implements CallObserver {
       flow.get()
           .noteUnseenWork(
               Grounds.open(
+                  Grounds.GapKind.ANALYSIS_LIMIT,
                   Doubt.LOSS_AND_DUPLICATE,
                   call.site(),
                   "Not all listeners of this event are followed.",
@@ -214,6 +215,7 @@ public final class ListenerFlows implements CallObserver {
           "Remove them, and let the container roll back and retry.");
     } else if (mode.isEmpty()) {
       return Grounds.open(
+          Grounds.GapKind.UNKNOWN_SETTING,
           Doubt.DUPLICATE,
           entry,
           "The acknowledgment mode is not known or differs between profiles.",

@@ -149,8 +149,8 @@ final class ListenerConsumers {
         "The settings of listener '%s' were not checked: its %s is missing or ambiguous."
             .formatted(listener.method().displayName(), missing),
         "Include the module that defines the %s, or review its settings manually."
-                .formatted(missing)
-            + hint.forSetup(listener.method().owner().qualifiedName()));
+            .formatted(missing),
+        hint.forSetup(listener.method().owner().qualifiedName()));
   }
 
   /** A container that Boot makes transactional is so only in the profiles that set a prefix. */
