@@ -25,13 +25,16 @@ final class HarmPatterns {
             0,
             size,
             History.is(Kind.CAUGHT, record).and(History.with(Detail.IN_KAFKA_TRANSACTION)));
+    if (handled < 0) {
+      return Optional.empty();
+    }
     int output =
         history.first(
             handled,
             history.first(
                 handled, size, History.is(Kind.CAUGHT).and(History.with(Detail.BY_CONTAINER))),
             History.is(Kind.DONE, record).and(History.with(Detail.IN_KAFKA_TRANSACTION)));
-    return handled < 0 || output < 0
+    return output < 0
         ? Optional.empty()
         : Optional.of(
             new Harm(

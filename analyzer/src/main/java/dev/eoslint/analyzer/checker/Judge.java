@@ -185,7 +185,7 @@ final class Judge {
    * even without a fault, there are none. A step of a batch listener counts only if the search
    * knows which records it is for, or if only a fault leads to it.
    */
-  private void noteExamined(Scenario scenario, Run run) {
+  void noteExamined(Scenario scenario, Run run) {
     Run faultless = lives.run(scenario.withoutFaults());
     Expectation expected = lives.expect(scenario.route());
     boolean conclusive = faultless.passed() != 0 && !expected.rejects();

@@ -20,7 +20,7 @@ import java.util.Map;
 /** Runs a program, each scenario once, within a budget. */
 final class Lives {
   /** The nodes that all runs of one pipeline may evaluate together. */
-  private static final long BUDGET = 6_000_000;
+  static final long BUDGET = 6_000_000;
 
   /** Up to this many, the search combines all routes with all faults. */
   private static final long CHEAP = 100_000;
@@ -30,6 +30,7 @@ final class Lives {
   private final Map<Scenario, Outcomes> outcomes = new HashMap<>();
   private final Map<BranchChoices, Expectation> expectations = new HashMap<>();
   private final Map<Scenario, List<Scenario>> restarts = new HashMap<>();
+  private final Map<Scenario, List<Run>> runsOfAnyRoute = new HashMap<>();
   private final boolean manualCommit;
   private final Input input;
   private final boolean oneCall;
@@ -87,6 +88,10 @@ final class Lives {
     return consumes() && program.container().filter(it -> !it.batch()).isPresent();
   }
 
+  boolean containerGivesUp() {
+    return program.container().filter(Container::givesUp).isPresent();
+  }
+
   boolean isTask() {
     return program.container().flatMap(Container::task).isPresent();
   }
@@ -105,7 +110,7 @@ final class Lives {
     return runs.computeIfAbsent(
         scenario,
         given -> {
-          Run run = Machine.run(program, given);
+          Run run = sharedRun(given);
           work += run.work();
           // After a restart, one batch can hold both records that a check knows and new ones.
           remembers |=
@@ -115,6 +120,21 @@ final class Lives {
                       && !run.rowsRead().isEmpty());
           return run;
         });
+  }
+
+  /** Routes that differ only in conditions which the code never gets to share one run. */
+  private Run sharedRun(Scenario scenario) {
+    List<Run> earlier =
+        runsOfAnyRoute.computeIfAbsent(
+            scenario.with(BranchChoices.USUAL), key -> new ArrayList<>());
+    for (Run run : earlier) {
+      if (run.follows(scenario.route())) {
+        return run;
+      }
+    }
+    Run run = Machine.run(program, scenario);
+    earlier.add(run);
+    return run;
   }
 
   /**
@@ -164,12 +184,20 @@ final class Lives {
         content -> Expectation.of(content, load -> run(alone(load))));
   }
 
+  /**
+   * Returns the nodes of all runs so far. A shared run counts each time, so that sharing changes no
+   * result.
+   */
+  long work() {
+    return work;
+  }
+
   boolean isCheap() {
-    return work <= CHEAP;
+    return work() <= CHEAP;
   }
 
   boolean isSpent() {
-    return work > BUDGET || needsMoreCalls();
+    return work() > BUDGET || needsMoreCalls();
   }
 
   boolean keepsRecord(Step step) {

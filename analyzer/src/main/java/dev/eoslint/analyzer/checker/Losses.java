@@ -26,6 +26,7 @@ final class Losses {
   private final Run run;
   private final Set<Step> failed;
   private final Map<Step, Optional<Site>> tasks = new HashMap<>();
+  private final Map<Integer, Set<Step>> doneWithoutFaults = new HashMap<>();
 
   Losses(Lives lives, Scenario scenario, Run run) {
     this.lives = lives;
@@ -98,19 +99,22 @@ final class Losses {
    * sink task, a loop over records that does so is more likely to have forgotten them.
    */
   private boolean isSetUp(Step step, int record, Expectation expected, History history) {
-    if (!lives.isTask()
-        && !(lives.isRecordListener() && causeOf(step, record, history) == Cause.UNPROCESSED)) {
+    if (!lives.isTask() && !lives.isRecordListener()) {
       return false;
     }
     List<RunEvent> faultless = lives.run(scenario.withoutFaults()).events();
-    Set<Step> done = History.counts(faultless, record).keySet();
+    Set<Step> done =
+        doneWithoutFaults.computeIfAbsent(record, key -> History.counts(faultless, key).keySet());
+    if (done.contains(step)
+        || (!lives.isTask() && causeOf(step, record, history) != Cause.UNPROCESSED)) {
+      return false;
+    }
     boolean waits =
         faultless.stream()
             .anyMatch(History.is(Kind.HELD, record).or(History.is(Kind.SPAWNED, record)));
-    return !done.contains(step)
-        && expected.counts().keySet().stream()
-            .dropWhile(each -> waits && !each.equals(step))
-            .anyMatch(done::contains);
+    return expected.counts().keySet().stream()
+        .dropWhile(each -> waits && !each.equals(step))
+        .anyMatch(done::contains);
   }
 
   /** A step that runs several times for one record can lose one round and keep the others. */

@@ -8,11 +8,14 @@ import dev.eoslint.analyzer.checker.machine.RunEvent;
 import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Program;
+import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -26,9 +29,12 @@ public final class ModelChecker {
   /** Past this many routes, one is only tried if it takes a condition a way that none has. */
   private static final int COMBINED_ROUTES = 16;
 
+  /** Each fault of a smaller class is tried, since leaving some out would save little. */
+  private static final int SMALLEST_CLASS = 5;
+
+  private final int smallestClass;
   private final Lives lives;
   private final Judge judge;
-  private final boolean givesUp;
   private final List<BranchChoices> routes = new ArrayList<>(List.of(BranchChoices.USUAL));
   private final Set<BranchChoices> queued = new HashSet<>(routes);
   private final Set<Choice> choices = new HashSet<>();
@@ -36,6 +42,7 @@ public final class ModelChecker {
   private final Set<Fault> injected = new HashSet<>();
   private final Set<Arm> armsAfterFaults = new HashSet<>();
   private final Set<List<RunEvent>> histories = new HashSet<>();
+  private final Map<Scenario, Boolean> reactsAlike = new HashMap<>();
 
   /** One way of the condition at a site, whatever it is applied to. */
   private record Arm(Site site, boolean taken) {
@@ -44,24 +51,22 @@ public final class ModelChecker {
     }
   }
 
-  private ModelChecker(Program program, boolean oneCall) {
-    this.lives = new Lives(program, oneCall);
+  ModelChecker(Lives lives, int smallestClass) {
+    this.smallestClass = smallestClass;
+    this.lives = lives;
     this.judge = new Judge(lives);
-    this.givesUp = program.container().filter(Container::givesUp).isPresent();
-  }
-
-  public static Result check(Program program) {
-    return check(program, commitsEachCall(program));
   }
 
   /**
    * Searches with one call of the listener first, and again with several if it keeps state between
    * calls.
    */
-  private static Result check(Program program, boolean oneCall) {
-    ModelChecker checker = new ModelChecker(program, oneCall);
-    checker.search();
-    return checker.lives.needsMoreCalls() ? check(program, false) : checker.judge.result();
+  public static Result check(Program program) {
+    Lives first = new Lives(program, commitsEachCall(program));
+    Result result = new ModelChecker(first, SMALLEST_CLASS).search();
+    return first.needsMoreCalls()
+        ? new ModelChecker(new Lives(program, false), SMALLEST_CLASS).search()
+        : result;
   }
 
   private static boolean commitsEachCall(Program program) {
@@ -73,7 +78,7 @@ public final class ModelChecker {
             .isPresent();
   }
 
-  private void search() {
+  Result search() {
     Set<BranchChoices> covering = new HashSet<>(routes);
     List<Scenario> explored = new ArrayList<>();
     for (int index = 0; index < routes.size() && judge.withinBudget(); index++) {
@@ -101,6 +106,7 @@ public final class ModelChecker {
       }
     }
     explored.stream().filter(this::losesUnderLoad).forEach(load -> combine(load.route(), explored));
+    return judge.result();
   }
 
   /**
@@ -190,6 +196,7 @@ public final class ModelChecker {
         Comparator.comparing(Fault::kind)
             .thenComparing(Fault::isGuess)
             .thenComparing(Fault::isOfRead));
+    Set<Fault> tried = new HashSet<>();
     for (Fault fault : faults) {
       boolean ofSubject = fault.records() == 0 || scenario.input().routes(fault.records());
       boolean isNew = ofSubject && injected.add(fault);
@@ -198,9 +205,51 @@ public final class ModelChecker {
       if (isNew
           || meetsOtherLoad
           || (lives.isCheap() && (ofSubject || scenario.route().choices().isEmpty()))) {
-        inject(scenario.with(fault), run);
+        if (isCoveredByItsClass(fault, tried, scenario, run)) {
+          judge.noteExamined(scenario.with(fault), run);
+        } else {
+          tried.add(fault);
+          inject(scenario.with(fault), run);
+        }
       }
     }
+  }
+
+  /**
+   * The first fault of a class leaves the most work undone, and the last the most to repeat. They
+   * stand for those between them if the code reacts to both alike.
+   */
+  private boolean isCoveredByItsClass(Fault fault, Set<Fault> tried, Scenario scenario, Run run) {
+    List<Fault> alike = run.classOf(fault);
+    if (alike.size() < smallestClass) {
+      return false;
+    }
+    Fault first = alike.get(0);
+    Fault last = alike.get(alike.size() - 1);
+    if (!tried.contains(first) || fault.equals(last) || !judge.withinBudget()) {
+      return false;
+    }
+    // The last one must be tried on this route, even if it has been on another.
+    injected.remove(last);
+    return reactsAlike.computeIfAbsent(
+        scenario.with(first),
+        early ->
+            reactionIn(early, run).equals(reactionIn(scenario.with(last), run))
+                && lossesIn(early).containsAll(lossesIn(scenario.with(last))));
+  }
+
+  /** Returns all that happens, apart from the steps that also run without the fault. */
+  private List<RunEvent> reactionIn(Scenario failing, Run without) {
+    return lives.run(failing).events().stream()
+        .filter(event -> !without.reached().contains(event.step()))
+        .toList();
+  }
+
+  private List<Step> lossesIn(Scenario failing) {
+    return lives.harms(failing).all().stream()
+        .filter(harm -> harm.blame().cause().loses())
+        .map(Harm::step)
+        .toList();
   }
 
   /** Runs a scenario whose last fault is new, and explores the code that only it reaches. */
@@ -218,7 +267,8 @@ public final class ModelChecker {
     for (Choice choice : run.choices()) {
       if (isOfFailure(choice, run, without)
           && !scenario.route().choices().containsKey(choice.symbol())
-          && (armsAfterFaults.add(Arm.opposite(choice)) || lives.isCheap())) {
+          && (armsAfterFaults.add(Arm.opposite(choice)) || lives.isCheap())
+          && judge.withinBudget()) {
         Scenario other = scenario.with(scenario.route().against(choice));
         judge.judge(other, lives.run(other));
       }
@@ -253,7 +303,7 @@ public final class ModelChecker {
   }
 
   private boolean isRetriedByContainer(Fault fault, Run run) {
-    return givesUp
+    return lives.containerGivesUp()
         && fault.step() != null
         && fault.failsWithoutEffect()
         && (fault.records() & 1) != 0

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.checker.machine;
 
+import dev.eoslint.analyzer.checker.library.Cell;
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.library.LibraryModels;
 import dev.eoslint.analyzer.checker.program.AroundAdvice;
@@ -50,11 +51,13 @@ final class Calls {
             op, receiver, machine.evaluator.evaluateAll(op.arguments(), at), machine.host);
     Val result =
         !op.advice().isEmpty() && op.advice().get(0) instanceof AroundAdvice.Fallback
-            ? new Retries(machine).withFallback(call, this::call)
+            ? machine.inOwnSection(() -> new Retries(machine).withFallback(call, this::call))
             : call(call);
     fill(call, result, statement, at);
     if (receiver instanceof Data owner && LibraryMethod.CHANGES.has(op.method())) {
       machine.loadedRows.noteChange(owner);
+    } else if (receiver instanceof Cell) {
+      machine.startSection();
     }
     return result;
   }
@@ -110,8 +113,8 @@ final class Calls {
           onNext ->
               onNext.accept(
                   steps.perform(step, new LibraryCall(op, receiver, List.of(), machine.host)));
-      return LibraryModels.call(new LibraryCall(op, request, call.arguments(), machine.host))
-          .orElse(Val.NULL);
+      LibraryCall subscription = new LibraryCall(op, request, call.arguments(), machine.host);
+      return machine.inOwnSection(() -> LibraryModels.call(subscription).orElse(Val.NULL));
     } else if (step != null && step.action() instanceof Step.Parse parse) {
       machine.run.reached.add(step);
       steps.mayReject(step, machine.recordsOf(call.derived()), List.of(parse.exception()));
@@ -123,18 +126,22 @@ final class Calls {
           ? (Publisher) onNext -> onNext.accept(steps.subscribed(step, call))
           : steps.perform(step, call);
     }
-    Val result =
-        Tried.call(call, machine)
-            .or(() -> Decorated.call(call, machine))
-            .or(() -> OutgoingMessage.call(call, machine))
-            .or(() -> machine.loadedRows.onCollection(call))
-            .or(() -> builtIn(call))
-            .or(() -> Exchange.of(call))
-            .or(() -> machine.jdbc.call(call))
-            .or(() -> LibraryModels.call(call))
-            .orElseGet(() -> unknown(call));
+    Val result = modelled(call);
     machine.rounds.noteResult(call, result);
     return result;
+  }
+
+  /** Asks the models in order. A chain of {@code Optional.or} would allocate a lambda for each. */
+  private Val modelled(LibraryCall call) {
+    Optional<? extends Val> result = Tried.call(call, machine);
+    result = result.isPresent() ? result : Decorated.call(call, machine);
+    result = result.isPresent() ? result : OutgoingMessage.call(call, machine);
+    result = result.isPresent() ? result : machine.loadedRows.onCollection(call);
+    result = result.isPresent() ? result : builtIn(call);
+    result = result.isPresent() ? result : Exchange.of(call);
+    result = result.isPresent() ? result : machine.jdbc.call(call);
+    result = result.isPresent() ? result : LibraryModels.call(call);
+    return result.isPresent() ? result.get() : unknown(call);
   }
 
   /**
@@ -316,8 +323,6 @@ final class Calls {
         receiver != null && call.arguments().isEmpty() && !isConversion(op.method())
             ? Data.select(receiver, op.method())
             : call.derived();
-    List<Val> data =
-        call.arguments().stream().filter(each -> !machine.host.isFunction(each)).toList();
     for (Val argument : call.arguments()) {
       if (argument instanceof Closure closure) {
         Val made =
@@ -336,6 +341,8 @@ final class Calls {
       }
     }
     for (Routine callback : op.callbacks()) {
+      List<Val> data =
+          call.arguments().stream().filter(each -> !machine.host.isFunction(each)).toList();
       Val self =
           call.arguments().stream()
               .filter(

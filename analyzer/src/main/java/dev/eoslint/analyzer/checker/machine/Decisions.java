@@ -96,6 +96,7 @@ final class Decisions {
     Choice.Kind kind = kindOf(data);
     Scenario scenario = machine.scenario;
     if (kind == Choice.Kind.LOAD && (scenario.restart() || machine.consumer.isPastFirstPoll())) {
+      machine.run.askedWhenSteady.add(data.symbol());
       Choice steady = scenario.route().steady().get(data.symbol());
       return steady == null ? usualOutcome : steady.taken();
     } else if (kind == Choice.Kind.CONTENT && !scenario.input().routes(machine.recordsOf(data))) {

@@ -19,6 +19,9 @@ import java.util.function.BiFunction;
 record Decorated(BiFunction<List<Val>, Op.Call, Val> code) implements Val {
   /** Returns the result of a call that makes or uses one; empty for any other call. */
   static Optional<Val> call(LibraryCall call, Machine machine) {
+    if (!(call.receiver() instanceof Decorated) && !call.op().type().contains(".resilience4j.")) {
+      return Optional.empty();
+    }
     String method = LibraryNames.DECORATORS.meaningOf(call.method());
     if (call.receiver() instanceof Decorated self) {
       return Optional.ofNullable(

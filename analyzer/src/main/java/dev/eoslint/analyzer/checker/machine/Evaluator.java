@@ -82,6 +82,9 @@ final class Evaluator {
   }
 
   List<Val> evaluateAll(List<Op> ops, Activation at) {
+    if (ops.isEmpty()) {
+      return List.of();
+    }
     List<Val> values = new ArrayList<>(ops.size());
     for (Op op : ops) {
       Val value = evaluate(op, at);
@@ -163,6 +166,9 @@ final class Evaluator {
       boolean ofRecords =
           assign.counts() && machine.strand.records != 0 && machine.strand.handlers == 0;
       value = new Val.Num(number.value(), ofRecords ? Val.Origin.SIZE : Val.Origin.COUNTER);
+    }
+    if (value instanceof Val.Literal || assign.value() instanceof Op.Constant) {
+      machine.startSection();
     }
     if (assign.target() instanceof Op.Local local) {
       machine.rounds.noteAssignment(local.name());

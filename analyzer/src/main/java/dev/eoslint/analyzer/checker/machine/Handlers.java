@@ -26,7 +26,7 @@ record Handlers(Machine machine, Activation at) {
   private Val guarded(Op.Try attempt) {
     int start = machine.run.events.size();
     try {
-      return machine.evaluator.evaluate(attempt.body(), at);
+      return machine.inOwnSection(() -> machine.evaluator.evaluate(attempt.body(), at));
     } catch (Thrown thrown) {
       for (Op.Catch handler : attempt.handlers()) {
         if (thrown.failure().isAnyOf(handler.types())) {

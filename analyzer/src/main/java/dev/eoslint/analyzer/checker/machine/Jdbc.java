@@ -68,11 +68,12 @@ final class Jdbc {
           onConnection(receiver instanceof Connection known ? known : ambient(call), call));
     }
     Optional<Statement> statement = statementOf(call);
-    statement.ifPresent(known -> onStatement(known, call));
-    if (statement.isEmpty() && mayManageTransactions(call.type())) {
-      onManager(call);
+    if (statement.isPresent()) {
+      onStatement(statement.get(), call);
+      return Optional.of(Data.named(call.method()));
     }
-    return statement.map(known -> Data.named(call.method()));
+    onManager(call);
+    return Optional.empty();
   }
 
   static boolean connects(LibraryCall call) {
@@ -205,11 +206,14 @@ final class Jdbc {
   private void onManager(LibraryCall call) {
     List<Transaction> open = machine.strand.transactions;
     String method = call.method();
-    if (method.equals("begin")
-        || method.equals("beginTransaction")
-        || (method.equals("getTransaction") && call.arguments().size() == 1)) {
+    boolean begins =
+        method.equals("begin")
+            || method.equals("beginTransaction")
+            || (method.equals("getTransaction") && call.arguments().size() == 1);
+    boolean ends = method.equals("commit") || method.equals("rollback");
+    if (begins && mayManageTransactions(call.type())) {
       open.add(new Transaction(AroundAdvice.Resource.DATABASE, "", call.op().site()));
-    } else if (method.equals("commit") || method.equals("rollback")) {
+    } else if (ends && mayManageTransactions(call.type())) {
       machine
           .strand
           .innermost(AroundAdvice.Resource.DATABASE, "")

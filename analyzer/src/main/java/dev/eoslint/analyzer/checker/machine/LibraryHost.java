@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
@@ -19,7 +20,9 @@ record LibraryHost(Machine machine) implements Host {
   @Override
   public Val apply(Val function, List<Val> arguments, Op.Call call) {
     if (function instanceof Closure closure) {
-      return machine.routines.call(closure, arguments);
+      return LibraryMethod.FOR_EACH.has(call.method()) || call.method().equals("ifPresent")
+          ? machine.routines.callPlainly(closure, arguments)
+          : machine.routines.call(closure, arguments);
     } else if (function instanceof Decorated decorated) {
       return decorated.code().apply(arguments, call);
     }

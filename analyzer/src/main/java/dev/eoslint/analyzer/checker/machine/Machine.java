@@ -7,8 +7,10 @@ import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Thrown;
+import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** One life of a pipeline's process: its parts, and the state that they share. */
 public final class Machine {
@@ -20,7 +22,7 @@ public final class Machine {
 
   final Program program;
   final Scenario scenario;
-  final Run run = new Run();
+  final Run run;
   final Evaluator evaluator = new Evaluator(this);
   final Routines routines = new Routines(this);
   final Calls calls = new Calls(this);
@@ -43,12 +45,14 @@ public final class Machine {
   Strand strand = new Strand(null, 0);
   Durable durable;
 
+  private int section;
   private int outageAttempts;
   private int outageDelivery;
 
   private Machine(Program program, Scenario scenario) {
     this.program = program;
     this.scenario = scenario;
+    this.run = new Run(scenario.route());
     this.durable = scenario.start();
     this.consumer = new ConsumerModel(this, scenario);
     this.positions = new FetchPositions(this, scenario);
@@ -92,8 +96,32 @@ public final class Machine {
     }
   }
 
+  /**
+   * Notes that a failure from here on may have other consequences than an earlier one: it has other
+   * handlers, or meets another flag, mark, send or offset.
+   */
+  void startSection() {
+    section++;
+  }
+
+  /** Runs code whose failures a proxy or a library may catch. */
+  Val inOwnSection(Supplier<Val> code) {
+    int own = ++section;
+    int faults = run.possible.size();
+    try {
+      return code.get();
+    } finally {
+      // Code that cannot fail and sets no flag does not part the calls around it.
+      section += section == own && run.possible.size() == faults ? -1 : 1;
+    }
+  }
+
   void log(RunEvent event) {
     run.events.add(event);
+    Step step = event.step();
+    if (step == null ? event.kind() != RunEvent.Kind.LEFT : !FaultClass.isPlainCall(step)) {
+      startSection();
+    }
   }
 
   void log(RunEvent.Kind kind, Site site, int records) {
@@ -135,8 +163,9 @@ public final class Machine {
     if (!run.traits.contains(Run.Trait.POLLS)) {
       return false;
     }
-    if (fault.records() == 0 || (fault.records() & consumer.firstPoll()) != 0) {
-      run.possible.add(fault);
+    boolean offered = fault.records() == 0 || (fault.records() & consumer.firstPoll()) != 0;
+    if (offered && run.possible.add(fault) && scenario.faults().isEmpty()) {
+      FaultClass.of(fault, strand, section).ifPresent(alike -> run.classify(fault, alike));
     }
     if (scenario.faults().isEmpty()) {
       return false;

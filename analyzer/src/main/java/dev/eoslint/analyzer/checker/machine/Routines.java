@@ -10,14 +10,12 @@ import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.model.Site;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Calls methods, constructors and lambdas of the program. */
 final class Routines {
@@ -28,7 +26,7 @@ final class Routines {
 
   private final Machine machine;
   private final Proxies proxies;
-  private final Deque<Routine> running = new ArrayDeque<>();
+  private final List<Routine> running = new ArrayList<>();
 
   Routines(Machine machine) {
     this.machine = machine;
@@ -43,7 +41,11 @@ final class Routines {
     if (receiver instanceof Closure closure) {
       return call(closure, arguments);
     }
-    Routine target = target(invoke, receiver);
+    Routine target =
+        invoke.targets().size() == 1 ? invoke.targets().get(0) : target(invoke, receiver);
+    if (target.advice().isEmpty()) {
+      return run(target, receiver, capturedBy(receiver), arguments);
+    }
     // The hand-off to another thread is blamed on the call, not on the annotation.
     return enter(
         target,
@@ -82,15 +84,22 @@ final class Routines {
     }
     for (Routine target : targets.subList(0, targets.size() - 1)) {
       if (machine.decisions.decide(
-          targets.stream().filter(other -> other.owner().equals(target.owner())).count() > 1
-              ? Data.at(target.site())
-              : Data.named(target.owner()),
+          hasOverload(target, targets) ? Data.at(target.site()) : Data.named(target.owner()),
           siteOfChoice(invoke, target),
           target.isActive())) {
         return target;
       }
     }
     return targets.get(targets.size() - 1);
+  }
+
+  private static boolean hasOverload(Routine target, List<Routine> targets) {
+    for (Routine other : targets) {
+      if (!other.equals(target) && other.owner().equals(target.owner())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -123,6 +132,11 @@ final class Routines {
   }
 
   Val call(Closure closure, List<Val> arguments) {
+    return machine.inOwnSection(() -> callPlainly(closure, arguments));
+  }
+
+  /** Calls a function for a caller that lets its failures pass. */
+  Val callPlainly(Closure closure, List<Val> arguments) {
     return run(closure.routine(), closure.self(), closure.variables(), arguments);
   }
 
@@ -133,8 +147,12 @@ final class Routines {
   }
 
   private Val enter(Routine routine, List<AroundAdvice> advice, Val self, List<Val> arguments) {
-    Map<String, Val> captured = self instanceof Instance object ? object.captured : Map.of();
-    return proxies.around(advice, self, arguments, () -> run(routine, self, captured, arguments));
+    Supplier<Val> body = () -> run(routine, self, capturedBy(self), arguments);
+    return proxies.around(advice, self, arguments, () -> machine.inOwnSection(body));
+  }
+
+  private static Map<String, Val> capturedBy(Val self) {
+    return self instanceof Instance object ? object.captured : Map.of();
   }
 
   private static List<Val> operands(Val self, Map<String, Val> captured, List<Val> arguments) {
@@ -149,7 +167,7 @@ final class Routines {
   private Val run(Routine routine, Val self, Map<String, Val> captured, List<Val> arguments) {
     if (running.size() >= DEEPEST) {
       throw new Halt(Run.End.STUCK);
-    } else if (!routine.isActive() && Collections.frequency(running, routine) > 1) {
+    } else if (!routine.isActive() && running.indexOf(routine) != running.lastIndexOf(routine)) {
       // Both arms of its conditions run, so a walk over nested data would never end.
       return Data.of(routine.name(), arguments);
     }
@@ -182,7 +200,7 @@ final class Routines {
               ? arguments.get(index)
               : routine.spreads() ? ABSENT : Data.named(name));
     }
-    running.push(routine);
+    running.add(routine);
     try {
       Val value = machine.evaluator.evaluate(routine.body(), at);
       Val result = Op.RETURN.equals(at.exit) ? at.exitValue : value;
@@ -190,7 +208,7 @@ final class Routines {
           ? result
           : Evaluator.eitherResult(at.returnCondition, at.perhapsReturned, result);
     } finally {
-      running.pop();
+      running.remove(running.size() - 1);
     }
   }
 }

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The data that a call gives to a store, row by row. */
 final class RowOperands {
@@ -43,12 +42,14 @@ final class RowOperands {
 
   /** Returns the first operand of a form, which may be an element of an array. */
   static <T> Optional<T> among(List<Val> operands, Class<T> form) {
-    return operands.stream()
-        .flatMap(
-            each -> each instanceof Aggregate array ? array.elements().stream() : Stream.of(each))
-        .filter(form::isInstance)
-        .map(form::cast)
-        .findFirst();
+    for (Val operand : operands) {
+      for (Val each : operand instanceof Aggregate array ? array.elements() : List.of(operand)) {
+        if (form.isInstance(each)) {
+          return Optional.of(form.cast(each));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the records of a call, and once more those that its batch holds twice. */
@@ -56,10 +57,7 @@ final class RowOperands {
     int seen = 0;
     int again = 0;
     for (List<Val> row : rows) {
-      int records =
-          row.stream()
-              .mapToInt(each -> Data.of("", each).records())
-              .reduce(0, (one, other) -> one | other);
+      int records = Data.of("", row).records();
       again |= seen & records;
       seen |= records;
     }

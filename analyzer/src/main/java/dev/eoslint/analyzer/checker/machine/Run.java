@@ -28,6 +28,9 @@ public final class Run {
   final List<Snapshot> snapshots = new ArrayList<>();
   final Map<Long, Choice> choices = new LinkedHashMap<>();
   final Set<Long> askedInHandlers = new HashSet<>();
+  final Set<Long> askedWhenSteady = new HashSet<>();
+  private final Map<FaultClass, List<Fault>> members = new HashMap<>();
+  private final Map<Fault, List<Fault>> classes = new HashMap<>();
   final Set<Fault> possible = new LinkedHashSet<>();
   final Set<Fault> struck = new LinkedHashSet<>();
   final Set<Step> reached = new LinkedHashSet<>();
@@ -41,6 +44,11 @@ public final class Run {
   int passed;
   long sleptMillis;
   int work;
+  private final BranchChoices route;
+
+  Run(BranchChoices route) {
+    this.route = route;
+  }
 
   /** The durable state after the first {@code events} events, where a crash can strike. */
   public record Snapshot(int events, Durable state) {}
@@ -160,6 +168,21 @@ public final class Run {
     return choices.containsKey(symbol);
   }
 
+  /** Returns whether each condition that it has asked goes the same way on {@code other}. */
+  public boolean follows(BranchChoices other) {
+    return agree(route.choices(), other.choices(), choices.keySet())
+        && agree(route.steady(), other.steady(), askedWhenSteady);
+  }
+
+  private static boolean agree(Map<Long, Choice> one, Map<Long, Choice> other, Set<Long> asked) {
+    for (Long symbol : asked) {
+      if (!Objects.equals(one.get(symbol), other.get(symbol))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   public boolean asksInHandler(long symbol) {
     return askedInHandlers.contains(symbol);
   }
@@ -167,6 +190,20 @@ public final class Run {
   /** Returns the faults that could have struck. */
   public Set<Fault> possibleFaults() {
     return possible;
+  }
+
+  /**
+   * Returns the faults in the {@link FaultClass} of {@code fault}, in order; none if it has no
+   * class.
+   */
+  public List<Fault> classOf(Fault fault) {
+    return classes.getOrDefault(fault, List.of());
+  }
+
+  void classify(Fault fault, FaultClass alike) {
+    List<Fault> all = members.computeIfAbsent(alike, first -> new ArrayList<>());
+    all.add(fault);
+    classes.put(fault, all);
   }
 
   public Set<Fault> struck() {

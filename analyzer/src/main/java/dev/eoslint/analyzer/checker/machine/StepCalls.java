@@ -43,6 +43,7 @@ final class StepCalls {
     Step.Action action = step.action();
     int records = machine.recordsOf(dataOf(action, call));
     if (action instanceof Step.Client client) {
+      machine.startSection();
       return machine.consumer.call(client, step, call);
     } else if (action instanceof Step.Send send) {
       // A handler that calls the same code with the same data repeats the first send.

@@ -160,6 +160,12 @@ final class Stores {
       Step.Write write, Step step, Rec record, Data operands, List<List<Val>> rows, Durable state) {
     Durable.Key key = new Durable.Key(write.store(), record.index());
     Row before = state.rows().get(key);
+    if (before != null
+        || write.change() == Change.INSERT_UNIQUE
+        || machine.run.rowsRead.contains(key)) {
+      // The row may be a mark, by which a handler or a retry can tell how far the work has got.
+      machine.startSection();
+    }
     if (write.change() == Change.INSERT_UNIQUE
         && machine
             .lookups

@@ -137,6 +137,7 @@ final class Transaction {
             machine.commits.moveCommitted(
                 partition, offset, offsetsSent, RunEvent.Detail.IN_KAFKA_TRANSACTION));
     machine.snapshot();
+    machine.startSection();
     List.copyOf(afterCommit).forEach(Runnable::run);
   }
 

@@ -1,0 +1,175 @@
+package dev.eoslint.analyzer.checker;
+
+import static dev.eoslint.analyzer.checker.TestProgram.OUTAGE;
+import static dev.eoslint.analyzer.checker.TestProgram.RECORD;
+import static dev.eoslint.analyzer.checker.TestProgram.block;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.checker.machine.BranchChoices;
+import dev.eoslint.analyzer.checker.machine.Choice;
+import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.Scenario;
+import dev.eoslint.analyzer.checker.program.Container;
+import dev.eoslint.analyzer.checker.program.Op;
+import dev.eoslint.analyzer.checker.program.Program;
+import dev.eoslint.analyzer.checker.program.Step;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The shortcuts of the search: the nodes that they save, and the results that they keep. */
+final class SearchCostTest {
+  private static final int ALL_CLASSES = 3;
+  private static final int NO_CLASSES = Integer.MAX_VALUE;
+  private static final Op.Local FLAG = new Op.Local("flag");
+
+  private final TestProgram code = new TestProgram();
+
+  @Test
+  void tenTimesTheWritesCostAtMostTenTimesTheNodes() {
+    Program few = code.listener(writes(10));
+    Program many = code.listener(writes(100));
+
+    assertThat(nodes(many, ALL_CLASSES)).isLessThanOrEqualTo(10 * nodes(few, ALL_CLASSES));
+    assertThat(nodes(many, NO_CLASSES)).isGreaterThan(50 * nodes(few, NO_CLASSES));
+  }
+
+  @Test
+  void aFlagThatIsOnlySetAroundOneWriteGivesItAClassOfItsOwn() {
+    Op work = block(set(false), writes(5), set(true), writes(1), set(false), writes(5));
+    Op unlessFlagged = code.when(FLAG, Op.NOTHING, rethrow());
+
+    assertThat(
+            ModelChecker.check(code.listener(code.attempt(work, OUTAGE, unlessFlagged)))
+                .violations())
+        .extracting(Violation::cause)
+        .containsOnly(Violation.Cause.SWALLOWED);
+  }
+
+  @Test
+  void classesOfFaultsKeepTheResultsOfRandomListeners() {
+    int shortened = 0;
+    for (int seed = 0; seed < 150; seed++) {
+      Random random = new Random(seed);
+      Container.Outcome[] outcomes = Container.Outcome.values();
+      Program program =
+          code.listener(
+              Container.Commit.ON_RETURN,
+              outcomes[random.nextInt(outcomes.length)],
+              set(false),
+              randomBlock(random, 2));
+      Lives some = new Lives(program, true);
+      Lives all = new Lives(program, true);
+
+      Result shortcut = new ModelChecker(some, ALL_CLASSES).search();
+      Result full = new ModelChecker(all, NO_CLASSES).search();
+
+      // With the nodes that it saves, a search may try more combinations and find more.
+      assertThat(causesOf(shortcut)).as("seed %d", seed).containsAll(causesOf(full));
+      assertThat(shortcut)
+          .as("seed %d", seed)
+          .returns(full.examined(), Result::examined)
+          .returns(full.guards(), Result::guards)
+          .returns(full.noticed(), Result::noticed);
+      shortened += some.work() < all.work() ? 1 : 0;
+    }
+    assertThat(shortened).isGreaterThan(75);
+  }
+
+  @Test
+  void theBranchesOfAHandlerStayWithinTheBudget() {
+    Op costly = new Op.Block(Collections.nCopies(100_000, RECORD));
+    Op branches = new Op.Block(IntStream.range(0, 100).mapToObj(this::branch).toList());
+    Lives lives =
+        new Lives(
+            code.listener(costly, code.attempt(writes(1), OUTAGE, branches, rethrow())), true);
+
+    assertThat(new ModelChecker(lives, NO_CLASSES).search().complete()).isFalse();
+    assertThat(lives.work()).isLessThan(Lives.BUDGET + 1_000_000);
+  }
+
+  @Test
+  void routesShareARunUnlessItAsksTheirCondition() {
+    Lives lives = new Lives(code.listener(branch(0)), true);
+    Scenario usual = lives.scenario(BranchChoices.USUAL);
+    Run run = lives.run(usual);
+    Choice asked = run.choices().iterator().next();
+    Choice other = new Choice(asked.symbol() + 1, asked.kind(), code.site(), true);
+
+    assertThat(lives.run(usual.with(usual.route().against(other)))).isSameAs(run);
+    assertThat(lives.run(usual.with(usual.route().against(asked))).choices())
+        .extracting(Choice::taken)
+        .containsExactly(!asked.taken());
+  }
+
+  private static long nodes(Program program, int smallestClass) {
+    Lives lives = new Lives(program, true);
+    assertThat(new ModelChecker(lives, smallestClass).search().complete()).isTrue();
+    return lives.work();
+  }
+
+  /** Leaves out the counterexamples, for which any run with the harm will do. */
+  private static List<String> causesOf(Result result) {
+    return result.violations().stream()
+        .map(it -> it.cause() + " at " + it.site() + " of " + it.step().site() + it.doubt())
+        .toList();
+  }
+
+  private Op randomBlock(Random random, int depth) {
+    return new Op.Block(
+        Stream.generate(() -> randomStatement(random, depth))
+            .limit(1L + random.nextInt(4))
+            .toList());
+  }
+
+  private Op randomStatement(Random random, int depth) {
+    return switch (random.nextInt(depth == 0 ? 7 : 12)) {
+      case 0, 1 -> writes(3);
+      case 2 -> code.write(Step.Repetition.ADDS);
+      case 3 -> set(random.nextBoolean());
+      case 4 -> code.send(Step.Binding.NONE, Step.Completion.BLOCKING);
+      case 5, 6 ->
+          code.access(
+              Step.Repetition.ABSORBED,
+              null,
+              new Step.Write(
+                  "inbox", Step.Change.values()[random.nextInt(Step.Change.values().length)]));
+      case 7 -> code.when(seen(), Op.NOTHING, randomBlock(random, depth - 1));
+      case 8 -> code.attempt(randomBlock(random, depth - 1), OUTAGE, randomStatement(random, 0));
+      case 9, 10 ->
+          code.attempt(
+              randomBlock(random, depth - 1),
+              OUTAGE,
+              code.when(random.nextBoolean() ? FLAG : seen(), Op.NOTHING, rethrow()));
+      default -> {
+        Op retried = randomBlock(random, depth - 1);
+        yield code.attempt(retried, OUTAGE, retried);
+      }
+    };
+  }
+
+  private Op seen() {
+    return code.access(
+        Step.Repetition.READS, new Step.Check("inbox", false, false, true, "", true), null);
+  }
+
+  private Op writes(int count) {
+    return new Op.Block(
+        Stream.<Op>generate(() -> code.write(Step.Repetition.ABSORBED)).limit(count).toList());
+  }
+
+  private Op branch(int number) {
+    return code.when(new Op.Unknown("setting " + number, List.of()), Op.NOTHING, Op.NOTHING);
+  }
+
+  private Op set(boolean value) {
+    return new Op.Assign(code.site(), FLAG, new Op.Constant(value), false);
+  }
+
+  private Op rethrow() {
+    return new Op.Throw(code.site(), new Op.Local("e"));
+  }
+}
