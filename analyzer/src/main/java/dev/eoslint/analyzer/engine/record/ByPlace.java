@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.record;
 
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -82,9 +83,12 @@ final class ByPlace<T> {
   }
 
   List<T> all(Site site, String name) {
-    return of(site).entrySet().stream()
-        .filter(entry -> entry.getKey().name().equals(name))
-        .map(Map.Entry::getValue)
-        .toList();
+    List<T> found = new ArrayList<>();
+    for (Map.Entry<Context, T> entry : of(site).entrySet()) {
+      if (entry.getKey().name().equals(name)) {
+        found.add(entry.getValue());
+      }
+    }
+    return found;
   }
 }

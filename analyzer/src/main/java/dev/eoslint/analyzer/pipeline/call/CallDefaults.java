@@ -34,6 +34,8 @@ public final class CallDefaults {
   private final HarmlessLibraries harmless;
   private final Catalogue catalogue;
   private final Map<String, Boolean> understood = new HashMap<>();
+  private final Map<String, Boolean> ofHarmlessLibrary = new HashMap<>();
+  private final Map<String, Boolean> listed = new HashMap<>();
 
   public CallDefaults(HarmlessLibraries harmless, Catalogue catalogue) {
     this.harmless = harmless;
@@ -81,7 +83,7 @@ public final class CallDefaults {
                 type ->
                     isUnderstood(type)
                         && !type.endsWith("Exception")
-                        && !harmless.contains(type)
+                        && !isOfHarmlessLibrary(type)
                         && call.guesser().matches(Guess.INSTRUMENTATION_TYPE, type))
             .orElseGet(() -> call.is(Guess.COUNTING_METHOD));
   }
@@ -143,7 +145,8 @@ public final class CallDefaults {
   public boolean isListed(OutwardCall call) {
     return call.type()
         .map(JavaType::name)
-        .filter(type -> catalogue.knows(type) && !catalogue.isDeclared(type))
+        .filter(
+            type -> listed.computeIfAbsent(type, catalogue::knows) && !catalogue.isDeclared(type))
         .isPresent();
   }
 
@@ -272,6 +275,10 @@ public final class CallDefaults {
   private static boolean alsoChanges(String method) {
     return (method.contains("And") || method.contains("Or"))
         && OperationName.of(method).hasSecondVerb();
+  }
+
+  private boolean isOfHarmlessLibrary(String type) {
+    return ofHarmlessLibrary.computeIfAbsent(type, harmless::contains);
   }
 
   boolean isUnderstood(String type) {

@@ -175,7 +175,7 @@ final class Buffers {
         boolean empties = empties(user.declaration(), name);
         if (user.owner().fieldInScope(name).orElse(field).equals(field)
             && (empties || (queue && !pass.runs(user)))) {
-          SuspectPass drain = pass.ofDrain(user, filling.path());
+          SuspectPass drain = pass.ofDrain(user, filling);
           if (empties
               || drain.buffers.takesFromSomeQueue
               || drain.buffers.emptied.contains(field)) {
@@ -202,7 +202,7 @@ final class Buffers {
     List<Lead> leads = new ArrayList<>(own);
     List<MethodSymbol> callers = usersOf(method.owner(), method.declaration().name());
     for (MethodSymbol caller : callers.stream().filter(it -> !pass.runs(it)).toList()) {
-      SuspectPass drain = pass.ofDrain(caller, filling.path());
+      SuspectPass drain = pass.ofDrain(caller, filling);
       if (drain.runs(method)) {
         List<Lead> outer = new ArrayList<>(drain.leads());
         if (!work.isEmpty()) {

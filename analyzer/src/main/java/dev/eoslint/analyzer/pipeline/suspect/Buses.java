@@ -40,12 +40,14 @@ record Buses(SuspectPass pass, Futures futures) {
   /** Returns the result of a call that posts record data. */
   Optional<Operand> post(Call call) {
     String name = call.target().typeName() + "." + call.method();
-    return Stream.of(Bus.values())
-        // The slot of a ring buffer is filled before, and published by its number.
-        .filter(bus -> pass.consumes() && (call.getsData() || bus == Bus.DISRUPTOR))
-        .filter(bus -> bus.posts.matches(name))
-        .findFirst()
-        .flatMap(bus -> deliver(bus, call));
+    boolean getsData = call.getsData();
+    for (Bus bus : Bus.values()) {
+      // The slot of a ring buffer is filled before, and published by its number.
+      if (pass.consumes() && (getsData || bus == Bus.DISRUPTOR) && bus.posts.matches(name)) {
+        return deliver(bus, call);
+      }
+    }
+    return Optional.empty();
   }
 
   private Optional<Operand> deliver(Bus bus, Call call) {

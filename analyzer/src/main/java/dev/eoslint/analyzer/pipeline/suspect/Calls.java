@@ -21,6 +21,7 @@ import dev.eoslint.analyzer.pipeline.suspect.Summary.Act;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,15 +71,16 @@ final class Calls {
    * followed the call, declared types decide, as long as the record goes along.
    */
   private List<MethodSymbol> targetsOf(Call call, List<Visit> visits) {
-    List<MethodSymbol> entered =
-        visits.stream()
-            .flatMap(
-                visit ->
-                    Stream.concat(
-                        visit.entered().stream().flatMap(code -> code.method().stream()),
-                        visit.calledAgain().stream()))
-            .distinct()
-            .toList();
+    Set<MethodSymbol> entered = new LinkedHashSet<>();
+    for (Visit visit : visits) {
+      for (Recording.Root code : visit.entered()) {
+        code.method().ifPresent(entered::add);
+      }
+      entered.addAll(visit.calledAgain());
+    }
+    if (!entered.isEmpty() || pass.known.observed(call.site()).isPresent()) {
+      return List.copyOf(entered);
+    }
     boolean matters =
         call.receiver().isEmpty()
             || pass.known.isSkipped(call.site())
@@ -86,9 +88,7 @@ final class Calls {
                 && (call.derived().isData()
                     || call.getsFailure()
                     || call.arguments().stream().anyMatch(each -> !each.functions().isEmpty())));
-    return entered.isEmpty() && matters && pass.known.observed(call.site()).isEmpty()
-        ? Targets.of(call)
-        : entered;
+    return matters ? Targets.of(call) : List.of();
   }
 
   private Operand enter(MethodSymbol target, Call call, List<Visit> visits) {

@@ -12,6 +12,10 @@ final class DeadLetters {
 
   private DeadLetters() {}
 
+  static boolean areAmong(List<Statement> code) {
+    return code.stream().flatMap(DeadLetters::callsIn).findAny().isPresent();
+  }
+
   /**
    * Returns whether {@code later} dead-letters a variable of {@code code} after each of its
    * catches.

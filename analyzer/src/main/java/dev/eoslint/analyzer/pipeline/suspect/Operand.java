@@ -6,10 +6,10 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,8 +80,12 @@ record Operand(
 
   /** Returns a value that is computed from {@code parts}. */
   static Operand from(List<Operand> parts) {
-    Operand value = parts.stream().anyMatch(Operand::isData) ? of(Trait.DATA) : UNKNOWN;
-    return parts.stream().anyMatch(it -> it.is(Trait.OUTCOME)) ? value.with(Trait.OUTCOME) : value;
+    Operand value = UNKNOWN;
+    for (Operand part : parts) {
+      value = part.isData() ? value.with(Trait.DATA) : value;
+      value = part.is(Trait.OUTCOME) ? value.with(Trait.OUTCOME) : value;
+    }
+    return value;
   }
 
   static List<Work> chainsOf(List<Operand> parts) {
@@ -109,18 +113,25 @@ record Operand(
   }
 
   Operand with(Trait trait) {
+    if (is(trait)) {
+      return this;
+    }
     Set<Trait> all = EnumSet.of(trait);
     all.addAll(traits);
     return new Operand(type, all, holders, functions, unfinished, chain);
   }
 
   Operand without(Trait trait) {
+    if (!is(trait)) {
+      return this;
+    }
     Set<Trait> rest = Set.copyOf(traits.stream().filter(each -> each != trait).toList());
     return new Operand(type, rest, holders, functions, unfinished, chain);
   }
 
   Operand typed(Optional<JavaType> declared) {
-    return new Operand(declared.or(() -> type), traits, holders, functions, unfinished, chain);
+    return new Operand(
+        declared.isPresent() ? declared : type, traits, holders, functions, unfinished, chain);
   }
 
   /** Returns this value as a part of {@code container}, which lives as long as that does. */
@@ -137,9 +148,12 @@ record Operand(
 
   /** Returns a value that can be either. */
   Operand or(Operand other) {
+    Set<Trait> all = EnumSet.noneOf(Trait.class);
+    all.addAll(traits);
+    all.addAll(other.traits);
     return new Operand(
-        type.or(() -> other.type),
-        Set.copyOf(both(traits, other.traits)),
+        type.isPresent() ? type : other.type,
+        all,
         holders.isEmpty() ? other.holders : holders,
         both(functions, other.functions),
         both(unfinished, other.unfinished),
@@ -151,6 +165,11 @@ record Operand(
   }
 
   private static <T> List<T> both(Collection<T> first, Collection<T> second) {
-    return Stream.concat(first.stream(), second.stream()).distinct().toList();
+    if (first.isEmpty() && second.isEmpty()) {
+      return List.of();
+    }
+    Set<T> all = new LinkedHashSet<>(first);
+    all.addAll(second);
+    return List.copyOf(all);
   }
 }

@@ -91,7 +91,7 @@ final class Processors {
       MethodSymbol user = new MethodSymbol(store.owner(), method);
       if (!pass.runs(user)
           && callsOn(method, name).anyMatch(LibraryName.STATE_STORE_SCAN::matches)) {
-        SuspectPass drain = pass.ofDrain(user, filling.path());
+        SuspectPass drain = pass.ofDrain(user, filling);
         List<Lead> leads = new ArrayList<>(drain.leads());
         leads.removeIf(it -> !it.work().isEmpty() && isOnStore(it));
         List<Work> work = new ArrayList<>(Lead.workOf(leads));

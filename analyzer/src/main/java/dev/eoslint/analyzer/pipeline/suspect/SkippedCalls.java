@@ -28,7 +28,7 @@ public final class SkippedCalls implements KnownCalls {
   private final FlowCode code;
   private final CallDefaults defaults;
   private final KnownCalls known;
-  private final Set<Site> skipped;
+  private final Map<String, Set<Site>> skippedByFile = new HashMap<>();
   private final Map<Site, Set<Site>> callees = new HashMap<>();
   private final Map<Site, DeadBranch.Call> work = new TreeMap<>();
 
@@ -36,7 +36,11 @@ public final class SkippedCalls implements KnownCalls {
     this.code = code;
     this.defaults = defaults;
     this.known = new FlowCalls(code, defaults);
-    this.skipped = new HashSet<>(dead);
+    dead.forEach(this::skip);
+  }
+
+  private void skip(Site region) {
+    skippedByFile.computeIfAbsent(region.file(), first -> new HashSet<>()).add(region);
   }
 
   public void walk(List<Programs.Plan> plans) {
@@ -74,7 +78,9 @@ public final class SkippedCalls implements KnownCalls {
   /** In a jar, only a record is worth decompiling further classes for. */
   @Override
   public boolean isSkipped(Site call) {
-    return call.library().isEmpty() && skipped.stream().anyMatch(dead -> dead.contains(call));
+    return call.library().isEmpty()
+        && skippedByFile.getOrDefault(call.file(), Set.of()).stream()
+            .anyMatch(dead -> dead.contains(call));
   }
 
   @Override
@@ -83,7 +89,7 @@ public final class SkippedCalls implements KnownCalls {
     if (!method.declaration().isGenerated()) {
       callees.computeIfAbsent(call, first -> new HashSet<>()).add(method.declaration().site());
       if (isSkipped(call)) {
-        skipped.add(method.declaration().site());
+        skip(method.declaration().site());
       }
     }
   }

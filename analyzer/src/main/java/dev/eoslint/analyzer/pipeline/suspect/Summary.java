@@ -118,7 +118,7 @@ final class Summary {
     if (callee.result.is(Operand.Trait.OUTCOME) || !callee.marked.isEmpty()) {
       outcomes.addAll(callee.outcomes);
     }
-    thrown = thrown.or(() -> callee.thrown);
+    thrown = thrown.isPresent() ? thrown : callee.thrown;
   }
 
   /** Adds a statement of the same method. */

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls;
 import dev.eoslint.analyzer.pipeline.call.Work;
 import dev.eoslint.analyzer.pipeline.suspect.Operand.Trait;
+import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayDeque;
@@ -54,6 +55,8 @@ public final class SuspectPass {
   private final Set<Site> running = new HashSet<>();
   private final Set<Site> walked = new TreeSet<>();
   private final Deque<Runnable> postponed = new ArrayDeque<>();
+  private final Map<List<Object>, SuspectPass> drains = new HashMap<>();
+  private final Deferred<List<Lead>> concluded = new Deferred<>(this::conclude);
   private final boolean consumes;
   private boolean remote;
   private boolean kept;
@@ -119,8 +122,16 @@ public final class SuspectPass {
     method.declaration().body().ifPresent(body -> statements.walkLoop(body, loop, scope));
   }
 
-  /** Returns a pass that has walked {@code method}, all of whose fields may hold record data. */
-  SuspectPass ofDrain(MethodSymbol method, List<CallStep> path) {
+  /**
+   * Returns a pass that has walked {@code method}, all of whose fields may hold record data. The
+   * drains of one buffer often have callers in common, which are walked once.
+   */
+  SuspectPass ofDrain(MethodSymbol method, Lead filling) {
+    return drains.computeIfAbsent(
+        List.of(method, filling), first -> walkDrain(method, filling.path()));
+  }
+
+  private SuspectPass walkDrain(MethodSymbol method, List<CallStep> path) {
     SuspectPass pass = new SuspectPass(known, consumes);
     pass.pipeline = pipeline;
     pass.summarize(method, Operand.of(Trait.LASTING).with(Trait.DATA), List.of(), path);
@@ -134,6 +145,10 @@ public final class SuspectPass {
 
   /** Returns one suspect for each kind and place: an open one if any way to the place has it. */
   public List<Lead> leads() {
+    return concluded.get();
+  }
+
+  private List<Lead> conclude() {
     while (!postponed.isEmpty()) {
       postponed.remove().run();
     }
