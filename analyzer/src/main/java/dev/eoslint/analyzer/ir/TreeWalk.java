@@ -1,8 +1,10 @@
 package dev.eoslint.analyzer.ir;
 
+import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Visits every statement and expression of a piece of code, in the order of the source. */
@@ -10,6 +12,7 @@ public final class TreeWalk {
 
   private final Consumer<Statement> statementVisitor;
   private final Consumer<Expression> visitor;
+  private Predicate<Statement> enters = statement -> true;
 
   /** Creates a walk that shows each expression to {@code visitor} before its parts. */
   public TreeWalk(Consumer<Expression> visitor) {
@@ -38,6 +41,20 @@ public final class TreeWalk {
     return all.stream().filter(form::isInstance).map(form::cast);
   }
 
+  /**
+   * As {@link #find}, but skips the statements of blocks that do not hold {@code site}. It enters
+   * each {@code if}, since one that stands for the case of a pattern switch has the later cases
+   * outside its own range.
+   */
+  public static <T> Stream<T> findNear(Site site, Class<T> form, Statement code) {
+    return find(
+        form,
+        walk -> {
+          walk.enters = part -> part instanceof Statement.If || part.site().contains(site);
+          walk.visit(code);
+        });
+  }
+
   /** Visits all code of {@code type}, member types included. */
   public void visit(TypeDeclaration type) {
     type.fields().forEach(field -> field.initialiser().ifPresent(this::visit));
@@ -51,7 +68,11 @@ public final class TreeWalk {
   public void visit(Statement statement) {
     statementVisitor.accept(statement);
     if (statement instanceof Statement.Block block) {
-      block.statements().forEach(this::visit);
+      for (Statement part : block.statements()) {
+        if (enters.test(part)) {
+          visit(part);
+        }
+      }
     } else if (statement instanceof Statement.ExpressionStatement expression) {
       visit(expression.expression());
     } else if (statement instanceof Statement.LocalVariables locals) {
@@ -117,6 +138,8 @@ public final class TreeWalk {
   }
 
   private void visitAll(List<Expression> expressions) {
-    expressions.forEach(this::visit);
+    for (Expression expression : expressions) {
+      visit(expression);
+    }
   }
 }

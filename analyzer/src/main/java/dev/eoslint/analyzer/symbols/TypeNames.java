@@ -1,8 +1,6 @@
 package dev.eoslint.analyzer.symbols;
 
 import dev.eoslint.analyzer.ir.JavaFile;
-import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.knowledge.DataTable;
@@ -101,8 +99,7 @@ record TypeNames(JavaProject project) {
                                 .anyMatch(keyword -> method.mayMention(keyword + name)))
                     .flatMap(method -> method.body().stream()),
                 from.declaration().initialValues())
-            .flatMap(body -> TreeWalk.find(Statement.LocalType.class, body))
-            .map(Statement.LocalType::declaration)
+            .flatMap(body -> from.localTypesIn(body).stream())
             .filter(type -> type.name().equals(name))
             .toList();
     return found.size() == 1

@@ -4,9 +4,12 @@ import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -30,6 +33,7 @@ public final class TypeSymbol {
   private final Map<String, Optional<FieldSymbol>> fields = new HashMap<>();
   private final Map<Signature, List<MethodSymbol>> methods = new HashMap<>();
   private final IdentityHashMap<TypeName, JavaType> resolvedTypes = new IdentityHashMap<>();
+  private final Map<Site, List<TypeDeclaration>> localTypes = new HashMap<>();
   private Optional<List<JavaType>> superTypes = Optional.empty();
 
   /** Whether the search for the super types has ended; until then, there seem to be none. */
@@ -98,6 +102,16 @@ public final class TypeSymbol {
   /** Returns a symbol for a class declared inside a method or expression of this type. */
   public TypeSymbol inner(TypeDeclaration local) {
     return project.local(file, this, local);
+  }
+
+  /** Returns the named types that a body or an initial value of this type declares. */
+  List<TypeDeclaration> localTypesIn(Statement code) {
+    return localTypes.computeIfAbsent(
+        code.site(),
+        first ->
+            TreeWalk.find(Statement.LocalType.class, code)
+                .map(Statement.LocalType::declaration)
+                .toList());
   }
 
   /** Returns what {@code written} means inside this type. */

@@ -38,28 +38,29 @@ public record ClientFallbacks(ModuleContext module) implements FrameworkModel {
 
   /** Returns whether the library of {@code call} gives a failure to a fallback. */
   public boolean takesFailureOf(Invocation call) {
-    return call.receiverAttribute("fallback").isPresent()
-        || feign(call).isPresent()
-        || !fallbackMethods(call).isEmpty();
+    return call.receiverAttribute("fallback").isPresent() || hasFallback(call);
+  }
+
+  private boolean hasFallback(Invocation call) {
+    return clientOf(call).isPresent()
+        && (feign(call).isPresent() || !fallbackMethods(call).isEmpty());
   }
 
   @Override
   public void afterCall(Invocation call) {
-    Optional<MergedAnnotation> feign = feign(call);
-    List<MethodSymbol> methods = fallbackMethods(call);
-    if (feign.isEmpty() && methods.isEmpty()) {
+    if (!hasFallback(call)) {
       return;
     }
     State state = call.state().fork();
     Frame frame = call.frame().inScope(new Frame.ExceptionHandler(call.site()));
     Engine engine = call.engine();
-    for (MethodSymbol method : methods) {
+    for (MethodSymbol method : fallbackMethods(call)) {
       List<AbstractValue> arguments =
           Stream.concat(call.arguments().stream(), Stream.of(AbstractValue.opaque())).toList();
       engine.invoke(method, AbstractValue.opaque(), arguments, state, frame, call.site());
     }
     for (AbstractValue fallback :
-        feign.map(found -> fallbacks(found, call, state, frame)).orElseGet(List::of)) {
+        feign(call).map(found -> fallbacks(found, call, state, frame)).orElseGet(List::of)) {
       state.objects(fallback, HeapObject.Instance.class).stream()
           .flatMap(object -> implementation(object.type(), call.method(), call.arguments().size()))
           .findFirst()

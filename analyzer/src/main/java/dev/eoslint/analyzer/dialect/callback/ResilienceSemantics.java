@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.knowledge.library.LibraryNames;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Vavr's {@code Try}, Resilience4j's {@code Decorators} and the fallbacks of Failsafe. */
-final class ResilienceSemantics implements LibrarySemantics {
+final class ResilienceSemantics implements ThirdPartySemantics {
   private static final String TRY = "io.vavr.control.Try";
   private static final String DECORATORS = "io.github.resilience4j.decorators.Decorators";
   private static final String DECORATED = DECORATORS + ".Decorate";

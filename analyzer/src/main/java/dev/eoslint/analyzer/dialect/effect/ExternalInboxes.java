@@ -9,7 +9,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -21,15 +21,13 @@ import java.util.Optional;
  * Duplicate checks whose source is not available, recognised by name. What they store is unknown,
  * so an effect that depends on their result is not reported.
  */
-final class ExternalInboxes implements LibrarySemantics {
+final class ExternalInboxes implements ThirdPartySemantics {
 
   private final Map<String, Boolean> judged = new HashMap<>();
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
-    boolean outside =
-        !invocation.typeName().startsWith("java.")
-            && invocation.type().filter(ExternalInboxes::isOutside).isPresent();
+    boolean outside = invocation.type().filter(ExternalInboxes::isOutside).isPresent();
     if (!outside
         || invocation.receiver().isEmpty()
         || !isNamed(invocation)

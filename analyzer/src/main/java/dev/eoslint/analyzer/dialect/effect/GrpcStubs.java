@@ -6,7 +6,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.TypeRules;
 import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ import java.util.Optional;
  * <p>Source: <a href="https://grpc.io/docs/languages/java/generated-code/">Generated code</a> in
  * the manual of gRPC for Java.
  */
-final class GrpcStubs implements LibrarySemantics {
+final class GrpcStubs implements ThirdPartySemantics {
 
   private static final String STUB = "io.grpc.stub.AbstractStub";
 

@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.dialect.inject;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * <p>Sources: {@code BeanFactory} of Spring, {@code BeanLocator} of Micronaut, {@code Injector} of
  * Guice, and {@code Instance} of CDI.
  */
-final class BeanLookups implements LibrarySemantics {
+final class BeanLookups implements ThirdPartySemantics {
 
   /** What each method wraps the bean in, up to its last type argument. */
   private static final Map<String, String> RESULTS =

@@ -10,7 +10,7 @@ import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.facts.Actions;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
@@ -42,7 +42,7 @@ import java.util.Set;
  * <p>Source: {@code KafkaClientIntroductionAdvice}. Each method has a producer of its own. With a
  * transactional id, each call is one transaction, and no lock keeps two calls apart.
  */
-final class ClientSemantics implements LibrarySemantics {
+final class ClientSemantics implements ThirdPartySemantics {
 
   private final Producers producers;
   private final ClientSettings settings;

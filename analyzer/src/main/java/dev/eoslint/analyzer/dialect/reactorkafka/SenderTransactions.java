@@ -12,7 +12,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * <p>Source: {@code DefaultTransactionManager}. A transaction belongs to the producer, not to a
  * thread.
  */
-final class SenderTransactions implements LibrarySemantics, PublisherSource {
+final class SenderTransactions implements ThirdPartySemantics, PublisherSource {
 
   /** Attribute of a transaction manager: its sender. */
   static final String SENDER = "sender";

@@ -33,15 +33,17 @@ final class LoopTransactions implements LibrarySemantics {
   }
 
   @Override
+  public boolean concerns(String type, String method) {
+    return method.equals(ProducerCall.Kind.COMMIT.method());
+  }
+
+  @Override
   public Optional<AbstractValue> call(Invocation invocation) {
     return Optional.empty();
   }
 
   @Override
   public void observe(Invocation invocation) {
-    if (!invocation.method().equals(ProducerCall.Kind.COMMIT.method())) {
-      return;
-    }
     for (InTransaction open : invocation.state().allStatuses(InTransaction.class)) {
       Rounds.processedIn(open, invocation.state()).stream()
           .flatMap(id -> facts.client(id).stream())

@@ -7,7 +7,7 @@ import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * <p>Source: {@code SimpleApplicationEventMulticaster} of the Spring Framework, and {@code
  * EventPublishingRepositoryProxyPostProcessor} of Spring Data.
  */
-final class EventSemantics implements LibrarySemantics, FrameworkModel {
+final class EventSemantics implements ThirdPartySemantics, FrameworkModel {
 
   private static final String CONTEXT = "org.springframework.context.";
   private static final String ANNOTATION = CONTEXT + "event.EventListener";

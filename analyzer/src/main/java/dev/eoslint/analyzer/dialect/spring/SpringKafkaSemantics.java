@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.engine.jdk.ExternalValues;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.model.Value;
@@ -21,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What the classes of Spring Kafka do, each group in a class of its own. */
-final class SpringKafkaSemantics implements LibrarySemantics {
+final class SpringKafkaSemantics implements ThirdPartySemantics {
 
   private final Configurations configurations;
   private final ContainerSemantics containers;

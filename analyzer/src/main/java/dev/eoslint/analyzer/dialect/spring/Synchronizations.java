@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.facts.TransactionBoundary.Kind;
@@ -22,7 +22,7 @@ import java.util.Set;
  * <p>Source: {@code TransactionSynchronizationUtils} and {@code
  * AbstractPlatformTransactionManager.processCommit}.
  */
-final class Synchronizations implements LibrarySemantics {
+final class Synchronizations implements ThirdPartySemantics {
 
   private static final String CALLBACK =
       "org.springframework.transaction.support.TransactionSynchronization";

@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FlowTracker;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The topic column of a row that is read back: it holds what the project's code stores there. */
-final class OutboxTopics implements LibrarySemantics, FlowTracker {
+final class OutboxTopics implements ThirdPartySemantics, FlowTracker {
 
   private final Map<TypeSymbol.FieldSymbol, Value> topics = new HashMap<>();
 

@@ -8,7 +8,7 @@ import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.jdk.FileHandles;
 import dev.eoslint.analyzer.engine.jdk.MapEntries;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Sequences;
@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** {@code ConfigFactory}, {@code Config} and their parts. */
-final class ConfigSemantics implements LibrarySemantics {
+final class ConfigSemantics implements ThirdPartySemantics {
   private static final String PACKAGE = "com.typesafe.config.";
   private static final String FACTORY = PACKAGE + "ConfigFactory";
   private static final String CONFIG = PACKAGE + "Config";

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.engine.exception.Thrown;
 import dev.eoslint.analyzer.engine.query.Decisions;
 import dev.eoslint.analyzer.engine.query.Thresholds;
 import dev.eoslint.analyzer.engine.spi.Engine;
+import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.Site;
@@ -161,6 +162,9 @@ record CallEngine(Interpreter interpreter, Exits exits) implements Engine {
 
   @Override
   public <T> List<T> semantics(Class<T> form) {
-    return interpreter.semantics().stream().filter(form::isInstance).map(form::cast).toList();
+    return interpreter.semantics().parts().stream()
+        .filter(form::isInstance)
+        .map(form::cast)
+        .toList();
   }
 }

@@ -80,6 +80,6 @@ final class ConstructedBeans {
 
   private boolean isFollowed(JavaType type) {
     return interpreter.relevance().isClient(type)
-        || interpreter.semantics().stream().anyMatch(each -> each.followsBeansOf(type.name()));
+        || interpreter.semantics().followsBeansOf(type.name());
   }
 }

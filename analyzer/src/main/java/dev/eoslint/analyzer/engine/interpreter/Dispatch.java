@@ -299,7 +299,7 @@ record Dispatch(Interpreter interpreter) {
               : new AbstractValue.Opaque(Optional.of(JavaType.of(method.owner())), Set.of()),
           call,
           at);
-    } else if (interpreter.semantics().stream().anyMatch(each -> each.replaces(method))) {
+    } else if (interpreter.semantics().replaces(method)) {
       return interpreter
           .libraryCalls()
           .call(Optional.of(JavaType.of(method.owner())), Optional.of(self), call, at);

@@ -78,7 +78,7 @@ record ExceptionTypes(Interpreter interpreter) {
   }
 
   private boolean isToldByLibrary(String exception) {
-    return interpreter.semantics().stream().anyMatch(each -> each.throwsOnly(exception));
+    return interpreter.semantics().throwsOnly(exception);
   }
 
   /** Returns {@code type} and its super classes as far as they are known. */
@@ -109,7 +109,7 @@ record ExceptionTypes(Interpreter interpreter) {
           .map(JavaType::name)
           .findFirst();
     }
-    return interpreter.semantics().stream()
+    return interpreter.semantics().parts().stream()
         .flatMap(each -> each.superClassOf(type).stream())
         .findFirst();
   }

@@ -36,7 +36,7 @@ public record FunctionRoots(Interpreter interpreter) {
           Engine engine = new CallEngine(interpreter, exits);
           AbstractValue result = call.run(state, engine);
           Frame frame = frameIn(place.owner(), Optional.of(place), scopes);
-          interpreter.semantics().forEach(each -> each.answered(result, state, frame, engine));
+          interpreter.semantics().answered(result, state, frame, engine);
           interpreter.ended(state, exits, frame);
         });
   }

@@ -35,6 +35,6 @@ final class ImplicitExceptions {
   }
 
   private static boolean hasClient(State state) {
-    return !state.protocol().idsOf(Typestate::isOfClient).isEmpty();
+    return state.protocol().isAny(Typestate::isOfClient);
   }
 }

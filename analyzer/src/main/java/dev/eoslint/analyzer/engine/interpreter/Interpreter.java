@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.engine.query.Thresholds;
 import dev.eoslint.analyzer.engine.record.Recorder;
 import dev.eoslint.analyzer.engine.record.Recording;
 import dev.eoslint.analyzer.engine.spi.AnnotationRole;
+import dev.eoslint.analyzer.engine.spi.CompositeSemantics;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
@@ -48,7 +49,7 @@ public final class Interpreter {
 
   private final JavaProject project;
   private final Roots roots;
-  private final List<LibrarySemantics> semantics;
+  private final CompositeSemantics semantics;
   private final FrameworkModel framework;
   private final Budget budget = new Budget();
   private final Recorder recorder = new Recorder();
@@ -108,17 +109,17 @@ public final class Interpreter {
     this.relevance = new Relevance(callers, semantics);
     this.pruning = new CallPruning(budget, relevance);
     this.summaries = new CallSummaries(this, new HeavyCalls(budget, relevance));
-    this.semantics = List.copyOf(semantics);
+    this.semantics = new CompositeSemantics(semantics);
     this.framework = framework;
     FieldChanges fieldChanges = new FieldChanges(framework.annotations(AnnotationRole.INITIALISER));
     this.methodRuns = new MethodRuns(this, new CallHavoc(fieldChanges));
     this.symbolicInputs = new SymbolicInputs(this, fieldChanges, beans);
-    this.tries = new Tries(this, this.semantics);
+    this.tries = new Tries(this, semantics);
     this.laterChanges =
-        new LaterChanges(fieldChanges, new FieldWrites(fieldChanges), relevance, this.semantics);
-    this.callTargets = new CallTargets(project, this.semantics, framework);
-    this.obtainedObjects = new ObtainedObjects(this.semantics);
-    this.flowTracking = new FlowTracking(this, this.semantics);
+        new LaterChanges(fieldChanges, new FieldWrites(fieldChanges), relevance, semantics);
+    this.callTargets = new CallTargets(project, semantics, framework);
+    this.obtainedObjects = new ObtainedObjects(semantics);
+    this.flowTracking = new FlowTracking(this, semantics);
     this.fields = new Fields(symbolicInputs, obtainedObjects, flowTracking, laterChanges);
   }
 
@@ -194,7 +195,7 @@ public final class Interpreter {
       return;
     }
     int detachments = frame.detachments();
-    for (LibrarySemantics each : semantics) {
+    for (LibrarySemantics each : semantics.parts()) {
       if (normal.isReachable()) {
         each.executionEnds(normal, Optional.empty(), detachments);
       }
@@ -224,12 +225,12 @@ public final class Interpreter {
             call.arguments(),
             at.state(),
             at.frame());
-    semantics.forEach(each -> each.notFollowed(unfollowed));
+    semantics.notFollowed(unfollowed);
   }
 
   /** Tells the semantics that code out of view gets {@code value}. */
   void onEscape(AbstractValue value, ExecutionContext at) {
-    semantics.forEach(each -> each.onEscape(value, at.state(), at.frame(), toLibraries(at)));
+    semantics.onEscape(value, at.state(), at.frame(), toLibraries(at));
   }
 
   Engine toLibraries(ExecutionContext at) {
@@ -298,7 +299,7 @@ public final class Interpreter {
     return project;
   }
 
-  List<LibrarySemantics> semantics() {
+  CompositeSemantics semantics() {
     return semantics;
   }
 

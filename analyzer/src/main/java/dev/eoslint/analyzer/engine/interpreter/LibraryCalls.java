@@ -74,10 +74,7 @@ record LibraryCalls(Interpreter interpreter) {
     EvaluatedCall call = new EvaluatedCall(Method.CONSTRUCTOR, arguments, site);
     type.superTypes().stream()
         .limit(1)
-        .filter(
-            parent ->
-                interpreter.semantics().stream()
-                    .anyMatch(each -> each.followsSubclassesOf(parent.name())))
+        .filter(parent -> interpreter.semantics().followsSubclassesOf(parent.name()))
         .findFirst()
         .flatMap(parent -> ask(Optional.of(parent), Optional.empty(), call, at))
         .ifPresent(part -> LibraryParts.attach(part, at.frame().self(), at.state()));
@@ -105,7 +102,7 @@ record LibraryCalls(Interpreter interpreter) {
       AbstractValue receiver, TypeSymbol type, JavaType parent, ExecutionContext at) {
     boolean injected =
         receiver instanceof AbstractValue.Opaque
-            && interpreter.semantics().stream()
+            && interpreter.semantics().parts().stream()
                 .anyMatch(
                     each ->
                         each.followsSubclassesOf(parent.name()) && each.symbolic(parent).isEmpty());
@@ -127,12 +124,16 @@ record LibraryCalls(Interpreter interpreter) {
       return answer;
     }
     Invocation invocation = invocation(type, receiver, call, at);
-    failures(invocation)
+    List<LibrarySemantics> concerned =
+        interpreter.semantics().partsFor(invocation.typeName(), call.name());
+    interpreter
+        .semantics()
+        .failures(invocation)
         .ifPresentOrElse(
             known -> known.forEach(failure -> fail(failure, invocation, at)),
             () -> failSomehow(invocation, at));
-    interpreter.semantics().forEach(each -> each.observe(invocation));
-    for (LibrarySemantics semantics : interpreter.semantics()) {
+    concerned.forEach(each -> each.observe(invocation));
+    for (LibrarySemantics semantics : concerned) {
       Optional<AbstractValue> result = semantics.call(invocation);
       if (result.isPresent()) {
         if (!(semantics instanceof JdkSemantics)) {
@@ -176,16 +177,6 @@ record LibraryCalls(Interpreter interpreter) {
   private static boolean isBasic(String type) {
     String packageName = type.substring(0, Math.max(0, type.lastIndexOf('.')));
     return BASIC_PACKAGES.contains(packageName) && !type.equals("java.lang.Thread");
-  }
-
-  private Optional<List<Failure>> failures(Invocation invocation) {
-    for (LibrarySemantics semantics : interpreter.semantics()) {
-      Optional<List<Failure>> known = semantics.failures(invocation);
-      if (known.isPresent()) {
-        return known;
-      }
-    }
-    return Optional.empty();
   }
 
   private static void fail(Failure failure, Invocation call, ExecutionContext at) {

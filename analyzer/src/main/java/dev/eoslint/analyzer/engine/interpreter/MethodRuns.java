@@ -66,9 +66,7 @@ final class MethodRuns {
         at.frame().entered().contains(method) && !isAboutCause(method, arguments, at);
     if (runsAlready) {
       interpreter.recorder().calledAgain(method, site);
-      interpreter
-          .semantics()
-          .forEach(each -> each.calledAgain(method, arguments, site, at.state(), at.frame()));
+      interpreter.semantics().calledAgain(method, arguments, site, at.state(), at.frame());
       AbstractValue unseen = leaveOut(method, arguments, at);
       recursion.note(method, self, arguments, at.state());
       return unseen;

@@ -199,7 +199,7 @@ record Names(Interpreter interpreter) {
   }
 
   private Optional<AbstractValue> libraryConstant(String type, String name, Site site) {
-    for (LibrarySemantics semantics : interpreter.semantics()) {
+    for (LibrarySemantics semantics : interpreter.semantics().parts()) {
       Optional<AbstractValue> value = semantics.constant(type, name, site);
       if (value.isPresent()) {
         return value;

@@ -63,7 +63,7 @@ final class Roots {
     guarded(place.declaration().nameSite(), place.displayName(), execution);
     noteExhaustion(place);
     if (interpreter.budget().isSpent() || faults.size() > earlierFaults) {
-      interpreter.semantics().forEach(each -> each.givenUp(place));
+      interpreter.semantics().givenUp(place);
     }
   }
 
@@ -118,10 +118,7 @@ final class Roots {
     if (scopes.isEmpty()) {
       interpreter.onEscape(result, body);
     } else {
-      interpreter
-          .semantics()
-          .forEach(
-              each -> each.answered(result, state, body.frame(), interpreter.toLibraries(body)));
+      interpreter.semantics().answered(result, state, body.frame(), interpreter.toLibraries(body));
     }
     result.references().forEach(id -> state.changeStatuses(id, Typestate::afterUnseenUse));
     interpreter.ended(state, exits, frame);

@@ -135,9 +135,7 @@ record Statements(Interpreter interpreter) {
     AbstractValue result = interpreter.evaluate(expression, at);
     if (expression instanceof Expression.Call call && at.state().isReachable()) {
       at.state().discard(result);
-      interpreter
-          .semantics()
-          .forEach(each -> each.resultDropped(result, call.site(), at.state(), at.frame()));
+      interpreter.semantics().resultDropped(result, call.site(), at.state(), at.frame());
     }
     return at.state().isReachable();
   }

@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.engine.query.Lifecycle;
 import dev.eoslint.analyzer.engine.spi.AnnotationRole;
-import dev.eoslint.analyzer.engine.spi.CompositeSemantics;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
@@ -55,7 +54,7 @@ final class SymbolicInputs {
               .orElseGet(() -> fromOutside(parameter, method.owner(), state, frame)));
     }
     return frame.scopes().isEmpty()
-        ? new CompositeSemantics(interpreter.semantics()).passedIn(method, arguments, state, frame)
+        ? interpreter.semantics().passedIn(method, arguments, state, frame)
         : arguments;
   }
 
@@ -216,7 +215,7 @@ final class SymbolicInputs {
     return following.computeIfAbsent(
         type.name(),
         name ->
-            interpreter.semantics().stream()
+            interpreter.semantics().parts().stream()
                 .filter(each -> each.symbolic(type).isPresent())
                 .toList());
   }

@@ -20,10 +20,13 @@ final class Assertions implements LibrarySemantics {
       Set.of("isTrue", "state", "checkState", "checkArgument");
 
   @Override
+  public boolean concerns(String type, String method) {
+    return TYPES.contains(type) && METHODS.contains(method);
+  }
+
+  @Override
   public Optional<AbstractValue> call(Invocation call) {
-    if (TYPES.contains(call.typeName()) && METHODS.contains(call.method())) {
-      call.engine().decided(call.site(), call.argumentOrOpaque(0), true, call.state());
-    }
+    call.engine().decided(call.site(), call.argumentOrOpaque(0), true, call.state());
     return Optional.empty();
   }
 }

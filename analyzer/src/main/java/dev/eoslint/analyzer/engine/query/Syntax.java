@@ -44,7 +44,7 @@ public final class Syntax {
   public static List<Expression> expressionsAround(Site site, Frame frame) {
     return methodAround(site, frame).or(() -> declaredAround(site, frame.type())).stream()
         .flatMap(method -> method.declaration().body().stream())
-        .flatMap(body -> expressionsIn(body).stream())
+        .flatMap(body -> TreeWalk.findNear(site, Expression.class, body))
         .filter(expression -> expression.site().contains(site))
         .toList();
   }
@@ -179,7 +179,7 @@ public final class Syntax {
         .or(() -> declaredAround(call, frame.type()))
         .flatMap(method -> method.declaration().body())
         .stream()
-        .flatMap(body -> statementsIn(body).stream())
+        .flatMap(body -> TreeWalk.findNear(call, Statement.class, body))
         .anyMatch(statement -> isOnly(chain, statement));
   }
 

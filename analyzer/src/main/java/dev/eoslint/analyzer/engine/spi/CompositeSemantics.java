@@ -9,24 +9,62 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Several semantics as one: all are told of events, and the first answer to a question decides. */
-public record CompositeSemantics(List<LibrarySemantics> parts) implements LibrarySemantics {
+public final class CompositeSemantics implements LibrarySemantics {
+  private final List<LibrarySemantics> parts;
+  private final Map<List<String>, List<LibrarySemantics>> byTypeAndMethod = new HashMap<>();
+
+  public CompositeSemantics(List<LibrarySemantics> parts) {
+    this.parts = List.copyOf(parts);
+  }
+
+  public List<LibrarySemantics> parts() {
+    return parts;
+  }
+
+  /** Returns the parts that the calls of a method concern, with nested composites flattened. */
+  public List<LibrarySemantics> partsFor(String type, String method) {
+    return byTypeAndMethod.computeIfAbsent(
+        List.of(type, method),
+        key ->
+            parts.stream()
+                .filter(part -> part.concerns(type, method))
+                .flatMap(
+                    part ->
+                        part instanceof CompositeSemantics nested
+                            ? nested.partsFor(type, method).stream()
+                            : Stream.of(part))
+                .toList());
+  }
+
+  private List<LibrarySemantics> partsFor(Invocation call) {
+    return partsFor(call.typeName(), call.method());
+  }
+
+  @Override
+  public boolean concerns(String type, String method) {
+    return !partsFor(type, method).isEmpty();
+  }
+
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
-    return FirstAnswer.of(parts, part -> part.call(invocation));
+    return FirstAnswer.of(partsFor(invocation), part -> part.call(invocation));
   }
 
   @Override
   public void observe(Invocation invocation) {
-    parts.forEach(part -> part.observe(invocation));
+    partsFor(invocation).forEach(part -> part.observe(invocation));
   }
 
   @Override
   public Optional<List<Failure>> failures(Invocation invocation) {
-    return FirstAnswer.of(parts, part -> part.failures(invocation));
+    return FirstAnswer.of(partsFor(invocation), part -> part.failures(invocation));
   }
 
   @Override

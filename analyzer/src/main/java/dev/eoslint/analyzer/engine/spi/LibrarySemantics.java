@@ -25,6 +25,16 @@ public interface LibrarySemantics {
   Optional<AbstractValue> call(Invocation invocation);
 
   /**
+   * Returns whether {@link #call}, {@link #observe} and {@link #failures} are to get the calls of a
+   * method. The answer is kept, so it may depend on nothing else.
+   *
+   * @param type the qualified name of the receiver's type; empty if it is not known
+   */
+  default boolean concerns(String type, String method) {
+    return true;
+  }
+
+  /**
    * Sees every library call before any semantics are asked for its result, whichever of them
    * answers.
    */

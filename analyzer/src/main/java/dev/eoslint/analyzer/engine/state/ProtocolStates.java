@@ -63,7 +63,7 @@ public final class ProtocolStates {
     return ids;
   }
 
-  boolean isAny(Predicate<Typestate> property) {
+  public boolean isAny(Predicate<Typestate> property) {
     return statuses.anyMatch(possible -> possible.isAny(property));
   }
 

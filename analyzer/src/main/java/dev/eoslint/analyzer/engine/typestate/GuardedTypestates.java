@@ -20,12 +20,16 @@ public final class GuardedTypestates {
   /** The flags by protocol state; none where it is possible whatever they are. */
   private final Map<Typestate, Map<Flag, Boolean>> conditions;
 
+  /** The keys of the conditions, which each call looks through. */
+  private final Typestate[] statuses;
+
   /** All flags of the conditions, which each call and assignment looks through. */
   private Flag @Nullable [] flags;
 
   /** Takes conditions that nobody changes afterwards. */
   GuardedTypestates(Map<Typestate, Map<Flag, Boolean>> conditions) {
     this.conditions = conditions;
+    this.statuses = conditions.keySet().toArray(new Typestate[conditions.size()]);
   }
 
   public static GuardedTypestates certain(Typestate status) {
@@ -47,7 +51,7 @@ public final class GuardedTypestates {
   }
 
   public boolean isAny(Predicate<Typestate> property) {
-    for (Typestate status : conditions.keySet()) {
+    for (Typestate status : statuses) {
       if (property.test(status)) {
         return true;
       }

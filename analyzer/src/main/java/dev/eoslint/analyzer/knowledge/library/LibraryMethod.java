@@ -86,7 +86,8 @@ public enum LibraryMethod {
 
   /** Returns whether the methods of this name have the trait. */
   public boolean has(String method) {
-    return TRAITS.getOrDefault(method, List.of()).contains(this);
+    List<LibraryMethod> traits = TRAITS.get(method);
+    return traits != null && traits.contains(this);
   }
 
   /** Returns whether the trait is listed for a method under the qualified name of its type. */

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.knowledge.library;
 
+import dev.eoslint.analyzer.knowledge.DataTable;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -21,23 +21,15 @@ public enum LibraryNames {
   private final Map<String, String> meanings;
 
   LibraryNames() {
-    String heading = "[" + name().toLowerCase(Locale.ROOT).replace('_', '-') + "]";
+    String heading = name().toLowerCase(Locale.ROOT);
     Map<String, String> found = new HashMap<>();
-    for (String line : section(heading)) {
+    for (String line : DataTable.list(LibraryNames.class, "library-names.txt", heading)) {
       String[] names = line.split(" ", -1);
       for (String each : names) {
         found.put(each, names[0]);
       }
     }
     meanings = Map.copyOf(found);
-  }
-
-  private static List<String> section(String heading) {
-    return NameTable.lines("library-names.txt").stream()
-        .dropWhile(line -> !line.equals(heading))
-        .skip(1)
-        .takeWhile(line -> !line.isBlank())
-        .toList();
   }
 
   public boolean has(String name) {

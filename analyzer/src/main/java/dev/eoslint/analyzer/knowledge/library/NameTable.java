@@ -1,13 +1,10 @@
 package dev.eoslint.analyzer.knowledge.library;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.eoslint.analyzer.knowledge.DataTable;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -15,23 +12,14 @@ import java.util.stream.Collectors;
 final class NameTable {
   private NameTable() {}
 
-  static List<String> lines(String table) {
-    try (InputStream text =
-        Objects.requireNonNull(NameTable.class.getResourceAsStream(table), table)) {
-      return new String(text.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
-  }
-
   /** Returns what the words of its row mean for each name, by the name's {@link #key}. */
   static <T> Map<String, T> read(String table, Function<List<String>, T> meaning) {
     Map<String, T> found = new HashMap<>();
     String heading = "";
-    for (String line : lines(table)) {
+    for (String line : DataTable.lines(NameTable.class, table)) {
       if (line.startsWith("[")) {
         heading = line.substring(1, line.length() - 1);
-      } else if (!line.isBlank() && !line.startsWith("#")) {
+      } else {
         List<String> words = List.of(line.split(" ", -1));
         int colon = words.indexOf(":");
         T row = meaning.apply(words.subList(0, colon));
@@ -42,7 +30,8 @@ final class NameTable {
         }
       }
     }
-    return Map.copyOf(found);
+    // Most names have no row, which a HashMap tells without comparing strings.
+    return Collections.unmodifiableMap(found);
   }
 
   /** Returns the part of a table that stands under {@code heading}, by the plain names. */

@@ -7,7 +7,7 @@ import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.knowledge.names.Guess;
@@ -23,7 +23,7 @@ import java.util.Optional;
  * Clients that are generated from an OpenAPI specification or a WSDL. An effect is reported at the
  * application's call, since nobody edits generated code.
  */
-public final class GeneratedClients implements LibrarySemantics {
+public final class GeneratedClients implements ThirdPartySemantics {
 
   /** A search on this path for a kind of thing, which may keep the code from creating it twice. */
   private record Asked(String client, String thing) implements Typestate {}

@@ -10,7 +10,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Clients that are interfaces of the project with annotations: of HTTP and of SOAP. */
 public record InterfaceClients(
     Catalogue catalogue, EffectReporter reporter, RequestInterceptors interceptors)
-    implements LibrarySemantics {
+    implements ThirdPartySemantics {
 
   /** Annotations that servers use as well: the interface must be declared a client. */
   private static final String SHARED = "org.springframework.web.bind.annotation.";

@@ -20,8 +20,9 @@ public final class KafkaTransactions {
 
   /** As above, for the code of a frame. A task that a transaction waits for counts too. */
   public static boolean surround(State state, Frame frame) {
+    boolean begun = OpenTransactions.mayBeOpen(state);
     return Stream.of(frame, frame.onWaitingThread())
-        .anyMatch(each -> each.isIn(ScopeFact.class) || !open(state, each).isEmpty());
+        .anyMatch(each -> each.isIn(ScopeFact.class) || (begun && !open(state, each).isEmpty()));
   }
 
   /** What is left open when its loop ends was given up by an exception or a fenced producer. */

@@ -8,7 +8,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.Optional;
  * of a database it commits when its callback returns.
  */
 public record DatabaseTransactions(Catalogue catalogue, EffectReporter reporter)
-    implements LibrarySemantics {
+    implements ThirdPartySemantics {
 
   /** The attribute of a template that holds its manager. */
   public static final String MANAGER = "transaction manager";

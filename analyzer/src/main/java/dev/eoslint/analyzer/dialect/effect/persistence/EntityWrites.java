@@ -13,7 +13,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Entity managers, templates that save objects, active records, and repositories. */
-public final class EntityWrites implements LibrarySemantics {
+public final class EntityWrites implements ThirdPartySemantics {
 
   /**
    * The annotations by which Jakarta Data and Micronaut Data say what a method of any name does.

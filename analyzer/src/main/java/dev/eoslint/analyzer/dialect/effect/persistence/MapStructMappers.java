@@ -3,7 +3,7 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Sources;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * MapStruct methods that create an entity. The generated code leaves a property unset if it is
  * ignored or no source has a property of its name.
  */
-public record MapStructMappers(EntityMappings mappings) implements LibrarySemantics {
+public record MapStructMappers(EntityMappings mappings) implements ThirdPartySemantics {
 
   private static final String MAPPER = "org.mapstruct.Mapper";
 

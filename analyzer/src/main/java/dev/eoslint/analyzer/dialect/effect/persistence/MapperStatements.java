@@ -12,7 +12,7 @@ import dev.eoslint.analyzer.dialect.effect.mapper.MapperFiles;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.AnnotationMembers;
 import dev.eoslint.analyzer.ir.Expression;
@@ -32,7 +32,7 @@ import java.util.Optional;
  */
 public record MapperStatements(
     Catalogue catalogue, StatementExecutions executions, MapperFiles files)
-    implements LibrarySemantics {
+    implements ThirdPartySemantics {
 
   private static final String MAPPER = "org.apache.ibatis.annotations.Mapper";
 

@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** {@code ModelMapper.map}, which leaves the id of a new entity unset if the source has none. */
-public record ModelMappers(EntityMappings mappings) implements LibrarySemantics {
+public record ModelMappers(EntityMappings mappings) implements ThirdPartySemantics {
   private static final String MAPPER = "org.modelmapper.ModelMapper";
 
   @Override

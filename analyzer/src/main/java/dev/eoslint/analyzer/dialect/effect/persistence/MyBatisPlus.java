@@ -8,7 +8,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Computed;
 import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.ir.Expression;
@@ -24,7 +24,7 @@ import java.util.Set;
 /** The statements of MyBatis-Plus: those of a mapper's own, and those that wrappers build. */
 public record MyBatisPlus(
     Catalogue catalogue, MapperStatements statements, StatementExecutions executions)
-    implements LibrarySemantics {
+    implements ThirdPartySemantics {
   private static final String LIBRARY = "com.baomidou.mybatisplus.";
   private static final String WRAPPER = LIBRARY + "core.conditions.update.UpdateWrapper";
   private static final Set<String> WRAPPERS =

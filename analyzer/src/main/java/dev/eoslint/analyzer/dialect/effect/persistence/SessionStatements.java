@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.dialect.effect.mapper.MappedStatement;
 import dev.eoslint.analyzer.dialect.effect.mapper.MapperFiles;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import java.util.Optional;
 import java.util.Set;
 
@@ -13,7 +13,7 @@ import java.util.Set;
  * session.update("accounts.debit", parameters)}.
  */
 public record SessionStatements(StatementExecutions executions, MapperFiles files)
-    implements LibrarySemantics {
+    implements ThirdPartySemantics {
 
   private static final Set<String> SESSIONS =
       Set.of("org.apache.ibatis.session.SqlSession", "org.mybatis.spring.SqlSessionTemplate");

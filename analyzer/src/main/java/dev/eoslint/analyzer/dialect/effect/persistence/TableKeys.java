@@ -3,7 +3,7 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 import dev.eoslint.analyzer.dialect.effect.sql.Schema;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.source.Deferred;
@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Tells whether a unique key of its table can stop an insert from being repeated. */
-public final class TableKeys implements LibrarySemantics {
+public final class TableKeys implements ThirdPartySemantics {
   /** How the reason ends for which an insert without a unique key is repeated. */
   static final String NO_KEY = "the schema declares no unique key on its columns";
 

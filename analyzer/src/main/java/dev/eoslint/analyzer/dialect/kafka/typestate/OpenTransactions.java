@@ -51,7 +51,7 @@ public final class OpenTransactions {
 
   /** Returns whether some transaction may be open here. */
   public static boolean mayBeOpen(State state) {
-    return !state.allStatuses(InTransaction.class).isEmpty();
+    return state.protocol().isAny(InTransaction.class::isInstance);
   }
 
   /** Returns {@code action} with the calls that lead to it from the begin of the transaction. */

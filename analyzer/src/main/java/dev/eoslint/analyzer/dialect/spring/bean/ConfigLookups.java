@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -15,7 +15,7 @@ import java.util.Set;
  *
  * <p>Source: {@code Config} and {@code ConfigProvider} of MicroProfile Config.
  */
-public record ConfigLookups(Configurations configurations) implements LibrarySemantics {
+public record ConfigLookups(Configurations configurations) implements ThirdPartySemantics {
 
   private static final String CONFIG = "org.eclipse.microprofile.config.Config";
   private static final Set<String> READS = Set.of("getValue", "getOptionalValue");

@@ -66,8 +66,13 @@ final class ContainerSetters implements CallObserver {
   private final Set<Site> applied = new HashSet<>();
 
   @Override
+  public boolean concerns(String type, String method) {
+    return LibraryName.CONTAINER_SETTER.matches(method);
+  }
+
+  @Override
   public void observe(Invocation call) {
-    if (call.receiver().isEmpty() || !LibraryName.CONTAINER_SETTER.matches(call.method())) {
+    if (call.receiver().isEmpty()) {
       return;
     }
     AbstractValue receiver = LibraryParts.orWhole(call.receiver().get(), call.state());

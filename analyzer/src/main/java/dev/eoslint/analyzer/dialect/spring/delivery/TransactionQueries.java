@@ -3,13 +3,13 @@ package dev.eoslint.analyzer.dialect.spring.delivery;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.facts.Transactions;
 import java.util.Optional;
 
 /** Answers the calls with which code asks whether it runs in a transaction, where it does. */
-final class TransactionQueries implements LibrarySemantics {
+final class TransactionQueries implements ThirdPartySemantics {
   private static final String MANAGER =
       "org.springframework.transaction.support.TransactionSynchronizationManager";
 
