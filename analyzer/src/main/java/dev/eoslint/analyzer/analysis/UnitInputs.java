@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * All that the facts of a unit depend on, apart from the content of files. Whatever else of the
@@ -38,10 +37,7 @@ record UnitInputs(
   static UnitInputs of(
       AnalysisUnit unit, Workspace workspace, Map<ApplicationModule, Claims> claims) {
     Modules graph = workspace.modules();
-    List<ApplicationModule> visible =
-        Stream.concat(unit.classPath().stream(), graph.enclosing(unit.main()).stream())
-            .distinct()
-            .toList();
+    List<ApplicationModule> visible = unit.visibleIn(graph);
     return new UnitInputs(
         unit,
         visible.stream()

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.check;
 
+import dev.eoslint.analyzer.library.LibraryCache;
 import dev.eoslint.analyzer.library.SourcesJars;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.peer.PeerFiles;
@@ -15,13 +16,8 @@ import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -53,7 +49,7 @@ public final class InputDigest {
                 peers.locations().stream(),
                 jars(request))
             .flatMap(each -> each);
-    return digest(
+    return LibraryCache.key(
         Stream.of(
                 Stream.of(request.root(), request.home()).map(FileNames::toString),
                 sources.files().stream().filter(SourceFile::test).map(SourceFile::path),
@@ -65,7 +61,7 @@ public final class InputDigest {
 
   /** Returns a text that changes with these files, which need not exist. */
   public static String ofFiles(List<Path> files) {
-    return digest(files.stream().map(InputDigest::line));
+    return LibraryCache.key(files.stream().map(InputDigest::line));
   }
 
   private static SourceTree sources(LintRequest request) {
@@ -106,15 +102,6 @@ public final class InputDigest {
       return name + " " + size + " " + checksum.getValue();
     } catch (IOException unreadable) {
       return name + " is unreadable";
-    }
-  }
-
-  private static String digest(Stream<String> lines) {
-    byte[] text = lines.collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8);
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
     }
   }
 }

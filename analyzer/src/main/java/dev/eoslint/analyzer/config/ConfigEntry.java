@@ -23,12 +23,7 @@ public record ConfigEntry(
 
   /** Returns the range from the start of the key to the end of the value. */
   public Site site() {
-    return new Site(
-        keySite.file(),
-        keySite.startLine(),
-        keySite.startColumn(),
-        valueSite.endLine(),
-        valueSite.endColumn());
+    return keySite.through(valueSite);
   }
 
   /** Returns the same entry with another value. */

@@ -236,10 +236,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
   /** Returns the texts of all files that can configure, deploy or launch the unit in production. */
   Stream<SourceText> settingTexts() {
     return moduleFiles
-        .of(
-            Stream.concat(unit.classPath().stream(), modules.enclosing(unit.main()).stream())
-                .distinct()
-                .toList())
+        .of(unit.visibleIn(modules))
         .filter(file -> file.kind() != FileKind.JAVA && file.kind() != FileKind.SQL)
         .filter(file -> file.kind() != FileKind.OTHER_JVM_SOURCE && !file.test())
         .filter(

@@ -139,10 +139,7 @@ public final class HoconFiles {
   }
 
   private List<SourceFile> firstIn(List<String> folders, String name) {
-    List<ApplicationModule> scope =
-        Stream.concat(unit.classPath().stream(), modules.enclosing(unit.main()).stream())
-            .distinct()
-            .toList();
+    List<ApplicationModule> scope = unit.visibleIn(modules);
     return folders.stream()
         .flatMap(folder -> Folders.resolve(folder, name).stream())
         .map(path -> named(path, scope, file -> Optional.of(file.path())))

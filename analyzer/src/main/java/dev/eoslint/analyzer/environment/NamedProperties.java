@@ -33,12 +33,7 @@ record NamedProperties(AnalysisUnit unit, Modules modules, ModuleFiles files) {
     if (!isResource && written.startsWith("..")) {
       // The path leaves the module, whose own file of that name it does not mean.
       Optional<String> path = Folders.resolve(own.root(), written);
-      return endingIn(
-              name.get(),
-              Stream.concat(unit.classPath().stream(), modules.enclosing(unit.main()).stream())
-                  .distinct()
-                  .toList())
-          .stream()
+      return endingIn(name.get(), unit.visibleIn(modules)).stream()
           .filter(file -> path.equals(Optional.of(file.path())))
           .toList();
     }

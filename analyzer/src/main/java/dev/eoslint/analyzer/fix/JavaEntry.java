@@ -74,14 +74,7 @@ record JavaEntry(Expression.Call call, Expression key, Expression value) {
   /** Returns the range of the key and the value, or the call if it has no other entry. */
   Site site() {
     Site first = key.site();
-    return call.arguments().size() == 2
-        ? call.site()
-        : new Site(
-            first.file(),
-            first.startLine(),
-            first.startColumn(),
-            value.site().endLine(),
-            value.site().endColumn());
+    return call.arguments().size() == 2 ? call.site() : first.through(value.site());
   }
 
   /** Returns whether the key is the same in every call of the code, and so is no parameter. */

@@ -20,6 +20,13 @@ public sealed interface Expression {
     return this instanceof Select select ? Optional.of(select.name()) : simpleName();
   }
 
+  /** Returns {@code a.b.c} if this is a name, qualified or not. */
+  default Optional<String> dottedName() {
+    return this instanceof Select select
+        ? select.scope().dottedName().map(scope -> scope + "." + select.name())
+        : simpleName();
+  }
+
   /** Returns what it assigns, increments or decrements. */
   default Optional<Expression> assigned() {
     if (this instanceof Assignment assignment) {

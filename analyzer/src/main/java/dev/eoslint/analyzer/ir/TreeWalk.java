@@ -30,6 +30,11 @@ public final class TreeWalk {
     return find(form, walk -> walk.visit(code));
   }
 
+  /** Returns those in the body of {@code method}. */
+  public static <T> Stream<T> find(Class<T> form, Method method) {
+    return method.body().stream().flatMap(body -> find(form, body));
+  }
+
   /** Returns those in all code of {@code type}. */
   public static <T> Stream<T> find(Class<T> form, TypeDeclaration type) {
     return find(form, walk -> walk.visit(type));

@@ -127,15 +127,7 @@ final class Positions {
         lines.file.expressionAround(
             found.stream().mapToInt(MatchResult::start).min().orElseThrow(),
             found.stream().mapToInt(MatchResult::end).max().orElseThrow());
-    return Optional.of(
-        whole.endLine() > words.endLine()
-            ? new Site(
-                words.file(),
-                words.startLine(),
-                words.startColumn(),
-                whole.endLine(),
-                whole.endColumn())
-            : words);
+    return Optional.of(whole.endLine() > words.endLine() ? words.through(whole) : words);
   }
 
   /** Returns the anchors of the lambdas in an expression of several lines. */

@@ -23,7 +23,8 @@ public record LibraryCache(Optional<Path> folder) {
   /** Changes with whatever changes a derived text, such as the decompiler or its options. */
   private static final String FORMAT = "3";
 
-  static String key(Stream<String> parts) {
+  /** Returns the SHA-256 hash of lines. */
+  public static String key(Stream<String> parts) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       parts.forEach(part -> digest.update((part + "\n").getBytes(StandardCharsets.UTF_8)));

@@ -65,6 +65,11 @@ public record Site(String file, int startLine, int startColumn, int endLine, int
         && (endLine > other.endLine || (endLine == other.endLine && endColumn >= other.endColumn));
   }
 
+  /** Returns the range from the start of this one to the end of {@code last}. */
+  public Site through(Site last) {
+    return new Site(file, startLine, startColumn, last.endLine, last.endColumn);
+  }
+
   /** Returns the file name of the jar that this is in, if it is in a library. */
   public Optional<String> library() {
     return libraryOf(file);

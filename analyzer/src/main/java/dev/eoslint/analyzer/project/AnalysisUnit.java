@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.project;
 
 import dev.eoslint.analyzer.model.ApplicationModule;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Modules that are analysed together.
@@ -19,6 +20,11 @@ public record AnalysisUnit(
   /** Returns the application, or else the first member. */
   public ApplicationModule main() {
     return members.get(0);
+  }
+
+  /** Returns the modules whose files it can load: its class path, then the modules around it. */
+  public List<ApplicationModule> visibleIn(Modules all) {
+    return Stream.concat(classPath.stream(), all.enclosing(main()).stream()).distinct().toList();
   }
 
   /** What the modules of a unit are. */

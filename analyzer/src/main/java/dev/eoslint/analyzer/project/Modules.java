@@ -3,11 +3,10 @@ package dev.eoslint.analyzer.project;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.source.Folders;
-import java.util.ArrayDeque;
+import dev.eoslint.analyzer.source.Reachable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -71,15 +70,7 @@ public final class Modules {
 
   private static Set<ApplicationModule> reachable(
       ApplicationModule module, Map<ApplicationModule, Set<ApplicationModule>> dependencies) {
-    Set<ApplicationModule> reachable = new LinkedHashSet<>();
-    Deque<ApplicationModule> open = new ArrayDeque<>(List.of(module));
-    while (!open.isEmpty()) {
-      ApplicationModule next = open.pop();
-      if (reachable.add(next)) {
-        open.addAll(dependencies.getOrDefault(next, Set.of()));
-      }
-    }
-    return reachable;
+    return Reachable.from(List.of(module), each -> dependencies.getOrDefault(each, Set.of()));
   }
 
   /** Finds the modules of a tree. */

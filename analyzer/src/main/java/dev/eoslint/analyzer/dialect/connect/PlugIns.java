@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -104,12 +103,7 @@ record PlugIns(ModuleContext module) {
   }
 
   private static boolean names(MethodSymbol taskClass, TypeSymbol task) {
-    List<Expression> code = new ArrayList<>();
-    taskClass.declaration().body().ifPresent(new TreeWalk(code::add)::visit);
-    return code.stream()
-        .anyMatch(
-            each ->
-                each instanceof Expression.ClassLiteral literal
-                    && taskClass.owner().resolve(literal.type()).is(task.qualifiedName()));
+    return TreeWalk.find(Expression.ClassLiteral.class, taskClass.declaration())
+        .anyMatch(literal -> taskClass.owner().resolve(literal.type()).is(task.qualifiedName()));
   }
 }

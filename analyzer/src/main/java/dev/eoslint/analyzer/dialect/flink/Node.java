@@ -5,9 +5,7 @@ import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.LinkedHashSet;
+import dev.eoslint.analyzer.source.Reachable;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -73,15 +71,7 @@ final class Node {
 
   /** Returns these nodes and all that records pass before them. */
   static Set<Node> upstreamOf(List<Node> nodes) {
-    Set<Node> reached = new LinkedHashSet<>();
-    Deque<Node> open = new ArrayDeque<>(nodes);
-    while (!open.isEmpty()) {
-      Node next = open.remove();
-      if (reached.add(next)) {
-        open.addAll(next.inputs);
-      }
-    }
-    return reached;
+    return Reachable.from(nodes, node -> node.inputs);
   }
 
   /** Returns the Kafka sources that feed it. */

@@ -87,12 +87,15 @@ public record AnnotationValue(Expression expression, TypeSymbol scope) {
 
   private Optional<TypeSymbol.FieldSymbol> field() {
     if (expression instanceof Expression.Select select) {
-      return dottedName(select.scope())
+      return select
+          .scope()
+          .dottedName()
           .flatMap(scope::resolveName)
           .flatMap(JavaType::symbol)
           .flatMap(type -> type.field(select.name()));
     }
-    return dottedName(expression)
+    return expression
+        .dottedName()
         .flatMap(name -> scope.fieldInScope(name).or(() -> imported(name)));
   }
 
@@ -102,15 +105,6 @@ public record AnnotationValue(Expression expression, TypeSymbol scope) {
         .flatMap(each -> scope.named(each.memberOwner()).symbol().stream())
         .flatMap(type -> type.field(name).stream())
         .findFirst();
-  }
-
-  private static Optional<String> dottedName(Expression expression) {
-    if (expression instanceof Expression.Select select) {
-      return dottedName(select.scope()).map(scope -> scope + "." + select.name());
-    }
-    return expression instanceof Expression.Name name
-        ? Optional.of(name.identifier())
-        : Optional.empty();
   }
 
   /** Returns the qualified name of the class, if it is a class literal. */

@@ -164,13 +164,8 @@ record CaseLabels(
   }
 
   private static String text(Expression label) {
-    if (label instanceof Expression.Literal literal) {
-      return literal.text();
-    } else if (label instanceof Expression.Name name) {
-      return name.identifier();
-    } else if (label instanceof Expression.Select select) {
-      return select.name();
-    }
-    return "";
+    return label instanceof Expression.Literal literal
+        ? literal.text()
+        : label.lastName().orElse("");
   }
 }

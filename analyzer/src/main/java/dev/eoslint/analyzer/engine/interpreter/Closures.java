@@ -42,7 +42,7 @@ record Closures(Interpreter interpreter) {
     AtomicFlags.forgetSet(code, at);
     Map<String, AbstractValue> captured = at.state().locals().variables();
     if (code instanceof Expression.MethodReference reference
-        && Names.dottedName(reference.scope()).isEmpty()
+        && reference.scope().dottedName().isEmpty()
         && !(reference.scope() instanceof Expression.TypeExpression)) {
       captured = Map.of(BOUND_RECEIVER, interpreter.evaluate(reference.scope(), at));
     }

@@ -28,7 +28,9 @@ final class ConstantNames {
   static Optional<Constant> named(
       Expression expression, TypeSymbol in, Predicate<String> isVariable) {
     if (expression instanceof Expression.Select select) {
-      return Names.dottedName(select.scope())
+      return select
+          .scope()
+          .dottedName()
           .filter(scope -> !isVariable.test(Names.firstPart(scope)))
           .filter(scope -> in.fieldInScope(Names.firstPart(scope)).isEmpty())
           .flatMap(in::resolveName)

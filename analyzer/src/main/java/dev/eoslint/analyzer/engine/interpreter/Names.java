@@ -105,7 +105,7 @@ record Names(Interpreter interpreter) {
     if (expression instanceof Expression.TypeExpression type) {
       return Optional.of(at.frame().type().resolve(type.type()));
     }
-    Optional<String> written = dottedName(expression);
+    Optional<String> written = expression.dottedName();
     if (written.isEmpty()) {
       return Optional.empty();
     }
@@ -130,16 +130,6 @@ record Names(Interpreter interpreter) {
   static String firstPart(String dotted) {
     int dot = dotted.indexOf('.');
     return dot < 0 ? dotted : dotted.substring(0, dot);
-  }
-
-  /** Returns what {@code expression} looks like if it is only names with dots between them. */
-  static Optional<String> dottedName(Expression expression) {
-    if (expression instanceof Expression.Name name) {
-      return Optional.of(name.identifier());
-    } else if (expression instanceof Expression.Select select) {
-      return dottedName(select.scope()).map(scope -> scope + "." + select.name());
-    }
-    return Optional.empty();
   }
 
   private Optional<AbstractValue> fieldAround(String name, ExecutionContext at) {

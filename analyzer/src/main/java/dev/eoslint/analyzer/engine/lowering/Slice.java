@@ -9,9 +9,8 @@ import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.model.Site;
-import java.util.ArrayDeque;
+import dev.eoslint.analyzer.source.Reachable;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -113,21 +112,12 @@ final class Slice {
 
   /** Returns the routines that hold such a node, and all that call them. */
   private Set<Routine> reaching(Predicate<Op> test) {
-    Deque<Routine> open = new ArrayDeque<>();
-    nodes.forEach(
-        (routine, own) -> {
-          if (own.stream().anyMatch(test)) {
-            open.add(routine);
-          }
-        });
-    Set<Routine> found = new HashSet<>();
-    while (!open.isEmpty()) {
-      Routine next = open.remove();
-      if (found.add(next)) {
-        open.addAll(callers.getOrDefault(next, List.of()));
-      }
-    }
-    return found;
+    List<Routine> holders =
+        nodes.entrySet().stream()
+            .filter(own -> own.getValue().stream().anyMatch(test))
+            .map(Map.Entry::getKey)
+            .toList();
+    return Reachable.from(holders, routine -> callers.getOrDefault(routine, List.of()));
   }
 
   private boolean matters(Op op) {

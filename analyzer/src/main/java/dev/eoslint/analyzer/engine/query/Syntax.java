@@ -124,10 +124,7 @@ public final class Syntax {
 
   /** Returns the name in {@code total} or {@code this.total}. */
   public static Optional<String> variableName(Expression code) {
-    if (code instanceof Expression.Select select && select.scope() instanceof Expression.This) {
-      return Optional.of(select.name());
-    }
-    return code instanceof Expression.Name name ? Optional.of(name.identifier()) : Optional.empty();
+    return code.variableName();
   }
 
   public static boolean names(Expression code, String variable) {

@@ -186,15 +186,6 @@ public final class SkippedCode {
   private void add(List<Statement> code, SkipReason reason) {
     Site first = code.stream().map(Statement::site).min(Site::compareTo).orElseThrow();
     Site last = code.get(code.size() - 1).site();
-    regions.add(
-        new Region(
-            new Site(
-                first.file(),
-                first.startLine(),
-                first.startColumn(),
-                last.endLine(),
-                last.endColumn()),
-            owner,
-            reason));
+    regions.add(new Region(first.through(last), owner, reason));
   }
 }

@@ -59,13 +59,6 @@ public record PossibleConstants(TypeSymbol type, Set<String> names, boolean orNu
         : Optional.empty();
   }
 
-  /** Returns all constants of {@code type}, if it is an enum whose constants are told apart. */
-  public static Optional<PossibleConstants> allOf(TypeSymbol type) {
-    return areToldApart(type)
-        ? Optional.of(new PossibleConstants(type, declaredIn(type), false))
-        : Optional.empty();
-  }
-
   /** Returns whether {@code type} is an enum that is small enough to tell its constants apart. */
   public static boolean areToldApart(TypeSymbol type) {
     return type.declaration().kind() == TypeDeclaration.Kind.ENUM

@@ -8,10 +8,9 @@ import static org.objectweb.asm.Opcodes.ICONST_0;
 import static org.objectweb.asm.Opcodes.ICONST_1;
 import static org.objectweb.asm.Opcodes.POP;
 
-import java.util.ArrayDeque;
+import dev.eoslint.analyzer.source.Reachable;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -205,15 +204,11 @@ final class Results {
       Set<AbstractInsnNode> starts,
       Map<AbstractInsnNode, Set<AbstractInsnNode>> edges,
       Set<AbstractInsnNode> ends) {
-    Set<AbstractInsnNode> seen = new HashSet<>();
-    Deque<AbstractInsnNode> open = new ArrayDeque<>(starts);
-    while (!open.isEmpty()) {
-      AbstractInsnNode each = open.pop();
-      if (!ends.contains(each) && seen.add(each)) {
-        open.addAll(edges.getOrDefault(each, Set.of()));
-      }
-    }
-    return seen;
+    Set<AbstractInsnNode> found =
+        Reachable.from(
+            starts, each -> ends.contains(each) ? Set.of() : edges.getOrDefault(each, Set.of()));
+    found.removeAll(ends);
+    return found;
   }
 
   /** Records the edges, and takes a copy of a result and an answer about it for the result. */

@@ -61,13 +61,7 @@ final class JavaOutline {
   }
 
   private void addType(TypeDeclaration type) {
-    nodes.add(
-        new Site(
-            type.site().file(),
-            type.site().startLine(),
-            type.site().startColumn(),
-            type.nameSite().endLine(),
-            type.nameSite().endColumn()));
+    nodes.add(type.site().through(type.nameSite()));
     addAnnotations(type.annotations(), type.site());
     addMembers(type);
   }
@@ -139,7 +133,6 @@ final class JavaOutline {
 
   private static Site spanning(Site first, Site second) {
     Site start = first.compareTo(second) <= 0 ? first : second;
-    return new Site(
-        start.file(), start.startLine(), start.startColumn(), second.endLine(), second.endColumn());
+    return start.through(second);
   }
 }

@@ -164,11 +164,7 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
   }
 
   private static Optional<Effect> effectOf(Event event) {
-    return event
-        .as(Event.Judged.class)
-        .flatMap(judged -> judged.action().get())
-        .filter(Effect.class::isInstance)
-        .map(Effect.class::cast)
+    return Accesses.effectOf(event)
         .filter(effect -> effect.repetition() != Effect.Repetition.READS_ONLY);
   }
 }

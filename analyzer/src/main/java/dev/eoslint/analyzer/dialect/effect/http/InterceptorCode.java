@@ -9,12 +9,10 @@ import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -75,24 +73,16 @@ final class InterceptorCode {
   private void addClass(TypeSymbol type) {
     classes.add(type);
     // gRPC interceptors set their headers in an anonymous forwarding call.
-    new TreeWalk(
-            expression -> {
-              if (expression instanceof Expression.Creation creation) {
-                creation.body().map(type::inner).ifPresent(classes::add);
-              }
-            })
-        .visit(type.declaration());
+    TreeWalk.find(Expression.Creation.class, type.declaration())
+        .forEach(creation -> creation.body().map(type::inner).ifPresent(classes::add));
   }
 
   private void findInline(TypeSymbol owner, Set<String> registrations) {
     owner.declaration().fields().forEach(field -> addIfInterceptor(field, owner));
     for (Method method : owner.declaration().methods()) {
       if (interfaces.contains(owner.resolve(method.returnType()).name())) {
-        List<Statement> statements = new ArrayList<>();
-        method.body().ifPresent(new TreeWalk(statements::add, expression -> {})::visit);
-        statements.stream()
-            .filter(Statement.Return.class::isInstance)
-            .flatMap(result -> ((Statement.Return) result).value().stream())
+        TreeWalk.find(Statement.Return.class, method)
+            .flatMap(result -> result.value().stream())
             .forEach(value -> add(value, owner));
       }
     }

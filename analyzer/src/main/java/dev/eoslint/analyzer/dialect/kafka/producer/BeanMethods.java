@@ -99,14 +99,10 @@ public final class BeanMethods {
 
   /** A class of the project that is a producer may give each thread another one. */
   private static boolean createsProducer(MethodSymbol maker) {
-    List<JavaType> created = new ArrayList<>();
-    new TreeWalk(
-            part -> {
-              if (part instanceof Expression.Creation creation) {
-                created.add(maker.owner().resolve(creation.type()));
-              }
-            })
-        .visit(maker.owner().declaration());
+    List<JavaType> created =
+        TreeWalk.find(Expression.Creation.class, maker.owner().declaration())
+            .map(creation -> maker.owner().resolve(creation.type()))
+            .toList();
     return created.stream().anyMatch(type -> KafkaTypes.KAFKA_PRODUCER.equals(type.name()))
         && created.stream().noneMatch(BeanMethods::isProducerOfProject);
   }

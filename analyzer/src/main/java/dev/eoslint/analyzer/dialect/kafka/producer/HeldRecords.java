@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.jdk.Durations;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
@@ -14,17 +15,12 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
-import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.AbandonedProducer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Records that a producer may still hold in its buffer.
@@ -146,13 +142,8 @@ public record HeldRecords(FactCollector facts) {
 
   /** A closure sees all variables around it; what it names is what it keeps. */
   private static boolean uses(Closure closure, int producer) {
-    List<Expression> parts = new ArrayList<>();
-    new TreeWalk(parts::add).visit(closure.code());
-    return parts.stream()
-        .filter(Expression.Name.class::isInstance)
-        .flatMap(
-            name ->
-                Stream.ofNullable(closure.captured().get(((Expression.Name) name).identifier())))
+    return Syntax.partsOf(closure.code()).stream()
+        .flatMap(part -> part.simpleName().map(closure.captured()::get).stream())
         .anyMatch(value -> value.references().contains(producer));
   }
 }

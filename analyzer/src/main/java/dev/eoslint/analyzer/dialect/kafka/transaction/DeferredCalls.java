@@ -4,8 +4,6 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.ProducerCall;
-import java.util.HashSet;
-import java.util.Set;
 
 /**
  * Producer calls that a class hands to a task queue or a lazy publisher as method references. No
@@ -17,17 +15,9 @@ final class DeferredCalls {
 
   /** Returns whether another method of the class that makes {@code call} refers to {@code kind}. */
   static boolean include(ProducerCall.Kind kind, Invocation call) {
-    Set<String> names = new HashSet<>();
-    TreeWalk walk =
-        new TreeWalk(
-            part -> {
-              if (part instanceof Expression.MethodReference reference) {
-                names.add(reference.name());
-              }
-            });
-    call.frame().type().declaration().methods().stream()
+    return call.frame().type().declaration().methods().stream()
         .filter(method -> !method.site().contains(call.site()))
-        .forEach(method -> method.body().ifPresent(walk::visit));
-    return names.contains(kind.method());
+        .flatMap(method -> TreeWalk.find(Expression.MethodReference.class, method))
+        .anyMatch(reference -> reference.name().equals(kind.method()));
   }
 }

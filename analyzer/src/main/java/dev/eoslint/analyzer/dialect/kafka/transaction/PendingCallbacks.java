@@ -12,10 +12,8 @@ import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionEnd;
+import dev.eoslint.analyzer.source.Reachable;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -96,17 +94,13 @@ final class PendingCallbacks {
         Stream.concat(Stream.of(callback.owner()), holders.stream())
             .flatMap(PendingCallbacks::methodsOf)
             .toList();
-    Set<String> found = new HashSet<>();
-    Deque<String> next = new ArrayDeque<>(callback.calls());
-    while (!next.isEmpty()) {
-      String name = next.pop();
-      if (found.add(name)) {
-        methods.stream()
-            .filter(method -> method.name().equals(name))
-            .forEach(method -> next.addAll(CalledNames.in(method)));
-      }
-    }
-    return found;
+    return Reachable.from(
+        callback.calls(),
+        name ->
+            methods.stream()
+                .filter(method -> method.name().equals(name))
+                .flatMap(method -> CalledNames.in(method).stream())
+                .toList());
   }
 
   private static Stream<Method> methodsOf(TypeSymbol type) {

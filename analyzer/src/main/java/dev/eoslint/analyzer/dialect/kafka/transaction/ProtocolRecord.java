@@ -17,7 +17,6 @@ import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.SwallowedFencing;
 import dev.eoslint.analyzer.symbols.JavaProject;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -203,19 +202,9 @@ public record ProtocolRecord(FactCollector facts) {
 
   /** Unseen code in between hides the state of the producer, but not whose transaction ends. */
   private static boolean followsBegin(Invocation end) {
-    List<Site> begins = new ArrayList<>();
-    end.frame()
-        .method()
-        .flatMap(method -> method.declaration().body())
-        .ifPresent(
-            new TreeWalk(
-                    part -> {
-                      if (part instanceof Expression.Call call
-                          && call.name().equals("beginTransaction")) {
-                        begins.add(call.site());
-                      }
-                    })
-                ::visit);
-    return begins.stream().anyMatch(begin -> begin.compareTo(end.site()) < 0);
+    return end.frame().method().stream()
+        .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))
+        .filter(call -> call.name().equals("beginTransaction"))
+        .anyMatch(begin -> begin.site().compareTo(end.site()) < 0);
   }
 }

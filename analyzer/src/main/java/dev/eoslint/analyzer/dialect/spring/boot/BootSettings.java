@@ -229,6 +229,22 @@ public final class BootSettings {
     return firstSite("spring.kafka", environment);
   }
 
+  /** Returns the settings of a consumer whose auto-commit no container turns off. */
+  public static ClientConfig withoutContainer(ClientConfig config) {
+    return new ClientConfig(
+        config.role(),
+        config.settings(),
+        config.ignored(),
+        config.frameworkDefaults().stream()
+            .filter(each -> !each.equals(CONTAINER_AUTO_COMMIT))
+            .toList(),
+        config.complete(),
+        config.profile(),
+        config.beginning(),
+        config.naming(),
+        config.unreadSource());
+  }
+
   private static Optional<Site> firstSite(String prefix, SpringEnvironment environment) {
     return environment.views().stream()
         .flatMap(view -> view.under(prefix).stream())

@@ -234,11 +234,7 @@ public final class Deliveries {
   }
 
   private static boolean isUsed(Variable parameter, Method method) {
-    List<Expression> expressions = new ArrayList<>();
-    method.body().ifPresent(new TreeWalk(expressions::add)::visit);
-    return expressions.stream()
-        .anyMatch(
-            each ->
-                each instanceof Expression.Name name && name.identifier().equals(parameter.name()));
+    return TreeWalk.find(Expression.Name.class, method)
+        .anyMatch(name -> name.identifier().equals(parameter.name()));
   }
 }

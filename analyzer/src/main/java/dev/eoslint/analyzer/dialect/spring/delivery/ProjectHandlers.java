@@ -39,11 +39,10 @@ final class ProjectHandlers {
   }
 
   private static boolean alwaysThrows(Statement body) {
-    List<Statement> all = new ArrayList<>();
-    new TreeWalk(all::add, expression -> {}).visit(body);
+
     return body instanceof Statement.Block block
         && block.statements().stream().anyMatch(Statement.Throw.class::isInstance)
-        && all.stream().noneMatch(Statement.Return.class::isInstance);
+        && TreeWalk.find(Statement.Return.class, body).findAny().isEmpty();
   }
 
   /**

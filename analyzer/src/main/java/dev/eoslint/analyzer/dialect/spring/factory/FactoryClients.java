@@ -47,7 +47,7 @@ record FactoryClients(FactCollector facts) {
             Framework.KAFKA_CLIENTS,
             call.frame().path(),
             facts.program(),
-            factory.configs().stream().map(FactoryClients::withoutContainer).toList());
+            factory.configs().stream().map(BootSettings::withoutContainer).toList());
     given(call, 3).ifPresent(properties -> Overrides.of(properties, call.state()).applyTo(fact));
     // A single argument is the suffix of the client id.
     given(call, 0)
@@ -59,21 +59,6 @@ record FactoryClients(FactCollector facts) {
             consumer.id(), new ConsumerTypestate.Idle(ConsumerTypestate.Subscription.UNSEEN));
     facts.addConsumer(consumer.id(), fact);
     return consumer;
-  }
-
-  private static ClientConfig withoutContainer(ClientConfig config) {
-    return new ClientConfig(
-        config.role(),
-        config.settings(),
-        config.ignored(),
-        config.frameworkDefaults().stream()
-            .filter(each -> !each.equals(BootSettings.CONTAINER_AUTO_COMMIT))
-            .toList(),
-        config.complete(),
-        config.profile(),
-        config.beginning(),
-        config.naming(),
-        config.unreadSource());
   }
 
   /** A prefix in the call replaces that of the factory, whichever factory it is. */

@@ -106,18 +106,7 @@ final class ListenerConsumers {
 
   /** Before Spring Kafka 2.3, a container does not turn auto-commit off. */
   private ClientConfig inContainer(ClientConfig config) {
-    return new ClientConfig(
-        config.role(),
-        config.settings(),
-        config.ignored(),
-        config.frameworkDefaults().stream()
-            .filter(each -> !(leavesAutoCommit && each.equals(BootSettings.CONTAINER_AUTO_COMMIT)))
-            .toList(),
-        config.complete(),
-        config.profile(),
-        config.beginning(),
-        config.naming(),
-        config.unreadSource());
+    return leavesAutoCommit ? BootSettings.withoutContainer(config) : config;
   }
 
   /** Returns the string of an attribute with its placeholders resolved. */
