@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.connect;
 
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.ir.Expression;
@@ -42,7 +43,7 @@ record EarlyRelease(TypeSymbol task, Set<MethodSymbol> reached, List<Site> relea
   }
 
   private static boolean usesState(MethodSymbol method) {
-    return find(Expression.class, method)
+    return CallStack.partsOf(method, Expression.class)
         .flatMap(code -> code.variableName().flatMap(method.owner()::fieldInScope).stream())
         .anyMatch(
             field -> !Guess.LOGGER_FIELD_TYPE.matches(field.declaration().type().simpleName()));
@@ -52,7 +53,7 @@ record EarlyRelease(TypeSymbol task, Set<MethodSymbol> reached, List<Site> relea
   private void walk(MethodSymbol method, Site from) {
     boolean own = task.lineage().contains(method.owner());
 
-    for (Expression.Call call : find(Expression.Call.class, method).toList()) {
+    for (Expression.Call call : CallStack.partsOf(method, Expression.Call.class).toList()) {
       if (Syntax.handlersAround(call.site(), method)
           .anyMatch(it -> it.body().site().contains(call.site()))) {
         continue;
@@ -84,16 +85,13 @@ record EarlyRelease(TypeSymbol task, Set<MethodSymbol> reached, List<Site> relea
     TypeSymbol owner = method.owner();
     return Stream.of(
             method.declaration().parameters().stream(),
-            find(Statement.LocalVariables.class, method).flatMap(it -> it.variables().stream()),
-            find(Statement.Loop.class, method).flatMap(it -> it.element().stream()))
+            CallStack.partsOf(method, Statement.LocalVariables.class)
+                .flatMap(it -> it.variables().stream()),
+            CallStack.partsOf(method, Statement.Loop.class).flatMap(it -> it.element().stream()))
         .flatMap(variables -> variables.filter(it -> it.name().equals(name)))
         .findFirst()
         .map(variable -> owner.resolve(variable.type()))
         .or(() -> owner.fieldInScope(name).map(it -> it.owner().resolve(it.declaration().type())))
         .or(() -> owner.resolveName(name));
-  }
-
-  private static <T> Stream<T> find(Class<T> form, MethodSymbol method) {
-    return method.declaration().body().stream().flatMap(body -> TreeWalk.find(form, body));
   }
 }

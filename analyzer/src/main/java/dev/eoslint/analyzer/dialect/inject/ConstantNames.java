@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.inject;
 
-import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
@@ -16,7 +16,7 @@ public final class ConstantNames {
   public static boolean areGivenTo(Invocation call, String... endings) {
     List<Expression> inside = new ArrayList<>();
     TreeWalk walk = new TreeWalk(inside::add);
-    CallStack.methodAround(call.site(), call.frame())
+    Syntax.methodAround(call.site(), call.frame())
         .flatMap(method -> method.declaration().body())
         .ifPresent(walk::visit);
     return inside.stream()

@@ -2,12 +2,12 @@ package dev.eoslint.analyzer.dialect.topic;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
@@ -68,7 +68,7 @@ final class StoredValues {
         .filter(value -> !isNull(value))
         .ifPresent(value -> found.add(evaluated(value, field.owner())));
     for (MethodSymbol method : users(field.owner(), name)) {
-      parts(Expression.Assignment.class, method)
+      CallStack.partsOf(method, Expression.Assignment.class)
           .filter(assignment -> isField(assignment.target(), field, method))
           .forEach(assignment -> add(assignment.value(), method));
     }
@@ -107,14 +107,14 @@ final class StoredValues {
       }
     }
     List<Variable> locals =
-        parts(Statement.LocalVariables.class, in)
+        CallStack.partsOf(in, Statement.LocalVariables.class)
             .flatMap(declared -> declared.variables().stream())
             .filter(local -> local.name().equals(name))
             .toList();
     for (Variable local : locals) {
       if (follows(local)) {
         local.initialiser().ifPresent(initial -> add(initial, in));
-        parts(Expression.Assignment.class, in)
+        CallStack.partsOf(in, Expression.Assignment.class)
             .filter(assignment -> assignment.target().simpleName().equals(Optional.of(name)))
             .forEach(assignment -> add(assignment.value(), in));
       }
@@ -147,17 +147,17 @@ final class StoredValues {
   private static Stream<List<Expression>> argumentsOfCalls(
       MethodSymbol callee, MethodSymbol caller) {
     if (!callee.declaration().isConstructor()) {
-      return parts(Expression.Call.class, caller)
+      return CallStack.partsOf(caller, Expression.Call.class)
           .filter(call -> call.name().equals(callee.declaration().name()))
           .map(Expression.Call::arguments);
     }
     return Stream.concat(
-        parts(Expression.Creation.class, caller)
+        CallStack.partsOf(caller, Expression.Creation.class)
             .filter(
                 creation ->
                     creation.type().simpleName().equals(callee.owner().declaration().name()))
             .map(Expression.Creation::arguments),
-        parts(Statement.ConstructorCall.class, caller)
+        CallStack.partsOf(caller, Statement.ConstructorCall.class)
             .filter(any -> caller.owner().lineage().contains(callee.owner()))
             .map(Statement.ConstructorCall::arguments));
   }
@@ -174,10 +174,6 @@ final class StoredValues {
                 user.declaration().methods().stream().map(method -> new MethodSymbol(user, method)))
         .filter(method -> member.isEmpty() || method.declaration().mayMention(member))
         .toList();
-  }
-
-  private static <T> Stream<T> parts(Class<T> form, MethodSymbol method) {
-    return method.declaration().body().stream().flatMap(body -> TreeWalk.find(form, body));
   }
 
   private static boolean isNull(Expression value) {

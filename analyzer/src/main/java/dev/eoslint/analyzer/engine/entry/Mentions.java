@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.entry;
 
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.Method;
@@ -72,7 +73,7 @@ final class Mentions {
         new TreeWalk(
             expression -> {
               if (expression instanceof Expression.Assignment assignment) {
-                nameOf(assignment.target())
+                Syntax.variableName(assignment.target())
                     .filter(name -> constructor.owner().field(name).isPresent())
                     .ifPresent(
                         name ->
@@ -83,15 +84,6 @@ final class Mentions {
             });
     constructor.declaration().body().ifPresent(assignments::visit);
     return byField;
-  }
-
-  private static Optional<String> nameOf(Expression target) {
-    if (target instanceof Expression.Select select && select.scope() instanceof Expression.This) {
-      return Optional.of(select.name());
-    }
-    return target instanceof Expression.Name name
-        ? Optional.of(name.identifier())
-        : Optional.empty();
   }
 
   private void functionsIn(Expression value) {

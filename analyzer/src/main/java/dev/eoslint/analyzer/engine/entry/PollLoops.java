@@ -1,14 +1,13 @@
 package dev.eoslint.analyzer.engine.entry;
 
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -84,22 +83,9 @@ record PollLoops(ClientCallers callers, Function<MethodSymbol, List<TypeSymbol>>
     if (method.declaration().returnType().simpleName().equals("ConsumerRecords")) {
       return false;
     }
-    List<Site> loops = new ArrayList<>();
-    List<Site> calls = new ArrayList<>();
-    TreeWalk walk =
-        new TreeWalk(
-            statement -> {
-              if (statement instanceof Statement.Loop loop
-                  && loop.kind() != Statement.LoopKind.FOR_EACH) {
-                loops.add(loop.site());
-              }
-            },
-            expression -> {
-              if (expression instanceof Expression.Call call && call.name().equals(called)) {
-                calls.add(call.site());
-              }
-            });
-    method.declaration().body().ifPresent(walk::visit);
-    return calls.stream().anyMatch(call -> loops.stream().anyMatch(loop -> loop.contains(call)));
+    return CallStack.partsOf(method, Statement.Loop.class)
+        .filter(loop -> loop.kind() != Statement.LoopKind.FOR_EACH)
+        .flatMap(loop -> TreeWalk.find(Expression.Call.class, loop))
+        .anyMatch(call -> call.name().equals(called));
   }
 }

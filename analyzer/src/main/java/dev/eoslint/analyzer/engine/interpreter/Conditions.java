@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Flag;
 import dev.eoslint.analyzer.ir.Expression;
@@ -7,7 +8,6 @@ import dev.eoslint.analyzer.ir.TreeWalk;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Relates conditions to the flags that they test, so that a flag that is tested twice goes the same
@@ -63,18 +63,12 @@ final class Conditions {
    * Returns whether {@code condition} reads more than local variables, which only this code sets.
    */
   static boolean isSetElsewhere(Expression condition, ExecutionContext at) {
-    AtomicBoolean found = new AtomicBoolean();
-    new TreeWalk(
-            part -> {
-              boolean field =
-                  part instanceof Expression.Name name
-                      && at.state().variable(name.identifier()).isEmpty();
-              if (field || part instanceof Expression.Select || part instanceof Expression.Call) {
-                found.set(true);
-              }
-            })
-        .visit(condition);
-    return found.get();
+    return Syntax.partsOf(condition).stream()
+        .anyMatch(
+            part ->
+                part instanceof Expression.Name name
+                    ? at.state().variable(name.identifier()).isEmpty()
+                    : part instanceof Expression.Select || part instanceof Expression.Call);
   }
 
   /**

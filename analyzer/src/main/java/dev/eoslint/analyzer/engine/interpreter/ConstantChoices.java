@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -29,17 +28,10 @@ record ConstantChoices(TypeSymbol type, Predicate<String> isVariable) {
   }
 
   private static List<Expression> yields(List<Statement> body) {
-    List<Expression> values = new ArrayList<>();
-    TreeWalk walk =
-        new TreeWalk(
-            statement -> {
-              if (statement instanceof Statement.Yield yield) {
-                values.add(yield.value());
-              }
-            },
-            expression -> {});
-    body.forEach(walk::visit);
-    return values;
+    return body.stream()
+        .flatMap(code -> TreeWalk.find(Statement.Yield.class, code))
+        .map(Statement.Yield::value)
+        .toList();
   }
 
   private boolean isTold(Expression value) {

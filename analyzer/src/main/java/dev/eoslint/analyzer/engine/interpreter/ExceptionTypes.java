@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.exception.Thrown;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Cause;
 import dev.eoslint.analyzer.engine.spi.Failure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
@@ -9,7 +10,6 @@ import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Compares the types of exceptions with those that handlers and type tests name. */
 record ExceptionTypes(Interpreter interpreter) {
@@ -109,9 +108,7 @@ record ExceptionTypes(Interpreter interpreter) {
           .map(JavaType::name)
           .findFirst();
     }
-    return interpreter.semantics().parts().stream()
-        .flatMap(each -> each.superClassOf(type).stream())
-        .findFirst();
+    return interpreter.semantics().superClassOf(type);
   }
 
   /** Returns an object for a caught exception. */
@@ -191,19 +188,14 @@ record ExceptionTypes(Interpreter interpreter) {
 
   /** Returns whether {@code condition} depends on an exception that was caught. */
   boolean isLookedAt(Expression condition, State state) {
-    AtomicBoolean found = new AtomicBoolean();
-    new TreeWalk(
-            expression -> {
-              if (expression instanceof Expression.Name name
-                  && state
-                      .variable(name.identifier())
-                      .filter(value -> isCaught(value, state))
-                      .isPresent()) {
-                found.set(true);
-              }
-            })
-        .visit(condition);
-    return found.get();
+    return Syntax.partsOf(condition).stream()
+        .anyMatch(
+            part ->
+                part instanceof Expression.Name name
+                    && state
+                        .variable(name.identifier())
+                        .filter(it -> isCaught(it, state))
+                        .isPresent());
   }
 
   /** Returns whether {@code value} can be an exception that was caught, or the cause of one. */

@@ -3,13 +3,12 @@ package dev.eoslint.analyzer.engine.interpreter;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The code that a handler leaves out for one element of a collection: it reports what failed and
@@ -53,25 +52,17 @@ record LeftOut(Reporting reporting) {
 
   /** Returns the body of the innermost lambda or method around {@code site}. */
   private static Optional<Site> bodyAround(Site site, ExecutionContext at) {
-    List<Site> bodies = new ArrayList<>();
-    TreeWalk walk =
-        new TreeWalk(
-            expression -> {
-              if (expression instanceof Expression.Lambda lambda) {
-                bodies.add(lambda.body().site());
-              }
-            });
-    for (Method method : at.frame().type().declaration().methods()) {
-      method
-          .body()
-          .filter(body -> body.site().contains(site))
-          .ifPresent(
-              body -> {
-                bodies.add(body.site());
-                walk.visit(body);
-              });
-    }
-    return bodies.stream().filter(body -> body.contains(site)).reduce((outer, inner) -> inner);
+    return at.frame().type().declaration().methods().stream()
+        .flatMap(method -> method.body().stream())
+        .filter(body -> body.site().contains(site))
+        .flatMap(
+            body ->
+                Stream.concat(
+                    Stream.of(body),
+                    TreeWalk.find(Expression.Lambda.class, body).map(Expression.Lambda::body)))
+        .map(Statement::site)
+        .filter(body -> body.contains(site))
+        .reduce((outer, inner) -> inner);
   }
 
   private static Site from(Statement.Try attempt, Site end) {

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
-import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
@@ -189,11 +188,9 @@ record Names(Interpreter interpreter) {
   }
 
   private Optional<AbstractValue> libraryConstant(String type, String name, Site site) {
-    for (LibrarySemantics semantics : interpreter.semantics().parts()) {
-      Optional<AbstractValue> value = semantics.constant(type, name, site);
-      if (value.isPresent()) {
-        return value;
-      }
+    Optional<AbstractValue> value = interpreter.semantics().constant(type, name, site);
+    if (value.isPresent()) {
+      return value;
     }
     boolean looksConstant = name.equals(name.toUpperCase(Locale.ROOT)) && type.contains(".");
     return looksConstant

@@ -291,12 +291,7 @@ final class ResultUses {
 
   /** The code of a class of its own sees the variables around it. */
   private void capture(TypeDeclaration declaration) {
-    new TreeWalk(
-            part -> {
-              if (part instanceof Expression.Name name) {
-                variables.useOtherwise(name.identifier());
-              }
-            })
-        .visit(declaration);
+    TreeWalk.find(Expression.Name.class, declaration)
+        .forEach(name -> variables.useOtherwise(name.identifier()));
   }
 }

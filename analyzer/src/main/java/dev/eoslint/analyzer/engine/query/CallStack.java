@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The source code around a call and around each call that leads to it. */
@@ -33,7 +32,7 @@ public final class CallStack {
   }
 
   private static void collect(Site call, Frame frame, List<Enclosing> found) {
-    for (MethodSymbol method : methodAround(call, frame).stream().toList()) {
+    for (MethodSymbol method : Syntax.methodAround(call, frame).stream().toList()) {
       partsOf(method, Statement.class)
           .filter(statement -> statement.site().contains(call))
           .forEach(statement -> found.add(new Enclosing(statement, call, method)));
@@ -51,7 +50,7 @@ public final class CallStack {
       return false;
     }
     Site call = frame.path().get(frame.path().size() - 1).site();
-    return methodAround(call, frame).stream()
+    return Syntax.methodAround(call, frame).stream()
         .flatMap(method -> partsOf(method, Expression.class))
         .anyMatch(each -> each.site().equals(call) && isOnSelf(each));
   }
@@ -65,12 +64,5 @@ public final class CallStack {
 
   private static boolean isSelf(Expression receiver) {
     return receiver instanceof Expression.This || receiver instanceof Expression.Super;
-  }
-
-  /** Returns the innermost method on the stack whose code holds {@code site}. */
-  public static Optional<MethodSymbol> methodAround(Site site, Frame frame) {
-    return frame.entered().stream()
-        .filter(method -> method.declaration().site().contains(site))
-        .reduce((outer, inner) -> inner);
   }
 }

@@ -83,7 +83,7 @@ public final class CallDefaults {
                 type ->
                     isUnderstood(type)
                         && !type.endsWith("Exception")
-                        && !isOfHarmlessLibrary(type)
+                        && !ofHarmlessLibrary.computeIfAbsent(type, harmless::contains)
                         && call.guesser().matches(Guess.INSTRUMENTATION_TYPE, type))
             .orElseGet(() -> call.is(Guess.COUNTING_METHOD));
   }
@@ -275,10 +275,6 @@ public final class CallDefaults {
   private static boolean alsoChanges(String method) {
     return (method.contains("And") || method.contains("Or"))
         && OperationName.of(method).hasSecondVerb();
-  }
-
-  private boolean isOfHarmlessLibrary(String type) {
-    return ofHarmlessLibrary.computeIfAbsent(type, harmless::contains);
   }
 
   boolean isUnderstood(String type) {

@@ -48,6 +48,7 @@ public record UnseenCalls(CallDefaults defaults) {
   /** Returns whether a call saves something in a database transaction, and so in its database. */
   boolean writesDatabase(UnfollowedCall call) {
     return call.reason() == UnfollowedCall.Reason.NOT_IN_VIEW
+        && Guess.ROW_SAVING_METHOD.matches(call.method())
         && Transactions.around(call.frame()).database().isPresent()
         && defaults.savesRows(outward(call, true, false));
   }

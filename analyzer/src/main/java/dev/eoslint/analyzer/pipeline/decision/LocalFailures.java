@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
-import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
@@ -63,16 +62,15 @@ record LocalFailures(FlowCode code, List<Lead> suspects) {
   }
 
   private boolean isLocal(Statement.Try attempt, Site handler) {
-    List<Event> guarded = code.events(event -> isIn(attempt, event)).toList();
     return !namesOutage(attempt)
-        && guarded.stream().noneMatch(event -> reachesOut(event, attempt))
+        && !code.has(event -> isIn(attempt, event) && reachesOut(event, attempt))
         // The suspect pass also sees work that the interpreter has not got to.
         && suspects.stream()
             .filter(lead -> lead.site().equals(handler))
             .flatMap(lead -> lead.work().stream())
             .allMatch(
                 work ->
-                    guarded.stream().anyMatch(event -> event.site().equals(work.site()))
+                    code.has(event -> event.site().equals(work.site()) && isIn(attempt, event))
                         && (LibraryName.REFLECTIVE_CALL.matches(work.meaning().name())
                             || Guess.LOCAL_SETTER_CALL.matches(work.meaning().name())));
   }
@@ -85,11 +83,8 @@ record LocalFailures(FlowCode code, List<Lead> suspects) {
   }
 
   private static boolean isIn(Statement.Try attempt, Event event) {
-    return Stream.concat(Stream.of(event.site()), event.frame().path().stream().map(CallStep::site))
-        .anyMatch(
-            site ->
-                attempt.body().site().contains(site)
-                    || attempt.resources().stream().anyMatch(it -> it.site().contains(site)));
+    return event.isWithin(attempt.body().site())
+        || attempt.resources().stream().anyMatch(it -> event.isWithin(it.site()));
   }
 
   private boolean reachesOut(Event event, Statement.Try attempt) {

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.delivery.InertCode;
 import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.BufferingSend;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
@@ -74,7 +75,7 @@ public final class TrustedResults {
     Optional<Use> answer = Optional.empty();
     for (Site call : calls) {
       Optional<TrustedResults> level =
-          CallStack.methodAround(call, frame).map(method -> new TrustedResults(method, call));
+          Syntax.methodAround(call, frame).map(method -> new TrustedResults(method, call));
       Optional<Use> decision = level.flatMap(TrustedResults::decision);
       Optional<Site> returned = level.flatMap(TrustedResults::returned);
       if (decision.isPresent() || returned.isEmpty()) {

@@ -1,9 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.catalogue;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.eoslint.analyzer.knowledge.DataTable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The libraries through which applications have effects outside of Kafka.
@@ -62,22 +60,11 @@ public record Catalogue(
 
   /** Reads the catalogue that comes with eoslint. */
   public static Catalogue load() {
-    StringBuilder tables = new StringBuilder();
-    for (String library : LIBRARIES) {
-      tables.append(read(FOLDER + library + ".txt")).append('\n');
-    }
-    return CatalogueReader.read(tables.toString());
-  }
-
-  private static String read(String resource) {
-    try (InputStream in = Catalogue.class.getResourceAsStream(resource)) {
-      if (in == null) {
-        throw new IllegalStateException("Resource " + resource + " is missing");
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return CatalogueReader.read(
+        LIBRARIES.stream()
+            .flatMap(
+                library -> DataTable.lines(Catalogue.class, FOLDER + library + ".txt").stream())
+            .collect(Collectors.joining("\n")));
   }
 
   /** Returns this catalogue with what the settings say, which wins. */

@@ -46,10 +46,10 @@ public final class GeneratedClients implements ThirdPartySemantics {
 
   /** A stub's operations implement the port, and only marshal their arguments for one call. */
   private static boolean isOperationOfStub(MethodSymbol method) {
-    return method.owner().superTypes().stream()
-            .anyMatch(it -> LibraryName.AXIS_STUB.matches(it.name()))
+    return method.declaration().modifiers().containsAll(List.of(Method.THROWS, "public"))
         && !method.declaration().isConstructor()
-        && method.declaration().modifiers().containsAll(List.of("public", Method.THROWS));
+        && method.owner().superTypes().stream()
+            .anyMatch(it -> LibraryName.AXIS_STUB.matches(it.name()));
   }
 
   @Override

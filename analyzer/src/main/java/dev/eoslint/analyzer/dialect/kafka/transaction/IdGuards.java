@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.kafka.transaction;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeParts;
@@ -63,9 +64,7 @@ final class IdGuards {
   }
 
   private static boolean isGuard(Site condition, Frame frame) {
-    return CallStack.methodAround(condition, frame)
-        .filter(it -> isGuard(condition, it))
-        .isPresent();
+    return Syntax.methodAround(condition, frame).filter(it -> isGuard(condition, it)).isPresent();
   }
 
   private static boolean isGuard(Site condition, MethodSymbol method) {
