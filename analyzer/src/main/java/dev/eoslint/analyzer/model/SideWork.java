@@ -21,7 +21,7 @@ public enum SideWork {
   CACHE(Guess.CACHE_WORD),
   /** What is pushed to whoever is watching now. */
   LIVE_VIEW(Guess.LIVE_VIEW_WORD),
-  /** Logs, error dumps, metrics and traces. */
+  /** Logs, metrics and traces. */
   TELEMETRY(Guess.TELEMETRY_WORD),
   /** Rows that record what has happened. */
   HISTORY(Guess.HISTORY_WORD),
@@ -78,10 +78,6 @@ public enum SideWork {
     }
     if (isRedisPublish(kind, call)) {
       return Optional.of(LIVE_VIEW);
-    }
-    if ((kind == EffectKind.OBJECT || kind == EffectKind.FILE)
-        && names.stream().anyMatch(Guess.ERROR_DUMP_WORD::occursIn)) {
-      return Optional.of(TELEMETRY);
     }
     List<String> all = new ArrayList<>(names);
     all.add(call);

@@ -120,7 +120,6 @@ public record Commands(CallDefaults defaults, FactCollector facts) {
 
   private static boolean onlyAnswers(String method, Collaborator target) {
     return target.operation(method).asks()
-        || target.guesser().matches(Guess.TRAILING_GET, method)
         || CallDefaults.answers(method, target.guesser())
         || target.operation(method).hasOnly(Guess.HARMLESS_VERB);
   }

@@ -81,36 +81,11 @@ record SenderReliance(FlowCode code, FactCollector facts) {
   /** Returns whether the send passes on input whose source then no longer has it. */
   private boolean givesUpInput(Site send) {
     return leadingTo(send).anyMatch(it -> listens(it) || takesRecords(it) || settles(it))
-        || (leadingTo(send).anyMatch(it -> hearsEvents(it) || subscribes(it))
+        || (leadingTo(send).anyMatch(SenderReliance::subscribes)
             && leadingTo(send).noneMatch(it -> SideWork.named(it.displayName()).isPresent()));
   }
 
-  /** A library tells its listener of an event once, whether or not the send succeeds. */
-  private static boolean hearsEvents(MethodSymbol method) {
-    Predicate<String> isForeign = Predicate.not(Guess.LIFE_CYCLE_LISTENER::matches);
-    return CalledNames.in(method.declaration()).stream()
-            .filter(Guess.EVENT_REGISTRATION::matches)
-            .filter(isForeign)
-            .anyMatch(name -> handsOver(method, name))
-        || (method.declaration().annotations().stream()
-                .anyMatch(it -> it.simpleName().equals("Override"))
-            && method.owner().superTypes().stream()
-                .filter(type -> type.symbol().isEmpty())
-                .anyMatch(
-                    type ->
-                        Guess.EVENT_LISTENER_TYPE.matches(type.name())
-                            && isForeign.test(type.name())));
-  }
-
-  private static boolean handsOver(MethodSymbol method, String name) {
-    return callsIn(method)
-        .filter(call -> call.name().equals(name))
-        .flatMap(call -> call.arguments().stream())
-        .anyMatch(
-            it -> it instanceof Expression.Lambda || it instanceof Expression.MethodReference);
-  }
-
-  /** A stream that is handed in gives its subscriber each element once, as a library's events. */
+  /** A stream that is handed in gives its subscriber each element once. */
   private static boolean subscribes(MethodSymbol method) {
     return CalledNames.in(method.declaration()).contains("subscribe")
         && method.declaration().parameters().stream()

@@ -115,11 +115,9 @@ record SideLosses(FlowCode code, Set<Site> work, List<Loss> losses, List<Lead> s
   }
 
   private static boolean isReport(List<CallStep> path, Site send) {
-    List<String> names = SideWork.namesOnPath(path, send);
-    return names.stream().anyMatch(Guess.STATISTICS_SENDER::matches)
-        || SideWork.named(names)
-            .filter(kind -> kind == SideWork.TELEMETRY || kind == SideWork.STATISTICS)
-            .isPresent();
+    return SideWork.named(SideWork.namesOnPath(path, send))
+        .filter(kind -> kind == SideWork.TELEMETRY || kind == SideWork.STATISTICS)
+        .isPresent();
   }
 
   /** Returns whether a pipeline only does side work, and another one of its unit the main work. */

@@ -178,7 +178,7 @@ final class CatchBlocks {
   /** Gives the code after a handler the variables in which that has set an outcome, if any. */
   private static boolean leavesOutcome(
       Statement.Try attempt, Statement.Catch handler, Scope inside, Scope after) {
-    if (attempt.finallyBlock().isEmpty() && DeadLetters.jumps(handler.body())) {
+    if (attempt.finallyBlock().isEmpty() && jumps(handler.body())) {
       return false;
     }
     List<String> set =
@@ -273,6 +273,11 @@ final class CatchBlocks {
                 (each instanceof Statement.Return exit && exit.value().isPresent())
                     || (each instanceof Statement.ExpressionStatement only
                         && only.expression() instanceof Expression.Assignment));
+  }
+
+  private static boolean jumps(Statement code) {
+    return Stream.of(Statement.Return.class, Statement.Continue.class, Statement.Break.class)
+        .anyMatch(form -> holds(code, form));
   }
 
   static boolean holds(Statement code, Class<? extends Statement> form) {

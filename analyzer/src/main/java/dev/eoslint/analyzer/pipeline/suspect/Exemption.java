@@ -8,8 +8,7 @@ public enum Exemption {
   ENDS_PROCESS("It ends the process."),
   RETRIES("It has the work tried again."),
   KEEPS_RECORD("It stores or sends the record."),
-  KEPT_LATER(
-      "The code after it dead-letters the record, or stores or sends the outcome that it sets."),
+  KEPT_LATER("The code after it stores or sends the outcome that it sets."),
   REPORTS_FAILURE("It passes the failure on in a variable or a future."),
   TELLS_CALLER("Its caller gets another result after a failure, and uses it."),
   ENDS_LOOP("It leaves the poll loop."),

@@ -95,15 +95,9 @@ final class Statements {
   /** Walks statements in order. Work that follows a commit on the same path makes it suspect. */
   void walkAll(List<Statement> statements, Scope scope) {
     List<Lead> commits = new ArrayList<>();
-    boolean deadLetters = statements.size() > 1 && DeadLetters.areAmong(statements);
-    for (int index = 0; index < statements.size(); index++) {
-      Statement statement = statements.get(index);
+    for (Statement statement : statements) {
       Scope part = scope.apart();
-      pass.keptIf(
-          deadLetters
-              && DeadLetters.follow(
-                  statement, statements.subList(index + 1, statements.size()), scope),
-          () -> walk(statement, part));
+      walk(statement, part);
       Summary done = part.summary();
       if (done.does(Act.POLLS)) {
         commits.clear();

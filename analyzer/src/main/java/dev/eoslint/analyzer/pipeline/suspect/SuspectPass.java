@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls;
 import dev.eoslint.analyzer.pipeline.call.Work;
 import dev.eoslint.analyzer.pipeline.suspect.Operand.Trait;
@@ -59,14 +58,12 @@ public final class SuspectPass {
   private final Deferred<List<Lead>> concluded = new Deferred<>(this::conclude);
   private final boolean consumes;
   private boolean remote;
-  private boolean kept;
   private boolean handling;
 
   /** What the summary of a method or function depends on. */
   private record Input(
       Object code,
       boolean remote,
-      boolean kept,
       boolean handling,
       List<Set<Trait>> traits,
       List<Site> functions) {}
@@ -75,7 +72,6 @@ public final class SuspectPass {
     return new Input(
         code,
         remote,
-        kept,
         handling,
         Stream.concat(Stream.of(self), arguments.stream()).map(this::traitsOf).toList(),
         arguments.stream()
@@ -186,9 +182,6 @@ public final class SuspectPass {
     if (remote) {
       lead.markRemote();
     }
-    if (kept && lead.kind() == Suspect.Kind.HANDLER) {
-      lead.exempt(Exemption.KEPT_LATER);
-    }
     leads.add(lead);
     return lead;
   }
@@ -214,14 +207,6 @@ public final class SuspectPass {
 
   boolean isHandling() {
     return handling;
-  }
-
-  /** Walks code. If the record is dead-lettered after it, none of its handlers loses the record. */
-  void keptIf(boolean deadLettered, Runnable walk) {
-    boolean before = kept;
-    kept |= deadLettered;
-    walk.run();
-    kept = before;
   }
 
   Summary summarize(

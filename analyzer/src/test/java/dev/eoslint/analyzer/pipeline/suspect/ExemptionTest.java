@@ -57,13 +57,9 @@ final class ExemptionTest {
       case KEEPS_RECORD -> listener(caught(STORE, "producer." + SEND + ").get();"));
       case KEPT_LATER ->
           listener(
-                  "try { store(order); } catch (Exception failure) {\n"
-                      + caught("rest.postForObject(\"http://shop/undo\", order, String.class);", "")
-                      + "sendToDeadLetter(order); }")
-              .with(
-                  "void sendToDeadLetter(String order) throws Exception { producer."
-                      + SEND
-                      + ").get(); }");
+              "String outcome = \"stored\";"
+                  + caught(STORE, "outcome = e.getMessage();")
+                  + "producer.send(new ProducerRecord<>(\"outcomes\", order, outcome)).get();");
       case REPORTS_FAILURE ->
           listener(
               "Exception failure = null;"

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.effect.http;
 
-import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
@@ -109,24 +108,10 @@ public final class GeneratedClients implements ThirdPartySemantics {
                   !call.arguments().isEmpty() && !Guess.CLIENT_SETUP_METHOD.matches(call.method()))
           .filter(name -> !clients.catalogue().knows(type.name()))
           .filter(name -> !IdempotencyNames.isKeyNamedIn(call.frame().entered()));
-    } else if (!(Guess.SOAP_PORT_TYPE.matches(type.simpleName()) && usesSoap.get())
-        && !isCaughtAsSoap(type, call)) {
+    } else if (!Guess.SOAP_PORT_TYPE.matches(type.simpleName()) || !usesSoap.get()) {
       return Optional.empty();
     }
-    // An operation that is only named after its port has its verb in the method that calls it.
-    return call.method().equalsIgnoreCase(type.simpleName())
-        ? call.frame().method().map(caller -> OperationName.of(caller.declaration().name()))
-        : Optional.of(OperationName.of(call.method()));
-  }
-
-  /** A port takes a request that is generated with it, and the code around it expects a fault. */
-  private static boolean isCaughtAsSoap(JavaType type, Invocation call) {
-    return call.frame().handled().stream().anyMatch(caught -> caught.contains(".xml.ws."))
-        && !Guess.SOAP_HELPER_TYPE.matches(type.name())
-        && call.argument(0)
-            .flatMap(new CallObjects(call)::typeOf)
-            .filter(Guess.SOAP_REQUEST_TYPE::matches)
-            .isPresent();
+    return Optional.of(OperationName.of(call.method()));
   }
 
   private AbstractValue send(ApiOperation operation, Invocation invocation) {
