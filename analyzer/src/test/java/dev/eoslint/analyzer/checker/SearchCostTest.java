@@ -54,11 +54,10 @@ final class SearchCostTest {
     int shortened = 0;
     for (int seed = 0; seed < 150; seed++) {
       Random random = new Random(seed);
-      Container.Outcome[] outcomes = Container.Outcome.values();
       Program program =
           code.listener(
               Container.Commit.ON_RETURN,
-              outcomes[random.nextInt(outcomes.length)],
+              anyOf(Container.Outcome.values(), random),
               set(false),
               randomBlock(random, 2));
       Lives some = new Lives(program, true);
@@ -135,8 +134,7 @@ final class SearchCostTest {
           code.access(
               Step.Repetition.ABSORBED,
               null,
-              new Step.Write(
-                  "inbox", Step.Change.values()[random.nextInt(Step.Change.values().length)]));
+              new Step.Write("inbox", anyOf(Step.Change.values(), random)));
       case 7 -> code.when(seen(), Op.NOTHING, randomBlock(random, depth - 1));
       case 8 -> code.attempt(randomBlock(random, depth - 1), OUTAGE, randomStatement(random, 0));
       case 9, 10 ->
@@ -171,5 +169,9 @@ final class SearchCostTest {
 
   private Op rethrow() {
     return new Op.Throw(code.site(), new Op.Local("e"));
+  }
+
+  private static <T> T anyOf(T[] options, Random random) {
+    return options[random.nextInt(options.length)];
   }
 }
