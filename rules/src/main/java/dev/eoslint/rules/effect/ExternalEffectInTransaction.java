@@ -1,10 +1,11 @@
 package dev.eoslint.rules.effect;
 
 import dev.eoslint.analyzer.model.Claim;
-import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.HarmContext;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
@@ -70,8 +71,9 @@ public final class ExternalEffectInTransaction implements Rule {
                         application.pipelines().stream().flatMap(each -> each.effects().stream()))
                     .map(Effect::site),
                 application
-                    .hazards(DeliveryHazard.HandOff.class)
-                    .map(DeliveryHazard.HandOff::processing))
+                    .hazards(ProvenHarm.class)
+                    .filter(ExternalEffectInTransaction::isHandedOffByListener)
+                    .map(ProvenHarm::work))
             .collect(Collectors.toSet());
     return application.flows().stream()
         .filter(
@@ -105,5 +107,10 @@ public final class ExternalEffectInTransaction implements Rule {
     return transaction.databaseCommits().stream()
         .flatMap(commit -> DatabaseCommitInTransaction.leftOver(commit, transaction).stream())
         .anyMatch(write -> write.site().equals(effect.site()));
+  }
+
+  private static boolean isHandedOffByListener(ProvenHarm harm) {
+    return harm.context(HarmContext.Acknowledgment.class).isPresent()
+        && (harm.kind() == ProvenHarm.Kind.HAND_OFF || harm.kind() == ProvenHarm.Kind.OUT_OF_ORDER);
   }
 }
