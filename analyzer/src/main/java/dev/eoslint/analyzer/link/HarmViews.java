@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.link;
 
+import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.ConsumerLoop.EarlyCommit;
 import dev.eoslint.analyzer.model.ConsumerLoop.HandOver;
 import dev.eoslint.analyzer.model.ConsumerLoop.SkippedFailure;
@@ -60,7 +61,7 @@ record HarmViews(List<DeliveryHazard> stated) {
         site, harm.work(), transaction, words, harm.stake() == ProvenHarm.Stake.DELIBERATE);
   }
 
-  List<EarlyCommit> earlyCommits(Site poll, Site consumer) {
+  List<EarlyCommit> earlyCommits(Site poll, Consumer consumer) {
     return inLoops(
         Kind.EARLY_COMMIT,
         loop -> loop.isAt(poll, consumer),
@@ -68,14 +69,14 @@ record HarmViews(List<DeliveryHazard> stated) {
             new EarlyCommit(harm.site(), harm.work(), loop.betweenRecords(), harm.path()));
   }
 
-  List<SkippedFailure> skippedFailures(Site poll, Site consumer) {
+  List<SkippedFailure> skippedFailures(Site poll, Consumer consumer) {
     return inLoops(
         Kind.SWALLOWED,
         loop -> loop.isAt(poll, consumer),
         (harm, loop) -> new SkippedFailure(harm.site(), harm.other(), loop.commit(), harm.path()));
   }
 
-  List<HandOver> handOvers(Site poll, Site consumer) {
+  List<HandOver> handOvers(Site poll, Consumer consumer) {
     return inLoops(
         Kind.HAND_OFF,
         loop -> loop.isAt(poll, consumer),

@@ -159,9 +159,9 @@ public final class ModelAssembly {
         loop.poll(),
         transactional,
         loop.keepsPositions(),
-        harms.earlyCommits(loop.poll(), consumer.creation()),
-        harms.skippedFailures(loop.poll(), consumer.creation()),
-        harms.handOvers(loop.poll(), consumer.creation()),
+        harms.earlyCommits(loop.poll(), consumer),
+        harms.skippedFailures(loop.poll(), consumer),
+        harms.handOvers(loop.poll(), consumer),
         loop.modeWithoutCommit());
   }
 

@@ -14,19 +14,28 @@ public sealed interface HarmContext
    * A poll loop without a transaction.
    *
    * @param consumer the creation of its consumer, since several can run the same code
+   * @param configs the settings of that consumer, since a factory can create several at one place;
+   *     empty if they do not identify it
    * @param commit the first commit in its code; empty if only auto-commit stores its offsets
    * @param betweenRecords whether the cause stands inside the loop over the records of a poll
    */
   record Loop(
-      Site poll, Site consumer, Optional<Site> commit, boolean autoCommit, boolean betweenRecords)
+      Site poll,
+      Site consumer,
+      List<ClientConfig> configs,
+      Optional<Site> commit,
+      boolean autoCommit,
+      boolean betweenRecords)
       implements HarmContext {
+    public Loop {
+      configs = List.copyOf(configs);
+    }
 
-    /**
-     * Returns whether it is the loop in which the consumer of {@code creation} polls at {@code
-     * call}.
-     */
-    public boolean isAt(Site call, Site creation) {
-      return poll.equals(call) && consumer.equals(creation);
+    /** Returns whether it is the loop in which {@code client} polls at {@code call}. */
+    public boolean isAt(Site call, Consumer client) {
+      return poll.equals(call)
+          && consumer.equals(client.creation())
+          && (configs.isEmpty() || configs.equals(client.configs()));
     }
   }
 

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.ProvenHarms;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -31,15 +32,18 @@ public final class ApplicationLevelResend implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return new ProvenHarms(
-            application,
-            ProvenHarm.Kind.RETRIED_IN_TRANSACTION,
-            ProvenHarm.Kind.RECOMMITTED,
-            ProvenHarm.Kind.REPLAYED)
-        .confirming(problemsOf(application));
+    List<Problem> problems = new ArrayList<>(ofPlainProducers(application));
+    problems.addAll(
+        new ProvenHarms(
+                application,
+                ProvenHarm.Kind.RETRIED_IN_TRANSACTION,
+                ProvenHarm.Kind.RECOMMITTED,
+                ProvenHarm.Kind.REPLAYED)
+            .problems());
+    return problems;
   }
 
-  private static List<Problem> problemsOf(KafkaApplication application) {
+  private static List<Problem> ofPlainProducers(KafkaApplication application) {
     return application.sending().repeated().stream()
         .filter(send -> PlainProducers.isPlain(send.producer()))
         .map(ApplicationLevelResend::problem)

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.ProvenHarms;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -33,18 +34,21 @@ public final class CommitBeforeProcessing implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return new ProvenHarms(
-            application,
-            ProvenHarm.Kind.EARLY_COMMIT,
-            ProvenHarm.Kind.COMMIT_IN_DATABASE_TRANSACTION,
-            ProvenHarm.Kind.BUFFERED,
-            ProvenHarm.Kind.UNLOGGED_STORE,
-            ProvenHarm.Kind.PUNCTUATOR,
-            ProvenHarm.Kind.UNSAVED_CHANGE)
-        .confirming(problemsOf(application));
+    List<Problem> problems = new ArrayList<>(ofDiscardedPolls(application));
+    problems.addAll(
+        new ProvenHarms(
+                application,
+                ProvenHarm.Kind.EARLY_COMMIT,
+                ProvenHarm.Kind.COMMIT_IN_DATABASE_TRANSACTION,
+                ProvenHarm.Kind.BUFFERED,
+                ProvenHarm.Kind.UNLOGGED_STORE,
+                ProvenHarm.Kind.PUNCTUATOR,
+                ProvenHarm.Kind.UNSAVED_CHANGE)
+            .problems());
+    return problems;
   }
 
-  private static List<Problem> problemsOf(KafkaApplication application) {
+  private static List<Problem> ofDiscardedPolls(KafkaApplication application) {
     return application
         .protocol()
         .pollingFaults(PollingFault.Kind.COMMITS_DISCARDED_RECORDS)

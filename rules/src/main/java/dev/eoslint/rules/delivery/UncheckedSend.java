@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -49,29 +48,25 @@ public final class UncheckedSend implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return new ProvenHarms(
-            application, ProvenHarm.Kind.UNCONFIRMED_SEND, ProvenHarm.Kind.UNOBSERVED_SEND)
-        .confirming(problemsOf(application));
+    ProvenHarms harms =
+        new ProvenHarms(
+            application, ProvenHarm.Kind.UNCONFIRMED_SEND, ProvenHarm.Kind.UNOBSERVED_SEND);
+    List<Problem> problems =
+        new ArrayList<>(
+            harms.problems(
+                harm ->
+                    Stream.concat(
+                        ofIgnoredFuture(harm, application),
+                        SendProblems.misleading(application, harm.site()::equals))));
+    SendProblems.misleading(application, send -> !harms.isAt(send)).forEach(problems::add);
+    return problems;
   }
 
-  private static List<Problem> problemsOf(KafkaApplication application) {
-    List<Problem> problems = new ArrayList<>();
-    for (UnobservedSend send : application.sending().unchecked()) {
-      if (send.callback().isEmpty()) {
-        Optional<DeliveryDependency> dependency = dependency(send, application);
-        problems.add(
-            problem(send, dependency)
-                .withCause(
-                    new Cause(
-                        send.producer().creation(), send.site().file(), dependency.isPresent())));
-      }
-    }
-    return Stream.of(
-            problems.stream(),
-            SendProblems.buffered(application),
-            SendProblems.unsubscribed(application))
-        .flatMap(Function.identity())
-        .toList();
+  /** A send of kafka-clients without a callback is described with its producer. */
+  private static Stream<Problem> ofIgnoredFuture(ProvenHarm harm, KafkaApplication application) {
+    return application.sending().unchecked().stream()
+        .filter(send -> send.site().equals(harm.site()) && send.callback().isEmpty())
+        .map(send -> problem(send, dependency(send, application)));
   }
 
   private static Optional<DeliveryDependency> dependency(
@@ -84,7 +79,11 @@ public final class UncheckedSend implements Rule {
   private static Problem problem(UnobservedSend send, Optional<DeliveryDependency> dependency) {
 
     Problem problem = dependency.map(step -> reliedOn(send, step)).orElseGet(() -> unnoticed(send));
-    return problem.withRelated(send.producer().creation(), "the producer").withPath(send.path());
+    return problem
+        .withRelated(send.producer().creation(), "the producer")
+        .withPath(send.path())
+        .withCause(
+            new Cause(send.producer().creation(), send.site().file(), dependency.isPresent()));
   }
 
   private static Problem reliedOn(UnobservedSend send, DeliveryDependency step) {

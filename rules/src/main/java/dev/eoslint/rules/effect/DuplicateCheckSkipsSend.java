@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.GuardedSend;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
@@ -39,30 +40,34 @@ public final class DuplicateCheckSkipsSend implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     return new ProvenHarms(application, ProvenHarm.Kind.SEND_SKIPPED)
-        .confirming(problemsOf(application));
+        .problems(harm -> inPipelines(harm, application));
   }
 
-  private static List<Problem> problemsOf(KafkaApplication application) {
+  /** Names the check and its mark, for each pipeline that makes the skipped send. */
+  private static Stream<Problem> inPipelines(ProvenHarm harm, KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
     for (Pipeline pipeline : application.pipelines()) {
       pipeline
           .transaction()
           .ifPresent(
               transaction ->
-                  guardedSends(transaction.actions())
+                  guardedSends(transaction.actions(), harm.site())
                       .filter(send -> isMarkedFirst(send, transaction))
                       .map(send -> inTransaction(send, transaction))
                       .forEach(problems::add));
-      guardedSends(pipeline.actions())
+      guardedSends(pipeline.actions(), harm.site())
           .filter(send -> send.order() == GuardedSend.Order.BEFORE_SEND)
           .map(DuplicateCheckSkipsSend::withoutTransaction)
           .forEach(problems::add);
     }
-    return problems;
+    return problems.stream();
   }
 
-  private static Stream<GuardedSend> guardedSends(List<Action> actions) {
-    return actions.stream().filter(GuardedSend.class::isInstance).map(GuardedSend.class::cast);
+  private static Stream<GuardedSend> guardedSends(List<Action> actions, Site site) {
+    return actions.stream()
+        .filter(GuardedSend.class::isInstance)
+        .map(GuardedSend.class::cast)
+        .filter(send -> send.site().equals(site));
   }
 
   private static boolean isMarkedFirst(GuardedSend send, TransactionScope transaction) {

@@ -22,6 +22,8 @@ import dev.eoslint.rules.hazard.HazardText;
 import dev.eoslint.rules.hazard.ProvenHarms;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -76,7 +78,13 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
           .forEach(problems::add);
     }
     application.hazards(DeliveryHazard.RepeatedWrite.class).map(SINK::at).forEach(problems::add);
-    return new ProvenHarms(application, ProvenHarm.Kind.GUARD_DEFEATED).confirming(problems);
+    // A flaw in a duplicate check adds nothing to a write that is reported as unprotected.
+    Set<Site> unprotected = problems.stream().map(Problem::site).collect(Collectors.toSet());
+    new ProvenHarms(application, ProvenHarm.Kind.GUARD_DEFEATED)
+        .problems().stream()
+            .filter(flaw -> !unprotected.contains(flaw.site()))
+            .forEach(problems::add);
+    return problems;
   }
 
   /** A poll loop that is reported for never committing gets no record twice. */

@@ -28,7 +28,7 @@ final class LoopProblems {
     for (ConsumerLoop loop : application.plainConsuming().plainLoops()) {
       for (ProvenHarm harm : harms) {
         harm.context(HarmContext.Loop.class)
-            .filter(context -> context.isAt(loop.poll(), loop.consumer().creation()))
+            .filter(context -> context.isAt(loop.poll(), loop.consumer()))
             .flatMap(
                 context ->
                     problem(harm, context, loop, AutoCommit.of(loop.consumer(), application)))

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns the losses and duplicates that belong to one rule into its problems. */
 public final class ProvenHarms {
@@ -49,16 +51,16 @@ public final class ProvenHarms {
 
   /** Returns their problems, each in the words of its context. */
   public List<Problem> problems() {
-    return confirming(List.of());
+    return problems(harm -> Stream.of());
   }
 
   /**
-   * Returns their problems, for a rule that also reads its mistake off single calls. A problem in
-   * {@code ofCalls} keeps its words, and gets the counterexample and the weight of the harm at its
-   * call.
+   * Returns their problems, for a rule that can describe some harms more precisely.
+   *
+   * @param describe gives nothing for a harm that the usual words fit
    */
-  public List<Problem> confirming(List<Problem> ofCalls) {
-    List<Problem> problems = new ArrayList<>(ofCalls);
+  public List<Problem> problems(Function<ProvenHarm, Stream<Problem>> describe) {
+    List<Problem> problems = new ArrayList<>(harms.stream().flatMap(describe).distinct().toList());
     problems.addAll(LoopProblems.of(harms, application));
     problems.addAll(ListenerProblems.of(harms, application));
     problems.addAll(SendProblems.unconfirmed(harms));
@@ -70,6 +72,11 @@ public final class ProvenHarms {
         .forEach(
             harm -> problems.add(advice.fit(HarmTexts.problem(harm), harm).withPath(harm.path())));
     return withCauses(problems.stream().map(this::withEvidence).toList());
+  }
+
+  /** Returns whether the pipeline analysis has decided on a harm at {@code site}. */
+  public boolean isAt(Site site) {
+    return weighedBySite.containsKey(site);
   }
 
   private Problem withEvidence(Problem problem) {

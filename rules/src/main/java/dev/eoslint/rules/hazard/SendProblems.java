@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -98,8 +99,14 @@ public final class SendProblems {
         : problem.withRelated(send.settlement(), send.row() ? "settles the row" : "the listener");
   }
 
+  /** Returns the sends at these places whose result looks like a delivery, but is none. */
+  public static Stream<Problem> misleading(KafkaApplication application, Predicate<Site> places) {
+    return Stream.concat(buffered(application), unsubscribed(application))
+        .filter(problem -> places.test(problem.site()));
+  }
+
   /** Returns the sends whose success only means that the record is buffered. */
-  public static Stream<Problem> buffered(KafkaApplication application) {
+  private static Stream<Problem> buffered(KafkaApplication application) {
     return application
         .hazards(DeliveryHazard.BufferedSend.class)
         .filter(send -> !isTelemetry(send.topic()))
@@ -204,7 +211,7 @@ public final class SendProblems {
   }
 
   /** Returns the sends that never happen, because nothing subscribes to their publisher. */
-  public static Stream<Problem> unsubscribed(KafkaApplication application) {
+  private static Stream<Problem> unsubscribed(KafkaApplication application) {
     return application
         .hazards(DeliveryHazard.UnsubscribedSend.class)
         .map(

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.HazardText;
 import dev.eoslint.rules.hazard.ProvenHarms;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -34,11 +35,14 @@ public final class OffsetsAheadOfProcessing implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return new ProvenHarms(application, ProvenHarm.Kind.UNPROCESSED, ProvenHarm.Kind.REFUSED)
-        .confirming(problemsOf(application));
+    List<Problem> problems = new ArrayList<>(ofComputedOffsets(application));
+    problems.addAll(
+        new ProvenHarms(application, ProvenHarm.Kind.UNPROCESSED, ProvenHarm.Kind.REFUSED)
+            .problems());
+    return problems;
   }
 
-  private static List<Problem> problemsOf(KafkaApplication application) {
+  private static List<Problem> ofComputedOffsets(KafkaApplication application) {
     return application.consuming().aheadOffsets().stream()
         .map(OffsetsAheadOfProcessing::problem)
         .toList();

@@ -42,11 +42,12 @@ public final class OffsetsNotInTransaction implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return new ProvenHarms(application, ProvenHarm.Kind.OFFSET_LEFT_OUT)
-        .confirming(problemsOf(application));
+    List<Problem> problems = new ArrayList<>(ofTransactionsWithoutOffsets(application));
+    problems.addAll(new ProvenHarms(application, ProvenHarm.Kind.OFFSET_LEFT_OUT).problems());
+    return problems;
   }
 
-  private static List<Problem> problemsOf(KafkaApplication application) {
+  private static List<Problem> ofTransactionsWithoutOffsets(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
     for (Pipeline pipeline : application.pipelines()) {
       pipeline

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.HazardText;
 import dev.eoslint.rules.hazard.ProvenHarms;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -31,11 +32,12 @@ public final class AbortWithoutRewind implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return new ProvenHarms(application, ProvenHarm.Kind.NOT_REWOUND)
-        .confirming(problemsOf(application));
+    List<Problem> problems = new ArrayList<>(ofLoopsWithoutSeek(application));
+    problems.addAll(new ProvenHarms(application, ProvenHarm.Kind.NOT_REWOUND).problems());
+    return problems;
   }
 
-  private static List<Problem> problemsOf(KafkaApplication application) {
+  private static List<Problem> ofLoopsWithoutSeek(KafkaApplication application) {
     return application.protocol().pollingFaults(PollingFault.Kind.POLLS_ON_AFTER_ABORT).stream()
         .map(AbortWithoutRewind::problem)
         .toList();

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A rule that reports handlers inside of a transaction after which it is committed all the same.
@@ -42,15 +43,22 @@ public final class ErrorSwallowedInTransaction implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return new ProvenHarms(application, ProvenHarm.Kind.SWALLOWED_IN_TRANSACTION)
-        .confirming(problemsOf(application));
+    ProvenHarms harms = new ProvenHarms(application, ProvenHarm.Kind.SWALLOWED_IN_TRANSACTION);
+    List<Problem> problems =
+        new ArrayList<>(
+            harms.problems(harm -> ofProducerCalls(application, harm.site()::equals).stream()));
+    // A transaction without consumed input has no harm, but its output is incomplete all the same.
+    problems.addAll(ofProducerCalls(application, handler -> !harms.isAt(handler)));
+    return problems;
   }
 
-  private static List<Problem> problemsOf(KafkaApplication application) {
+  private static List<Problem> ofProducerCalls(
+      KafkaApplication application, Predicate<Site> handlers) {
     List<Problem> problems = new ArrayList<>();
     for (ProducerCall call : application.protocol().calls(ProducerCall.Kind.COMMIT)) {
       for (ProducerState.InTransaction open : call.before(ProducerState.InTransaction.class)) {
         open.caught()
+            .filter(caught -> handlers.test(caught.handler()))
             .filter(caught -> caught.onlyReports() || caught.leftOut().isPresent())
             .filter(caught -> !OF_FUTURES.contains(caught.exception()))
             .flatMap(caught -> skipped(open, caught, application))

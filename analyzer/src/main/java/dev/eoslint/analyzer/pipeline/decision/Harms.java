@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm.Kind;
@@ -21,6 +22,7 @@ import dev.eoslint.analyzer.pipeline.program.PollLoop;
 import dev.eoslint.analyzer.pipeline.program.Programs;
 import dev.eoslint.analyzer.pipeline.search.Search;
 import dev.eoslint.analyzer.pipeline.suspect.Lead;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -77,6 +79,11 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
   private ProvenHarm inLoop(ProvenHarm harm, PollLoop loop) {
     Site poll = loop.poll().site();
     Site consumer = loop.consumer().map(ClientFact::creation).orElse(poll);
+    List<ClientConfig> configs =
+        loop.consumer()
+            .filter(it -> !it.framework().managesClients())
+            .map(ClientFact::configs)
+            .orElse(List.of());
     boolean plain =
         !code.has(event -> event.calls("beginTransaction"))
             && !facts.loops().loop(loop.consumer(), poll).keepsPositions();
@@ -94,7 +101,7 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
         code.has(it -> it.site().equals(harm.site()) && it.frame().iterations().size() > depth);
     return plain && commits
         ? harm.in(
-            new HarmContext.Loop(poll, consumer, commit, automatic, betweenRecords),
+            new HarmContext.Loop(poll, consumer, configs, commit, automatic, betweenRecords),
             Explanation.NONE)
         : harm;
   }
