@@ -71,12 +71,12 @@ final class HarmPatterns {
   }
 
   /** A duplicate check is the wrong way round if some work only happens on a redelivery. */
-  static Optional<Harm> inverted(
+  static List<Harm> inverted(
       Expectation expected, int record, Map<Step, Integer> counts, History history) {
     int size = history.events().size();
     int redelivery = history.last(0, size, History.is(Kind.DELIVERED, record));
     if (redelivery == history.first(0, size, History.is(Kind.DELIVERED, record))) {
-      return Optional.empty();
+      return List.of();
     }
     Optional<Step> claim =
         expected.counts().keySet().stream()
@@ -95,27 +95,16 @@ final class HarmPatterns {
                                     || history.first(
                                             redelivery, size, History.is(Kind.DONE, record, step))
                                         >= 0));
-    return claim.flatMap(
-        check ->
-            counts.keySet().stream()
-                .filter(step -> step.isWork() && !expected.possible().contains(step))
-                .findFirst()
-                .map(
-                    step ->
-                        new Harm(
-                            new Blame(Cause.INVERTED_CHECK, check.site(), check.site()),
-                            step,
-                            record,
-                            new History(
-                                history
-                                    .events()
-                                    .subList(
-                                        0,
-                                        history.first(
-                                                0,
-                                                history.events().size(),
-                                                History.is(Kind.DONE, record, check))
-                                            + 1)))));
+    if (claim.isEmpty()) {
+      return List.of();
+    }
+    Blame blame = new Blame(Cause.INVERTED_CHECK, claim.get().site(), claim.get().site());
+    int marked = history.first(0, size, History.is(Kind.DONE, record, claim.get()));
+    History untilMark = new History(history.events().subList(0, marked + 1));
+    return counts.keySet().stream()
+        .filter(step -> step.isWork() && !expected.possible().contains(step))
+        .map(step -> new Harm(blame, step, record, untilMark))
+        .toList();
   }
 
   /** A service drops a request that has the idempotency key of an earlier, different one. */

@@ -154,7 +154,7 @@ final class Outcomes {
     }
     HarmPatterns.sharedKeys(record, history).forEach(this::add);
     if (scenario.faults().isEmpty()) {
-      HarmPatterns.inverted(expected, record, counts, history).ifPresent(this::add);
+      HarmPatterns.inverted(expected, record, counts, history).forEach(this::add);
     }
     if (passed) {
       HarmPatterns.queued(record, history).ifPresent(this::add);

@@ -1,0 +1,3 @@
+package example;
+
+public record Payment(String eventId, String accountId, long cents, long version) {}
