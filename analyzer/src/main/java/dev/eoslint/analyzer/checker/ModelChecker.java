@@ -96,8 +96,10 @@ public final class ModelChecker {
       }
     }
     // Code that handles a whole poll can harm a record at one position in it and spare the others.
+    Set<Site> started = new HashSet<>();
     for (Scenario scenario : explored) {
-      if ((lives.isCheap() || judge.hasLoss())
+      boolean startsOtherWork = started.addAll(asynchronousWork(lives.run(scenario)));
+      if ((lives.isCheap() || judge.hasLoss() || startsOtherWork)
           && scenario.input().firstPoll() > 2
           && scenario.route().dependsOn(Choice.Kind.CONTENT)) {
         Scenario alike = scenario.with(scenario.input().allAlike());
@@ -107,6 +109,17 @@ public final class ModelChecker {
     }
     explored.stream().filter(this::losesUnderLoad).forEach(load -> combine(load.route(), explored));
     return judge.result();
+  }
+
+  /** A wait for only one of these sends or tasks shows only if several records start them. */
+  private static List<Site> asynchronousWork(Run run) {
+    return run.events().stream()
+        .filter(
+            History.is(RunEvent.Kind.STARTED)
+                .and(History.with(RunEvent.Detail.NONE))
+                .or(History.is(RunEvent.Kind.SPAWNED)))
+        .map(RunEvent::site)
+        .toList();
   }
 
   /**
