@@ -41,6 +41,12 @@ public record Transactions(
     return boundary.filter(innermost -> innermost.kind() == kind);
   }
 
+  /** Returns whether the database transaction has ended, but is still bound to the thread. */
+  public boolean isFinished() {
+    return inside(TransactionBoundary.Kind.COMMITTED).isPresent()
+        || inside(TransactionBoundary.Kind.COMPLETED).isPresent();
+  }
+
   /** Returns whether no transaction of any kind is bound to the thread. */
   public boolean isNone() {
     return kafka.isEmpty()

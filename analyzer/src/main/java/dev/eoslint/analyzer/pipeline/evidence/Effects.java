@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Basis;
+import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
@@ -63,6 +64,22 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
             .and(races(guarded, event))
             .and(readOnly(guarded, event));
     flow.affects(guarded, found.and(new GuardAssumptions(code, guarded, event).given(found)));
+    flow.note(afterCommit(guarded, event));
+  }
+
+  /**
+   * Spring's callbacks still join the finished transaction, which flushes no entity any more. An
+   * explicit flush throws on every attempt, so the other work of the record is at stake too.
+   */
+  private static Grounds afterCommit(Effect effect, Event event) {
+    return effect.kind() == EffectKind.ENTITY && Transactions.around(event.frame()).isFinished()
+        ? Grounds.open(
+            Doubt.LOSS,
+            effect.site(),
+            "'%s' joins a transaction that has already committed, so the change may never be stored."
+                .formatted(effect.call()),
+            "Write before the commit, or in a method with Propagation.REQUIRES_NEW.")
+        : Grounds.NONE;
   }
 
   /** Hibernate flushes nothing in a read-only transaction, and says nothing of it. */

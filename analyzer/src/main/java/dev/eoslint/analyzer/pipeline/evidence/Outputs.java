@@ -173,11 +173,8 @@ public record Outputs(FlowCode code, Search search) {
       return plain(send);
     } else if (around.kafka().isEmpty()) {
       return withoutKafkaTransaction(send, around);
-    } else if (around
-            .inside(TransactionBoundary.Kind.SUSPENDED)
-            .or(() -> around.inside(TransactionBoundary.Kind.COMMITTED))
-            .or(() -> around.inside(TransactionBoundary.Kind.COMPLETED))
-            .isPresent()
+    } else if ((around.inside(TransactionBoundary.Kind.SUSPENDED).isPresent()
+            || around.isFinished())
         && !around.kafkaEndsFirst()) {
       return SendOutcome.unknown(
           send.site(),
