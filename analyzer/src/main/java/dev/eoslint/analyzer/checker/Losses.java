@@ -57,7 +57,7 @@ final class Losses {
     List<RunEvent> extra = extraWork(record, expected, history);
     Optional<Step> instead = sentAfterFailure(record, expected, counts, history);
     return missing.stream()
-        .filter(step -> !isKept(step, extra) && !isSetUp(step, record, expected, history))
+        .filter(step -> !isKept(step, extra, history) && !isSetUp(step, record, expected, history))
         .map(
             step ->
                 instead
@@ -161,12 +161,12 @@ final class Losses {
    * A record is kept by a dead-letter topic, by a handler that stores or sends it, or by work of
    * the same kind.
    */
-  private boolean isKept(Step missing, List<RunEvent> extra) {
+  private boolean isKept(Step missing, List<RunEvent> extra, History history) {
     return extra.stream()
         .anyMatch(
             event ->
                 event.kind() == Kind.SET_ASIDE
-                    || (event.step() != null && replaces(event.step(), missing, event)));
+                    || (event.step() != null && replaces(event.step(), missing, event, history)));
   }
 
   /** Returns what has been done with the record that a run without faults does not do. */
@@ -237,10 +237,21 @@ final class Losses {
         && access.write().change() == Step.Change.DELETE;
   }
 
-  private boolean replaces(Step other, Step missing, RunEvent done) {
+  /** Code behind a catch block belongs to the handler if only a failure leads to it. */
+  private boolean continuesHandler(RunEvent done, History history) {
+    int record = done.records();
+    int end = history.events().indexOf(done);
+    return Integer.bitCount(record) == 1
+        && !lives.expect(scenario.routeOf(record)).possible().contains(done.step())
+        && history.last(0, end, History.is(Kind.HANDLED, record))
+            > history.last(0, end, History.is(Kind.DELIVERED, record));
+  }
+
+  private boolean replaces(Step other, Step missing, RunEvent done, History history) {
     return !releases(other)
         && lives.keepsRecord(other)
         && (done.detail() == Detail.IN_HANDLER
+            || continuesHandler(done, history)
             || (missing.action() instanceof Step.Send send
                 ? other.action() instanceof Step.Send instead
                     && instead.topic().equals(send.topic())
