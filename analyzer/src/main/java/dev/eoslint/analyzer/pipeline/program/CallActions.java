@@ -15,12 +15,9 @@ import dev.eoslint.analyzer.facts.LibraryCalls;
 import dev.eoslint.analyzer.facts.LibraryCalls.Call;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.Trace;
-import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.knowledge.library.Exceptions;
-import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.pipeline.call.StateStores;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
@@ -103,7 +100,7 @@ final class CallActions {
   Optional<Meaning> at(Place place, List<Event> events) {
     Optional<Call> call = trace.calls().at(place);
     return first(events, Event::isSend)
-        .map(send -> send(send, call, events))
+        .map(send -> new SendActions(code, trace, role).of(send, call, events))
         .or(() -> call.flatMap(known -> client(known, place.site(), events)))
         .or(() -> acknowledgment(call, events))
         .or(() -> Accesses.at(place, call, events, trace.meanings(), seesPositions))
@@ -248,80 +245,6 @@ final class CallActions {
     return call.filter(known -> known.type().equals(SpringTypes.ACKNOWLEDGMENT)).isPresent()
         ? Client.REDELIVER
         : Client.REJECT;
-  }
-
-  private Meaning send(Event event, Optional<Call> call, List<Event> events) {
-    Operation.Send send = (Operation.Send) event.step().orElseThrow().operation();
-    boolean transactional =
-        send.producer().filter(known -> !known.identities().isEmpty()).isPresent();
-    String topic = send.topic().text().orElse("");
-    String name = call.map(Call::name).orElse("send");
-    if (events.stream().anyMatch(each -> each.calls("send"))) {
-      boolean begun =
-          events.stream()
-              .flatMap(each -> each.as(Event.ClientCall.class).stream())
-              .anyMatch(
-                  each ->
-                      !each.transactions().isEmpty()
-                          || each.traits().contains(Event.Trait.PERHAPS_IN_TRANSACTION));
-      boolean bound = begun || (transactional && !code.isInPlainMode(event));
-      return new Meaning(
-          name,
-          new Step.Send(topic, bound ? Binding.PRODUCER : Binding.NONE, Completion.FUTURE),
-          Optional.of(event));
-    }
-    boolean plain =
-        send.producer()
-            .filter(known -> known.identities().isEmpty() && known.isComplete())
-            .isPresent();
-    if (!code.isTransactional()
-        && Transactions.around(event.frame()).kafka().stream()
-            .anyMatch(scope -> scope.kind() == TransactionScope.Kind.LIBRARY_CALL)) {
-      // The library commits when its caller subscribes, and fails unless the broker has the record.
-      return new Meaning(
-          name, new Step.Send(topic, Binding.NONE, Completion.MANAGED), Optional.of(event));
-    }
-    boolean bound =
-        (transactional || (!plain && !Transactions.around(event.frame()).kafka().isEmpty()))
-            && !(role == Programs.Role.RECOVERER && code.recoversAfterRollback());
-    return new Meaning(
-        name,
-        new Step.Send(
-            topic, bound ? Binding.THREAD : Binding.NONE, completion(event.site(), call, events)),
-        Optional.of(event));
-  }
-
-  private Completion completion(Site site, Optional<Call> call, List<Event> events) {
-    String type = call.map(Call::type).orElse("");
-    if (trace.meanings().isManaged(site) || call.isEmpty()) {
-      return Completion.MANAGED;
-    } else if (SpringTypes.isTemplate(type)) {
-      return Completion.FUTURE;
-    } else if (type.startsWith("reactor.") || type.contains("Reactive")) {
-      return role == Programs.Role.USER_CODE ? Completion.MANAGED : Completion.FUTURE;
-    } else if (events.stream().anyMatch(CallActions::waitsForSend)) {
-      return Completion.BLOCKING;
-    } else if (type.startsWith("org.springframework.")
-        || call.get().method().endsWith("AndForget")) {
-      return code.isStated(site)
-              && code.flow().outputs().stream()
-                  .noneMatch(
-                      output ->
-                          output.site().equals(site)
-                              && output
-                                  .confirmation()
-                                  .filter(claim -> claim.fact() == Claim.Confirmation.IGNORED)
-                                  .isPresent())
-          ? Completion.MANAGED
-          : Completion.NEVER;
-    }
-    return Completion.FUTURE;
-  }
-
-  /** A wait on a future of unknown origin does not show that the send is awaited. */
-  private static boolean waitsForSend(Event event) {
-    return event.is(Operation.Basic.WAIT)
-        && event.step().filter(wait -> wait.sources().isEmpty()).isEmpty();
   }
 
   /** A transaction takes back the writes to a store with the output, so they need no search. */
