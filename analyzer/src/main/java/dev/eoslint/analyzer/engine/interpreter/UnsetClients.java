@@ -20,7 +20,7 @@ record UnsetClients(Interpreter interpreter) {
       return ownerOf(getter.scope(), at)
           .flatMap(type -> type.methods(getter.name(), 0).stream().findFirst())
           .filter(method -> method.declaration().isStatic())
-          .flatMap(it -> client(it.owner(), getter.name(), it.declaration().returnType(), at));
+          .map(it -> client(it.owner(), getter.name(), it.declaration().returnType(), at));
     } else if (receiver instanceof Expression.Name local
         && at.state().variable(local.identifier()).isPresent()) {
       return Optional.empty();
@@ -31,7 +31,7 @@ record UnsetClients(Interpreter interpreter) {
             at)
         .flatMap(type -> type.fieldInScope(name))
         .filter(StaticFields::isStatic)
-        .flatMap(field -> client(field.owner(), name, field.declaration().type(), at));
+        .map(field -> client(field.owner(), name, field.declaration().type(), at));
   }
 
   private Optional<TypeSymbol> ownerOf(Optional<Expression> qualifier, ExecutionContext at) {
@@ -40,8 +40,11 @@ record UnsetClients(Interpreter interpreter) {
         : interpreter.names().typeMeant(qualifier.get(), at).flatMap(JavaType::symbol);
   }
 
-  /** All calls go to one object, so that a send is seen to be in its transaction. */
-  private Optional<AbstractValue> client(
+  /**
+   * All calls on a Kafka client go to one object, so that a send is seen to be in its transaction.
+   * Of any other client, the type is enough.
+   */
+  private AbstractValue client(
       TypeSymbol owner, String name, TypeName declared, ExecutionContext at) {
     State state = at.state();
     JavaType type = owner.resolve(declared);
@@ -53,6 +56,9 @@ record UnsetClients(Interpreter interpreter) {
           .references()
           .forEach(id -> state.rememberSingleton(key, id));
     }
-    return state.singleton(key).map(AbstractValue.Reference::new);
+    return state
+        .singleton(key)
+        .<AbstractValue>map(AbstractValue.Reference::new)
+        .orElseGet(() -> AbstractValue.ofType(type));
   }
 }

@@ -64,7 +64,8 @@ public record FlowSemantics(
 
   @Override
   public boolean knowsType(String qualifiedName) {
-    return HarmlessLibraries.isImportedOnDemand(qualifiedName);
+    return HarmlessLibraries.isImportedOnDemand(qualifiedName)
+        || StateStores.isStore(qualifiedName);
   }
 
   private static Optional<Event.What> plain(Invocation call) {
