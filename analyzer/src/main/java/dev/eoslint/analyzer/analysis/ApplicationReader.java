@@ -15,7 +15,6 @@ import dev.eoslint.analyzer.infra.broker.BrokerSettings;
 import dev.eoslint.analyzer.infra.deployment.DeploymentReader;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
 import dev.eoslint.analyzer.infra.deployment.StatedDeployments;
-import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.link.Linker;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -37,7 +36,6 @@ import dev.eoslint.analyzer.source.TriggerWords;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -55,28 +53,6 @@ public final class ApplicationReader {
   /** Loads what reads Java, so that the first application is read sooner. */
   public static void prepare() {
     JavaFileParser.prepare();
-  }
-
-  /**
-   * Reads the application in {@code sources}.
-   *
-   * @param libraries what is known of libraries
-   * @param kafkaVersion the version of the Kafka clients to assume; when it is absent, the one that
-   *     each module's build files show, or else the newest known one
-   * @param clients what the settings say of classes with effects outside of Kafka
-   */
-  public static ReadApplication read(
-      KnownLibraries libraries,
-      SourceTree sources,
-      Optional<KafkaVersion> kafkaVersion,
-      List<DeclaredClient> clients) {
-
-    return read(
-        libraries,
-        new Project(sources, BuildFiles.read(sources)),
-        sources.files(),
-        new ReadOptions(kafkaVersion),
-        clients);
   }
 
   /**

@@ -22,15 +22,4 @@ public record ReadOptions(
     Progress progress,
     AnalysisCache cache,
     ClassPaths classPaths,
-    ClassLocations classes) {
-
-  ReadOptions(Optional<KafkaVersion> kafkaVersion) {
-    this(
-        kafkaVersion,
-        RuntimeFacts.NONE,
-        Progress.NONE,
-        new AnalysisCache(),
-        ClassPaths.NONE,
-        ClassLocations.DEFAULT);
-  }
-}
+    ClassLocations classes) {}

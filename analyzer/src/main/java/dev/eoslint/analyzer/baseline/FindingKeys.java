@@ -89,10 +89,7 @@ public final class FindingKeys {
                   text.offset(site.endLine(), site.endColumn())));
     }
     List<ConfigEntry> entries =
-        ConfigReaders.read(file, text).stream()
-            .flatMap(content -> content.documents().stream())
-            .flatMap(document -> document.entries().stream())
-            .toList();
+        ConfigReaders.read(file, text).stream().flatMap(content -> content.entries()).toList();
     return site ->
         entries.stream()
             .filter(entry -> entry.site().contains(site))

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What was read of a configuration file.
@@ -52,5 +53,10 @@ public record ConfigFile(
   /** Returns whether nothing of the file is missing in {@link #documents()}. */
   public boolean complete() {
     return notices.stream().noneMatch(notice -> notice.level() == Notice.Level.INCOMPLETE);
+  }
+
+  /** Returns the entries of all its documents. */
+  public Stream<ConfigEntry> entries() {
+    return documents.stream().flatMap(document -> document.entries().stream());
   }
 }

@@ -23,11 +23,6 @@ public final class ConfigurationFiles {
   private final Function<SourceFile, Optional<UnaryOperator<String>>> filters;
   private final Map<SourceFile, Optional<ConfigFile>> read = new ConcurrentHashMap<>();
 
-  /** Creates a reader of the files in {@code sources}. */
-  public ConfigurationFiles(SourceTree sources) {
-    this(sources, file -> Optional.empty());
-  }
-
   /** Creates a reader that applies the build's resource filtering to the values of each file. */
   public ConfigurationFiles(
       SourceTree sources, Function<SourceFile, Optional<UnaryOperator<String>>> filters) {

@@ -32,8 +32,8 @@ public final class Brokers {
             .collect(Collectors.groupingBy(endpoint -> builds.moduleOf(endpoint.site().file())));
     configuration.forEach(
         (file, content) ->
-            content.documents().stream()
-                .flatMap(document -> document.entries().stream())
+            content
+                .entries()
                 .filter(entry -> entry.key().matches(".*(\\.connector|[bB]inder|\\.type)"))
                 .forEach(
                     settings.computeIfAbsent(

@@ -161,9 +161,6 @@ final class FileSyntax {
 
   /** A framework can call a private method only if an annotation says so. */
   boolean isDead(Method method) {
-    return method.modifiers().contains("private")
-        && !method.isConstructor()
-        && method.annotations().isEmpty()
-        && !mentioned.contains(method.name());
+    return method.isPrivateHelper() && !mentioned.contains(method.name());
   }
 }

@@ -111,10 +111,7 @@ final class Marks {
   }
 
   private static List<ConfigEntry> entries(SourceFile file, SourceText text) {
-    return ConfigReaders.read(file, text).stream()
-        .flatMap(content -> content.documents().stream())
-        .flatMap(document -> document.entries().stream())
-        .toList();
+    return ConfigReaders.read(file, text).stream().flatMap(content -> content.entries()).toList();
   }
 
   private static Mark mark(UnsupportedFramework framework, Site site, boolean brokerNeutral) {

@@ -10,6 +10,14 @@ public sealed interface Expression {
   /** Returns where the expression stands. */
   Site site();
 
+  default boolean isNull() {
+    return this instanceof Literal literal && literal.kind() == LiteralKind.NULL;
+  }
+
+  default boolean isName(String identifier) {
+    return this instanceof Name name && name.identifier().equals(identifier);
+  }
+
   /** Returns the identifier if this is a simple name. */
   default Optional<String> simpleName() {
     return this instanceof Name name ? Optional.of(name.identifier()) : Optional.empty();

@@ -84,4 +84,13 @@ public record Method(
         && body.get().statements() instanceof DeferredStatements deferred
         && deferred.isUnreadable();
   }
+
+  public boolean hasAnnotation(String simpleName) {
+    return annotations.stream().anyMatch(it -> it.simpleName().equals(simpleName));
+  }
+
+  /** Returns whether only a call in its own file can run it, and no framework. */
+  public boolean isPrivateHelper() {
+    return modifiers.contains("private") && !isConstructor() && annotations.isEmpty();
+  }
 }

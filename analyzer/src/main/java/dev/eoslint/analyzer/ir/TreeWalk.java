@@ -25,7 +25,10 @@ public final class TreeWalk {
     this.visitor = visitor;
   }
 
-  /** Returns the statements or expressions of one form in {@code code}, itself included. */
+  /**
+   * Returns the statements, expressions or local variables of one form in {@code code}, itself
+   * included.
+   */
   public static <T> Stream<T> find(Class<T> form, Statement code) {
     return find(form, walk -> walk.visit(code));
   }
@@ -42,7 +45,14 @@ public final class TreeWalk {
 
   private static <T> Stream<T> find(Class<T> form, Consumer<TreeWalk> start) {
     List<Object> all = new ArrayList<>();
-    start.accept(new TreeWalk(all::add, all::add));
+    Consumer<Statement> withLocals =
+        statement -> {
+          all.add(statement);
+          if (statement instanceof Statement.LocalVariables locals) {
+            all.addAll(locals.variables());
+          }
+        };
+    start.accept(new TreeWalk(withLocals, all::add));
     return all.stream().filter(form::isInstance).map(form::cast);
   }
 

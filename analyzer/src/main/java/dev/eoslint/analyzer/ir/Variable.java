@@ -42,4 +42,8 @@ public record Variable(
     return modifiers.contains("transient")
         || annotations.stream().anyMatch(each -> each.simpleName().equals("Transient"));
   }
+
+  public boolean hasAnnotation(String simpleName) {
+    return annotations.stream().anyMatch(it -> it.simpleName().equals(simpleName));
+  }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.config.ConfigEntry;
+import dev.eoslint.analyzer.config.FlatKeys;
 import dev.eoslint.analyzer.config.ValueStyle;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Notice;
@@ -67,11 +68,7 @@ final class SettingsSyntax {
   }
 
   static String firstName(String key) {
-    int end = 0;
-    while (end < key.length() && key.charAt(end) != '.' && key.charAt(end) != '[') {
-      end++;
-    }
-    return key.substring(0, end);
+    return key.substring(0, FlatKeys.endOfName(key, 0));
   }
 
   /** Returns where a name above or at {@code entry} is written, which an entry does not know. */

@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.symbols;
 
+import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Method;
+import java.util.stream.Stream;
 
 /**
  * A method or constructor of a project type.
@@ -26,5 +28,19 @@ public record MethodSymbol(TypeSymbol owner, Method declaration) {
   public String displayName() {
     String type = owner.displayName();
     return declaration.isConstructor() ? "new " + type : type + "." + declaration.name();
+  }
+
+  public JavaType returnType() {
+    return owner.resolve(declaration.returnType());
+  }
+
+  public Stream<JavaType> parameterTypes() {
+    return declaration.parameters().stream().map(parameter -> owner.resolve(parameter.type()));
+  }
+
+  /** Returns its annotations, and then those of the type that declares it. */
+  public Stream<Annotation> annotationsWithOwner() {
+    return Stream.concat(
+        declaration.annotations().stream(), owner.declaration().annotations().stream());
   }
 }

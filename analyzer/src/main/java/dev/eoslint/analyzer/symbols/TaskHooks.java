@@ -65,7 +65,6 @@ public final class TaskHooks {
     List<MethodSymbol> declared = type.methods(name, arguments);
     return !declared.isEmpty()
         && (Guess.TEMPLATE_METHOD.matches(name)
-            || declared.get(declared.size() - 1).declaration().annotations().stream()
-                .anyMatch(annotation -> annotation.simpleName().equals("Override")));
+            || declared.get(declared.size() - 1).declaration().hasAnnotation("Override"));
   }
 }

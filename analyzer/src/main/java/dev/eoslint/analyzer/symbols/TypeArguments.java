@@ -50,9 +50,7 @@ public final class TypeArguments {
             symbol ->
                 symbol.superTypeNames().contains(ancestor.name())
                     || (ancestor.symbol().isEmpty()
-                        && symbol.lineage().stream()
-                            .flatMap(each -> each.superTypes().stream())
-                            .anyMatch(parent -> parent.symbol().isEmpty())))
+                        && symbol.allSuperTypes().anyMatch(parent -> parent.symbol().isEmpty())))
         .isPresent();
   }
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +86,29 @@ public final class TypeSymbol {
   /** Returns the declaration. */
   public TypeDeclaration declaration() {
     return declaration;
+  }
+
+  public boolean isInterface() {
+    return declaration.kind() == TypeDeclaration.Kind.INTERFACE;
+  }
+
+  public boolean isConcreteClass() {
+    return declaration.kind() == TypeDeclaration.Kind.CLASS
+        && !declaration.modifiers().contains("abstract");
+  }
+
+  /** Returns its own methods and constructors, without inherited ones. */
+  public Stream<MethodSymbol> declaredMethods() {
+    return declaredMethods(any -> true);
+  }
+
+  public Stream<MethodSymbol> declaredMethods(Predicate<Method> wanted) {
+    return declaration.methods().stream().filter(wanted).map(it -> new MethodSymbol(this, it));
+  }
+
+  /** Returns what it and its ancestors in the sources extend or implement. */
+  public Stream<JavaType> allSuperTypes() {
+    return lineage().stream().flatMap(type -> type.superTypes().stream());
   }
 
   /** Returns the canonical name; anonymous classes are called after their line. */
@@ -207,6 +231,10 @@ public final class TypeSymbol {
   /** A field and the type that declares it. */
   public record FieldSymbol(TypeSymbol owner, Variable declaration) {
 
+    public JavaType type() {
+      return owner.resolve(declaration.type());
+    }
+
     /** Symbols of the same declaration are equal; its whole tree need not be compared for that. */
     @SuppressWarnings("ReferenceEquality") // identity is the point, see above
     @Override
@@ -296,7 +324,7 @@ public final class TypeSymbol {
         .distinct()
         .filter(source -> !source.test())
         .flatMap(source -> project.typesIn(source).stream())
-        .flatMap(type -> type.declaration.methods().stream().map(it -> new MethodSymbol(type, it)))
+        .flatMap(TypeSymbol::declaredMethods)
         .filter(user -> user.declaration().mayMention(name));
   }
 

@@ -66,6 +66,6 @@ final class SampleMonorepo {
         LIBRARIES,
         new Project(sources, BuildFiles.read(sources)),
         sources.files().stream().filter(file -> file.path().startsWith(folder)).toList(),
-        new ReadOptions(Optional.empty()));
+        SampleReader.options(Optional.empty()));
   }
 }

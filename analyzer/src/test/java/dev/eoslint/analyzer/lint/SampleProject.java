@@ -1,9 +1,9 @@
 package dev.eoslint.analyzer.lint;
 
-import dev.eoslint.analyzer.analysis.ApplicationReader;
 import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.analysis.ReadOptions;
+import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.frontend.java.JavaFrontend;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.project.Project;
@@ -114,7 +114,7 @@ public final class SampleProject {
       sources.mattering(FileKind.JAVA).forEach(frontend::parse);
       sources.files().stream().filter(SourceFile::matters).map(sources::text).forEach(texts::add);
       return new ReadApplication(
-          ApplicationReader.read(
+          SampleReader.read(
                   KnownLibraries.load(), sources, Optional.of(KafkaVersion.of(4, 0)), List.of())
               .application(),
           frontend.notices(),

@@ -2,8 +2,8 @@ package dev.eoslint.analyzer.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.analysis.ApplicationReader;
 import dev.eoslint.analyzer.analysis.KnownLibraries;
+import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
@@ -134,8 +134,7 @@ public record Sample(String members) {
         TreeOnDisk.in(folder)
             .with("pom.xml", POM)
             .with("src/main/java/com/acme/Orders.java", CLASS.formatted(members));
-    return ApplicationReader.read(
-            KnownLibraries.load(), tree.sources(), Optional.empty(), List.of())
+    return SampleReader.read(KnownLibraries.load(), tree.sources(), Optional.empty(), List.of())
         .application();
   }
 

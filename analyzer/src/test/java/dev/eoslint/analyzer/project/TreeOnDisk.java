@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Writes a small tree into a folder and reads it. */
 public final class TreeOnDisk {
@@ -60,6 +61,7 @@ public final class TreeOnDisk {
   /** Reads the modules of the tree. */
   public Modules modules() {
     SourceTree sources = sources();
-    return Modules.of(BuildFiles.read(sources), new ConfigurationFiles(sources));
+    return Modules.of(
+        BuildFiles.read(sources), new ConfigurationFiles(sources, any -> Optional.empty()));
   }
 }

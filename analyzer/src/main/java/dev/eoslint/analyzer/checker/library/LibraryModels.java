@@ -10,7 +10,6 @@ import dev.eoslint.analyzer.checker.value.Val.Rec;
 import dev.eoslint.analyzer.knowledge.library.LibraryNames;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.knowledge.library.ThreadApi;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +26,6 @@ public final class LibraryModels {
     Val receiver = call.receiver();
     Val result = receiver == null ? ofType(call) : ofValue(receiver, call);
     return Optional.ofNullable(result == null ? Scalars.call(call) : result);
-  }
-
-  /** Returns a list that holds {@code elements}. */
-  public static Val listOf(List<Val> elements) {
-    return Sequence.list(elements);
   }
 
   private static @Nullable Val ofType(LibraryCall call) {

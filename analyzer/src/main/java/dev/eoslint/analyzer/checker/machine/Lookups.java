@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.library.LibraryCall;
-import dev.eoslint.analyzer.checker.library.LibraryModels;
+import dev.eoslint.analyzer.checker.library.Values;
 import dev.eoslint.analyzer.checker.machine.Durable.Row;
 import dev.eoslint.analyzer.checker.program.Container.Commit;
 import dev.eoslint.analyzer.checker.program.Step;
@@ -54,7 +54,7 @@ final class Lookups {
       return Optional.empty();
     }
     return Optional.of(
-        LibraryModels.listOf(
+        Values.list(
             ids.elements().stream()
                 .map(id -> check(check, step, Data.of("", id), List.of(), state))
                 .filter(row -> row instanceof Data found && found.is(Data.YES))

@@ -347,4 +347,12 @@ public final class SpringEnvironment {
           .thenComparingInt(layer -> layer.layer.document().index());
     }
   }
+
+  /** Returns the first place that sets anything under {@code prefix}, in any profile. */
+  public Optional<Site> firstSiteUnder(String prefix) {
+    return views().stream()
+        .flatMap(view -> view.under(prefix).stream())
+        .map(SpringProperty::site)
+        .min(Comparator.naturalOrder());
+  }
 }

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** What proxies and templates do around the code that they run. */
 public final class Advices {
@@ -56,9 +55,8 @@ public final class Advices {
       for (Frame.EnclosingScope scope : frame.scopes()) {
         if (scope instanceof TransactionBoundary boundary
             && boundary.path().equals(frame.path())
-            && Stream.concat(
-                    method.declaration().annotations().stream(),
-                    method.owner().declaration().annotations().stream())
+            && method
+                .annotationsWithOwner()
                 .anyMatch(
                     annotation ->
                         annotation.site().equals(boundary.site())

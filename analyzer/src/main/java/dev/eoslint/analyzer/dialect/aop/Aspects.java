@@ -82,12 +82,7 @@ public record Aspects(JavaProject project, Interception interception) {
             .map(Annotation::simpleName)
             .filter(name -> !LibraryName.NON_BINDING_ANNOTATION.matches(name))
             .toList();
-    type.declaration().methods().stream()
-        .filter(
-            method ->
-                method.annotations().stream()
-                    .anyMatch(it -> it.simpleName().equals("AroundInvoke")))
-        .map(method -> new MethodSymbol(type, method))
+    type.declaredMethods(method -> method.hasAnnotation("AroundInvoke"))
         .filter(method -> !interception.onlyObserves(method, /* around= */ true))
         .forEach(
             method ->

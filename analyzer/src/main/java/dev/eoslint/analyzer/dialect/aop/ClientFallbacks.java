@@ -11,7 +11,6 @@ import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -99,9 +98,7 @@ public record ClientFallbacks(ModuleContext module) implements FrameworkModel {
   }
 
   private static Optional<TypeSymbol> clientOf(Invocation call) {
-    return call.type()
-        .flatMap(JavaType::symbol)
-        .filter(type -> type.declaration().kind() == TypeDeclaration.Kind.INTERFACE);
+    return call.type().flatMap(JavaType::symbol).filter(TypeSymbol::isInterface);
   }
 
   private static List<MethodSymbol> fallbackMethods(Invocation call) {

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
@@ -145,9 +146,7 @@ public record Interception(HarmlessLibraries libraries) {
     TypeSymbol symbol = type.symbol().get();
     List<MethodSymbol> methods =
         symbol.lineage().stream()
-            .flatMap(
-                owner ->
-                    owner.declaration().methods().stream().map(it -> new MethodSymbol(owner, it)))
+            .flatMap(TypeSymbol::declaredMethods)
             .filter(method -> method.declaration().name().equals(name))
             .toList();
     return methods.isEmpty()
@@ -159,17 +158,14 @@ public record Interception(HarmlessLibraries libraries) {
   private static Stream<JavaType> typesOf(String name, MethodSymbol in) {
     TypeSymbol owner = in.owner();
     Stream<JavaType> locals =
-        Stream.concat(
-                in.declaration().parameters().stream(),
-                CallStack.partsOf(in, Statement.LocalVariables.class)
-                    .flatMap(declared -> declared.variables().stream()))
+        Stream.concat(in.declaration().parameters().stream(), CallStack.partsOf(in, Variable.class))
             .filter(variable -> variable.name().equals(name) && !variable.type().isInferred())
             .map(variable -> owner.resolve(variable.type()));
     return Stream.concat(
         locals,
         owner
             .fieldInScope(name)
-            .map(field -> field.owner().resolve(field.declaration().type()))
+            .map(field -> field.type())
             .or(() -> owner.resolveName(name))
             .stream());
   }

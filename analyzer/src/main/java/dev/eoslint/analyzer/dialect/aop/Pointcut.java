@@ -193,7 +193,7 @@ record Pointcut(MethodSymbol declaring, Callee callee, int depth) {
             : declaring.owner().resolveName(name.substring(0, dot)).flatMap(JavaType::symbol);
     return owner.filter(any -> depth < DEEPEST).stream()
         .flatMap(type -> type.lineage().stream())
-        .flatMap(type -> type.declaration().methods().stream().map(m -> new MethodSymbol(type, m)))
+        .flatMap(TypeSymbol::declaredMethods)
         .filter(method -> method.declaration().name().equals(name.substring(dot + 1)))
         .flatMap(this::definedBy)
         .findFirst()

@@ -202,7 +202,9 @@ record RetryPolicies(MethodSymbol method) {
     return candidates.stream()
         .filter(
             each ->
-                exact ? returnsTheSame(each) : ErasedTypes.mayFit(resultOf(method), resultOf(each)))
+                exact
+                    ? returnsTheSame(each)
+                    : ErasedTypes.mayFit(method.returnType(), each.returnType()))
         .filter(
             each ->
                 takesArguments(
@@ -233,7 +235,7 @@ record RetryPolicies(MethodSymbol method) {
     Watched ofFuture =
         retries || type.endsWith(".TimeLimiter") ? Watched.FUTURE : Watched.CALL_AS_FUTURE;
     boolean future =
-        Set.of("CompletableFuture", "CompletionStage").contains(resultOf(method).simpleName());
+        Set.of("CompletableFuture", "CompletionStage").contains(method.returnType().simpleName());
     AroundAdvice.Attempts attempts =
         AroundAdvice.Attempts.of(retries ? 3 : 1, 500, future ? ofFuture : Watched.CALL_AND_CHAIN);
     return find(type)
@@ -258,7 +260,7 @@ record RetryPolicies(MethodSymbol method) {
                 typesOf(each).size() == 1
                     || (typesOf(each).size() == count + 1
                         && takesArguments(typesOf(each), ErasedTypes::isSame)))
-        .filter(each -> ErasedTypes.mayFit(resultOf(each), resultOf(method)))
+        .filter(each -> ErasedTypes.mayFit(each.returnType(), method.returnType()))
         .filter(each -> isException(each, typesOf(each).size() - 1))
         .sorted(Comparator.comparing(each -> -typesOf(each).size()))
         .map(each -> Recovery.of(each, typesOf(each).size() - 1))
@@ -324,11 +326,7 @@ record RetryPolicies(MethodSymbol method) {
   }
 
   private boolean returnsTheSame(MethodSymbol other) {
-    return resultOf(other).simpleName().equals(resultOf(method).simpleName());
-  }
-
-  private static JavaType resultOf(MethodSymbol method) {
-    return method.owner().resolve(method.declaration().returnType());
+    return other.returnType().simpleName().equals(method.returnType().simpleName());
   }
 
   private static boolean isException(MethodSymbol method, int position) {
@@ -343,9 +341,7 @@ record RetryPolicies(MethodSymbol method) {
   }
 
   private static List<JavaType> typesOf(MethodSymbol method) {
-    return method.declaration().parameters().stream()
-        .map(parameter -> method.owner().resolve(parameter.type()))
-        .toList();
+    return method.parameterTypes().toList();
   }
 
   private static Optional<String> text(MergedAnnotation found, String member) {

@@ -131,7 +131,7 @@ record BoundFunctions(
           AbstractValue value = argument(chain.get(0), state, engine);
           for (FunctionBean function : chain) {
             AbstractValue code = function.obtain(roots, state, engine);
-            if (!FunctionRoots.isVisible(code, state)) {
+            if (!state.isCode(code)) {
               addGap(function, "it could not be traced to its code");
               note(function.unseenCode());
             }

@@ -196,10 +196,7 @@ final class Channels implements LibrarySemantics, FrameworkModel {
                     Stream.of("Source", "Processor")
                         .flatMap(name -> type.resolveName(name).stream())
                         .anyMatch(known -> STANDARD.contains(known.name())))
-            .flatMap(
-                type ->
-                    type.declaration().methods().stream()
-                        .map(method -> new MethodSymbol(type, method)))
+            .flatMap(TypeSymbol::declaredMethods)
             .filter(
                 method ->
                     CalledNames.in(method.declaration()).containsAll(Set.of("output", "send")))

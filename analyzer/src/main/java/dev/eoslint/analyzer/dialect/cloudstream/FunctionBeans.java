@@ -73,11 +73,9 @@ record FunctionBeans(SpringBeans beans) {
   }
 
   private static Optional<MethodSymbol> functionMethod(TypeSymbol type, JavaType signature) {
-    return type.declaration().methods().stream()
-        .filter(
+    return type.declaredMethods(
             method ->
                 METHODS.contains(method.name()) && method.accepts(FunctionBean.arity(signature)))
-        .map(method -> new MethodSymbol(type, method))
         .findFirst();
   }
 }

@@ -77,7 +77,7 @@ final class Topologies {
           for (FunctionBean function : chain) {
             AbstractValue code = function.obtain(roots, state, engine);
             for (JavaType signature : curried(function.signature())) {
-              if (!FunctionRoots.isVisible(code, state)) {
+              if (!state.isCode(code)) {
                 flow.noteUnseenWork(function.unseenCode());
               }
               code =

@@ -34,7 +34,7 @@ final class ChangingFields {
               .type()
               .field(entry.getKey())
               .filter(field -> !field.declaration().modifiers().contains("final"))
-              .map(field -> field.owner().resolve(field.declaration().type()));
+              .map(field -> field.type());
       if (type.isPresent() && isProgress(entry.getValue(), type.get().simpleName(), state)) {
         result = result.with(entry.getKey(), AbstractValue.ofType(type.get()));
       }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
@@ -85,13 +86,12 @@ record EarlyRelease(TypeSymbol task, Set<MethodSymbol> reached, List<Site> relea
     TypeSymbol owner = method.owner();
     return Stream.of(
             method.declaration().parameters().stream(),
-            CallStack.partsOf(method, Statement.LocalVariables.class)
-                .flatMap(it -> it.variables().stream()),
+            CallStack.partsOf(method, Variable.class),
             CallStack.partsOf(method, Statement.Loop.class).flatMap(it -> it.element().stream()))
         .flatMap(variables -> variables.filter(it -> it.name().equals(name)))
         .findFirst()
         .map(variable -> owner.resolve(variable.type()))
-        .or(() -> owner.fieldInScope(name).map(it -> it.owner().resolve(it.declaration().type())))
+        .or(() -> owner.fieldInScope(name).map(it -> it.type()))
         .or(() -> owner.resolveName(name));
   }
 }

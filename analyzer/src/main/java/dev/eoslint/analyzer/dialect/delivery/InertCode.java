@@ -47,7 +47,7 @@ public final class InertCode {
     } else if (code instanceof Statement.If choice) {
       return test(choice.whenTrue()) && choice.whenFalse().map(this::test).orElse(true);
     } else if (code instanceof Statement.Return exit) {
-      return exit.value().map(InertCode::isNull).orElse(true) || returnsAcknowledgment(exit);
+      return exit.value().map(Expression::isNull).orElse(true) || returnsAcknowledgment(exit);
     } else if (code instanceof Statement.LocalVariables locals) {
       return locals.variables().stream()
           .allMatch(
@@ -58,7 +58,7 @@ public final class InertCode {
     } else if (code instanceof Statement.ExpressionStatement statement) {
       return statement.expression() instanceof Expression.Call call
           ? isInertCall(call)
-          : isNull(statement.expression());
+          : statement.expression().isNull();
     }
     return code instanceof Statement.Continue;
   }
@@ -93,9 +93,7 @@ public final class InertCode {
       return Optional.of(owner);
     }
     return call.scope().orElseThrow() instanceof Expression.Name name
-        ? owner
-            .fieldInScope(name.identifier())
-            .flatMap(field -> field.owner().resolve(field.declaration().type()).symbol())
+        ? owner.fieldInScope(name.identifier()).flatMap(field -> field.type().symbol())
         : Optional.empty();
   }
 
@@ -109,10 +107,5 @@ public final class InertCode {
   private static boolean isArithmetic(Variable local) {
     return local.initialiser().orElse(null) instanceof Expression.Binary binary
         && Set.of("+", "-", "/").contains(binary.operator());
-  }
-
-  private static boolean isNull(Expression value) {
-    return value instanceof Expression.Literal literal
-        && literal.kind() == Expression.LiteralKind.NULL;
   }
 }

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.dialect.delivery;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.Sources;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 
@@ -21,7 +20,7 @@ public final class Ports {
             .flatMap(JavaType::symbol)
             .filter(
                 type ->
-                    type.declaration().kind() == TypeDeclaration.Kind.INTERFACE
+                    type.isInterface()
                         && type.declaration().annotations().isEmpty()
                         && type.superTypes().isEmpty())
             .stream()

@@ -10,9 +10,9 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -64,9 +64,7 @@ final class ExternalInboxes implements ThirdPartySemantics {
   }
 
   private static boolean isOutside(JavaType type) {
-    return type.symbol()
-        .map(symbol -> symbol.declaration().kind() == TypeDeclaration.Kind.INTERFACE)
-        .orElse(true);
+    return type.symbol().map(TypeSymbol::isInterface).orElse(true);
   }
 
   /** A store is asked about something, unlike a response that only has "inbox" in its name. */

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.EffectKind;
 import java.util.Optional;
@@ -54,9 +55,8 @@ record UnknownClients(Catalogue catalogue, EffectReporter reporter) implements L
     return makerInChain(request)
         .or(
             () ->
-                TreeWalk.find(Statement.LocalVariables.class, body)
-                    .flatMap(locals -> locals.variables().stream())
-                    .filter(variable -> request.simpleName().equals(Optional.of(variable.name())))
+                TreeWalk.find(Variable.class, body)
+                    .filter(variable -> request.isName(variable.name()))
                     .flatMap(
                         variable ->
                             variable.initialiser().flatMap(UnknownClients::makerInChain).stream())

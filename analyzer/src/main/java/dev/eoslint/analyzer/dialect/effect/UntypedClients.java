@@ -72,8 +72,8 @@ final class UntypedClients {
   }
 
   private static Optional<String> byVariable(Invocation call) {
-    return call.frame().method().flatMap(method -> method.declaration().body()).stream()
-        .flatMap(body -> TreeWalk.find(Expression.Call.class, body))
+    return call.frame().method().stream()
+        .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))
         .filter(written -> written.site().equals(call.site()))
         .findFirst()
         .flatMap(Expression.Call::scope)

@@ -145,8 +145,7 @@ final class Checkpoints {
 
   private static List<Setting> nested(String key, SourceFile file, SourceText text) {
     return ConfigReaders.read(file, text).stream()
-        .flatMap(content -> content.documents().stream())
-        .flatMap(document -> document.entries().stream())
+        .flatMap(content -> content.entries())
         .filter(entry -> entry.key().equals(key) || entry.key().endsWith("." + key))
         .map(ConfigView::setting)
         .toList();

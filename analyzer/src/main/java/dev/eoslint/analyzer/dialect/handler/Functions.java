@@ -163,10 +163,7 @@ final class Functions {
   private Optional<JavaType> typeOfField(String name) {
     return owner
         .fieldInScope(name)
-        .map(
-            field ->
-                TypeArguments.seenFrom(
-                    owner, field.owner(), field.owner().resolve(field.declaration().type())));
+        .map(field -> TypeArguments.seenFrom(owner, field.owner(), field.type()));
   }
 
   /** Returns a function that is given the records and runs the loop over them. */

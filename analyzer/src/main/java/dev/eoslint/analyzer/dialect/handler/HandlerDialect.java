@@ -317,8 +317,7 @@ public final class HandlerDialect implements Dialect {
           local.name(),
           local.type().isInferred()
               ? AbstractValue.opaque()
-              : engine.materialise(
-                  AbstractValue.opaque(), owner.resolve(local.type()), state, startup));
+              : engine.materialise(AbstractValue.opaque(), owner.resolve(local.type()), state));
     }
     return state.reference(
         new HeapObject.Closure(handler.function().orElseThrow(), captured, self, owner));

@@ -55,9 +55,7 @@ final class Handlers {
 
   /** Returns the methods of {@code type} that are written in the sources and have a body. */
   static Stream<MethodSymbol> methodsOf(TypeSymbol type) {
-    return type.declaration().methods().stream()
-        .filter(method -> !method.isGenerated() && method.body().isPresent())
-        .map(method -> new MethodSymbol(type, method));
+    return type.declaredMethods(method -> !method.isGenerated() && method.body().isPresent());
   }
 
   /**
@@ -111,14 +109,16 @@ final class Handlers {
 
   private static boolean isDeclaredHandler(MethodSymbol method) {
     return (isCallback(method.declaration())
-            && superTypes(method).anyMatch(type -> HandlerTypes.isHandler(type, method.owner())))
+            && method
+                .owner()
+                .allSuperTypes()
+                .anyMatch(type -> HandlerTypes.isHandler(type, method.owner())))
         || annotations(method).anyMatch(type -> HandlerTypes.isHandler(type, method.owner()));
   }
 
   /** Returns whether this can be the method by which a handler type gets records. */
   static boolean isCallback(Method method) {
-    boolean overrides =
-        method.annotations().stream().anyMatch(it -> it.simpleName().equals("Override"));
+    boolean overrides = method.hasAnnotation("Override");
     return method.body().isPresent()
         && !method.parameters().isEmpty()
         && (overrides ? Guess.HANDLING_OVERRIDE : Guess.HANDLING_METHOD).matches(method.name())
@@ -158,7 +158,7 @@ final class Handlers {
             .anyMatch(type -> LibraryName.MODELED_LISTENER_ANNOTATION.matches(type.simpleName()))
         || isAssistant(method.owner().resolve(declared.returnType()))
         || (!isDeclaredHandler(method)
-            && (superTypes(method).anyMatch(Handlers::isAssistant)
+            && (method.owner().allSuperTypes().anyMatch(Handlers::isAssistant)
                 || (takesRecords && HandlerTypes.assists(declared.name()))));
   }
 
@@ -170,15 +170,9 @@ final class Handlers {
 
   private static boolean isDead(MethodSymbol method) {
     Method declared = method.declaration();
-    return declared.modifiers().contains("private")
-        && declared.annotations().isEmpty()
-        && !declared.isConstructor()
+    return declared.isPrivateHelper()
         && method.owner().outer().isEmpty()
         && !CalledNames.in(method.owner().declaration()).contains(declared.name());
-  }
-
-  private static Stream<JavaType> superTypes(MethodSymbol method) {
-    return method.owner().lineage().stream().flatMap(type -> type.superTypes().stream());
   }
 
   private static Stream<JavaType> annotations(MethodSymbol method) {

@@ -40,10 +40,7 @@ final class BeanLookups implements ThirdPartySemantics {
         .filter(type -> type.symbol().isPresent() || isClassName(type))
         .findFirst()
         .map(bean -> wrapped(bean, wrapper, call))
-        .map(
-            type ->
-                call.engine()
-                    .materialise(AbstractValue.opaque(), type, call.state(), call.frame()));
+        .map(type -> call.engine().materialise(AbstractValue.opaque(), type, call.state()));
   }
 
   /** The name of a bean is a text too. */

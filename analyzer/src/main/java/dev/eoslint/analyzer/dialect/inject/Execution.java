@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
@@ -42,18 +41,13 @@ public record Execution(State state, Frame frame, Engine engine) {
 
   /** Sets an attribute of the library objects that {@code holder} can refer to. */
   public void setAttribute(AbstractValue holder, String name, AbstractValue value) {
-    for (int id : holder.references()) {
-      state
-          .object(id, HeapObject.LibraryObject.class)
-          .ifPresent(object -> state.update(id, object.with(name, value)));
-    }
+    state.setAttribute(holder, name, value);
   }
 
   /** Runs {@code callback} on {@code target}; returns false if its code is not in the project. */
   public boolean apply(AbstractValue callback, AbstractValue target) {
     engine.run(callback, List.of(target), state, frame, Engine.Timing.IN_PLACE);
-    return state.object(callback, HeapObject.Closure.class).isPresent()
-        || state.object(callback, HeapObject.Instance.class).isPresent();
+    return state.isCode(callback);
   }
 
   /** Beans are created at startup, outside the calls and scopes that first need them. */

@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * What may let one thread in at a time, whatever library it comes from: locks of another machine,
@@ -23,9 +22,8 @@ public final class Guards {
   }
 
   private static boolean isAnnotated(MethodSymbol method) {
-    return Stream.concat(
-            method.declaration().annotations().stream(),
-            method.owner().declaration().annotations().stream())
+    return method
+        .annotationsWithOwner()
         .map(Annotation::simpleName)
         .anyMatch(Guess.LOCKING_ANNOTATION::matches);
   }

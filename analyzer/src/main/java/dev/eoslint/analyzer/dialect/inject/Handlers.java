@@ -154,7 +154,7 @@ public final class Handlers {
   private static boolean implementsUnseenCommand(MethodSymbol method) {
     TypeSymbol owner = method.owner();
     Method declared = method.declaration();
-    return declared.annotations().stream().anyMatch(it -> it.simpleName().equals("Override"))
+    return declared.hasAnnotation("Override")
         && Annotated.find(declared.annotations(), REQUESTS, owner).isEmpty()
         && owner.methods(declared.name(), declared.parameters().size()).size() == 1
         && !Guess.QUERY_ENDPOINT.matches(declared.name())

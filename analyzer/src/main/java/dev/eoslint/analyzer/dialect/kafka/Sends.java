@@ -10,8 +10,6 @@ import dev.eoslint.analyzer.dialect.kafka.typestate.TransactionClock;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
-import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
@@ -127,7 +125,7 @@ record Sends(FactCollector facts, Callbacks callbacks, SendResults results) {
 
   /** Runs a callback once more with an exception, for what it sends again then. */
   private void runWhenFailed(AbstractValue callback, AbstractValue future, Invocation invocation) {
-    Optional<Site> code = codeOf(callback, invocation.state());
+    Optional<Site> code = invocation.state().creationOfCode(callback);
     Optional<State> failed =
         code.flatMap(site -> results.whenFailed(future, site, invocation.state()));
     if (failed.isPresent()) {
@@ -137,13 +135,6 @@ record Sends(FactCollector facts, Callbacks callbacks, SendResults results) {
           .with(failed.get())
           .run(callback, List.of(AbstractValue.opaque(), exception), Timing.ELSEWHERE);
     }
-  }
-
-  private static Optional<Site> codeOf(AbstractValue callback, State state) {
-    return state
-        .object(callback, Closure.class)
-        .map(closure -> closure.code().site())
-        .or(() -> state.object(callback, Instance.class).flatMap(Instance::creation));
   }
 
   /** A producer that is seen to be created without an id is certainly not transactional. */

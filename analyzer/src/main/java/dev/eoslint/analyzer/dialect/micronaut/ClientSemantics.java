@@ -121,7 +121,7 @@ final class ClientSemantics implements ThirdPartySemantics {
                 call.arguments(),
                 call.state(),
                 frame);
-    JavaType result = MicronautTypes.resultOf(method);
+    JavaType result = method.returnType();
     AbstractValue answer = call.derivedResult(result).withSources(Set.of(step.id()));
     if (!MicronautTypes.isFuture(result) && !MicronautTypes.isReactive(result)) {
       facts.trace().await(answer, call);

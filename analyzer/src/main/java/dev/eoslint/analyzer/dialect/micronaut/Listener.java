@@ -68,8 +68,7 @@ record Listener(MethodSymbol method, TypeSymbol bean, Members annotation, List<M
             && !declared.isStatic()
             && !declared.isGenerated()
             && !declared.parameters().isEmpty()
-            && declared.annotations().stream()
-                .noneMatch(each -> each.simpleName().equals("Override"));
+            && !declared.hasAnnotation("Override");
     return own.isEmpty() && exposed ? topics(bean.declaration().annotations(), bean) : own;
   }
 
@@ -147,7 +146,6 @@ record Listener(MethodSymbol method, TypeSymbol bean, Members annotation, List<M
   }
 
   private Stream<JavaType> parameterTypes() {
-    return method.declaration().parameters().stream()
-        .map(parameter -> method.owner().resolve(parameter.type()));
+    return method.parameterTypes();
   }
 }

@@ -61,7 +61,7 @@ record ListenerClaims(Listener listener, FlowFact flow, boolean transactional) {
   }
 
   private boolean isAwaited() {
-    JavaType result = MicronautTypes.resultOf(listener.method());
+    JavaType result = listener.method().returnType();
     return MicronautTypes.isReactive(result)
         ? Members.of(MicronautTypes.BLOCKING, listener.method(), listener.bean()).isPresent()
         : !MicronautTypes.isFuture(result);

@@ -16,7 +16,6 @@ import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.facts.Wording.Mistake;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
@@ -47,8 +46,7 @@ record Listeners(
   }
 
   private static boolean passesAnnotationOn(TypeSymbol type) {
-    return type.declaration().kind() != TypeDeclaration.Kind.CLASS
-        || type.declaration().modifiers().contains("abstract");
+    return !type.isConcreteClass();
   }
 
   private static CoverageGap withoutMethods(Members annotation, TypeSymbol type) {
@@ -131,7 +129,7 @@ record Listeners(
             ? Delivery.Commit.IMMEDIATELY
             : Delivery.Commit.ON_RETURN,
         /* ordersAcknowledgments= */ false,
-        MicronautTypes.isReactive(MicronautTypes.resultOf(listener.method())),
+        MicronautTypes.isReactive(listener.method().returnType()),
         MicronautBeans.async(listener.method()),
         loss.filter(words -> !transactional)
             .map(words -> new Delivery.ErrorHandler(errors.site(), means, true)),

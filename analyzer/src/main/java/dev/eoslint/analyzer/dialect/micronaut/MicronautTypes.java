@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.micronaut;
 
 import dev.eoslint.analyzer.symbols.JavaType;
-import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Set;
 
@@ -62,9 +61,5 @@ final class MicronautTypes {
 
   static boolean isReactive(JavaType type) {
     return REACTIVE_PACKAGES.stream().anyMatch(type.name()::startsWith);
-  }
-
-  static JavaType resultOf(MethodSymbol method) {
-    return method.owner().resolve(method.declaration().returnType());
   }
 }

@@ -116,7 +116,7 @@ final class Replies {
   }
 
   private static boolean sendsSeveralPerPoll(Listener listener, Execution at) {
-    JavaType result = MicronautTypes.resultOf(listener.method());
+    JavaType result = listener.method().returnType();
     return !listener.annotation().isTrue("batch", at)
         || result.arrayDepth() > 0
         || SEVERAL.contains(result.simpleName());

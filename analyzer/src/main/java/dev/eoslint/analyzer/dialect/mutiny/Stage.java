@@ -133,4 +133,9 @@ record Stage(
   boolean follows(State state, String... methods) {
     return previous(state).filter(stage -> List.of(methods).contains(stage.method)).isPresent();
   }
+
+  /** Returns whether it deals with a failure, a timeout or a cancellation. */
+  boolean handlesFailure(State state) {
+    return method().equals("onFailure") || follows(state, "onFailure", "onCancellation", "after");
+  }
 }

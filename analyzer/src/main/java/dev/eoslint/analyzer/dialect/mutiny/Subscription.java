@@ -152,7 +152,7 @@ public final class Subscription {
       return afterSend(toDeferred(deferred.get()), stage.site(), at);
     } else if (stage.upstream().isEmpty()) {
       return AbstractValue.opaque();
-    } else if (FailureStages.isOne(stage, at.state())) {
+    } else if (stage.handlesFailure(at.state())) {
       return toFailureStage(stage, stage.upstream().get(), at);
     } else if (stage.kind() == Kind.SUBSCRIBE_ELSEWHERE) {
       departure.toTask(stage.site(), at.frame());

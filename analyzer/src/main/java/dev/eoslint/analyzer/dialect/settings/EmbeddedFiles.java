@@ -12,8 +12,8 @@ final class EmbeddedFiles {
 
   /** Returns a gap for each that sets a transactional id, auto-commit or the isolation level. */
   static Stream<CoverageGap> gaps(ConfigFile manifest) {
-    return manifest.documents().stream()
-        .flatMap(document -> document.entries().stream())
+    return manifest
+        .entries()
         .filter(
             entry ->
                 LibraryName.CONFIG_MAP_FILE.matches(entry.key())

@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.ConfigView;
 import dev.eoslint.analyzer.ir.Method;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -92,7 +91,7 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
     module.facts().startExecution(Optional.empty());
     Execution at = Execution.start(type, interpreter.engine());
     for (Variable field : fields) {
-      if (field.isStatic() || type.declaration().kind() == TypeDeclaration.Kind.INTERFACE) {
+      if (field.isStatic() || type.isInterface()) {
         new FunctionRoots(interpreter)
             .initialize(new TypeSymbol.FieldSymbol(type, field), at.state());
       } else {
@@ -105,13 +104,7 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
   /** A method that another of them calls shows only a part of the settings. */
   private List<MethodSymbol> outermost(List<TypeSymbol> types) {
     List<MethodSymbol> methods =
-        types.stream()
-            .flatMap(
-                type ->
-                    type.declaration().methods().stream()
-                        .filter(SettingsMaps::fillsMap)
-                        .map(method -> new MethodSymbol(type, method)))
-            .toList();
+        types.stream().flatMap(type -> type.declaredMethods(SettingsMaps::fillsMap)).toList();
     Set<String> called =
         methods.stream()
             .flatMap(

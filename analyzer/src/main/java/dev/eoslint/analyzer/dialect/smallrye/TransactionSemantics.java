@@ -129,8 +129,7 @@ record TransactionSemantics(Emitters emitters, FactCollector facts)
             .anyMatch(
                 method ->
                     CalledNames.in(method).contains("isTransactionInProgress")
-                        || method.annotations().stream()
-                            .anyMatch(annotation -> annotation.simpleName().equals("Retry")));
+                        || method.hasAnnotation("Retry"));
   }
 
   private static ConcurrentTransaction overlap(

@@ -175,8 +175,7 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel {
       MethodSymbol method, List<AnnotationValue> classes) {
     Stream<JavaType> types =
         classes.isEmpty()
-            ? method.declaration().parameters().stream()
-                .map(parameter -> method.owner().resolve(parameter.type()))
+            ? method.parameterTypes()
             : classes.stream()
                 .flatMap(
                     value ->

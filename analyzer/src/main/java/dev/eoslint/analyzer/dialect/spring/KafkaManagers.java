@@ -162,8 +162,7 @@ final class KafkaManagers {
   /** Knows a chain of two managers, of which one is Kafka's. */
   private static Manager chainIn(Method method) {
     List<Boolean> kafka =
-        method.body().stream()
-            .flatMap(body -> TreeWalk.find(Expression.Creation.class, body))
+        TreeWalk.find(Expression.Creation.class, method)
             .filter(creation -> creation.type().simpleName().contains("Chained"))
             .flatMap(creation -> creation.arguments().stream())
             .map(argument -> isKafkaManager(argument, method))

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.Optional;
@@ -34,7 +33,7 @@ record Transactionals(ModuleContext module) {
         && !MergedAnnotations.on(method.owner(), ignored).contains(annotation)
         && (!beforeSpring6
             || method.declaration().modifiers().contains("public")
-            || method.owner().declaration().kind() == TypeDeclaration.Kind.INTERFACE
+            || method.owner().isInterface()
             || !module.project().filesContaining("ASPECTJ").isEmpty());
   }
 

@@ -14,7 +14,6 @@ import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.StreamsFacts;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -101,8 +100,7 @@ record TopologyCode(StreamsFacts facts, TopologyFlows flows) {
   }
 
   private static boolean isFunctionClass(TypeSymbol type, boolean mustBeFunction) {
-    return type.declaration().kind() == TypeDeclaration.Kind.CLASS
-        && !type.declaration().modifiers().contains("abstract")
+    return type.isConcreteClass()
         && (mustBeFunction
             || type.superTypeNames().stream()
                 .anyMatch(name -> name.startsWith("org.apache.kafka.streams.")));

@@ -141,8 +141,7 @@ final class TopologyFlows {
             .anyMatch(
                 root ->
                     root.declaration().annotations().isEmpty()
-                        && StreamsTypes.isUnderConstruction(
-                            root.owner().resolve(root.declaration().returnType()).name()));
+                        && StreamsTypes.isUnderConstruction(root.returnType().name()));
   }
 
   /** Returns the argument that must be a function or a supplier of processors, if there is one. */

@@ -65,7 +65,7 @@ final class StoredValues {
     field
         .declaration()
         .initialiser()
-        .filter(value -> !isNull(value))
+        .filter(value -> !value.isNull())
         .ifPresent(value -> found.add(evaluated(value, field.owner())));
     for (MethodSymbol method : users(field.owner(), name)) {
       CallStack.partsOf(method, Expression.Assignment.class)
@@ -91,7 +91,7 @@ final class StoredValues {
         && call.name().equals("requireNonNull")
         && !call.arguments().isEmpty()) {
       add(call.arguments().get(0), in);
-    } else if (!isNull(value) && !addVariable(value, in)) {
+    } else if (!value.isNull() && !addVariable(value, in)) {
       found.add(evaluated(value, in.owner()));
     }
   }
@@ -107,15 +107,12 @@ final class StoredValues {
       }
     }
     List<Variable> locals =
-        CallStack.partsOf(in, Statement.LocalVariables.class)
-            .flatMap(declared -> declared.variables().stream())
-            .filter(local -> local.name().equals(name))
-            .toList();
+        CallStack.partsOf(in, Variable.class).filter(local -> local.name().equals(name)).toList();
     for (Variable local : locals) {
       if (follows(local)) {
         local.initialiser().ifPresent(initial -> add(initial, in));
         CallStack.partsOf(in, Expression.Assignment.class)
-            .filter(assignment -> assignment.target().simpleName().equals(Optional.of(name)))
+            .filter(assignment -> assignment.target().isName(name))
             .forEach(assignment -> add(assignment.value(), in));
       }
     }
@@ -169,16 +166,9 @@ final class StoredValues {
         .flatMap(known -> project.filesContaining(known.declaration().name()).stream())
         .distinct()
         .flatMap(file -> project.typesIn(file).stream())
-        .flatMap(
-            user ->
-                user.declaration().methods().stream().map(method -> new MethodSymbol(user, method)))
+        .flatMap(TypeSymbol::declaredMethods)
         .filter(method -> member.isEmpty() || method.declaration().mayMention(member))
         .toList();
-  }
-
-  private static boolean isNull(Expression value) {
-    return value instanceof Expression.Literal literal
-        && literal.kind() == Expression.LiteralKind.NULL;
   }
 
   /** Constants need no object; an injected property needs the bean that holds it. */

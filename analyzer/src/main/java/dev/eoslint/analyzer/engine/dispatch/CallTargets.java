@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.engine.dispatch;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -101,7 +100,7 @@ public final class CallTargets {
             .flatMap(each -> each.declaration().methods().stream())
             .filter(method -> method.body().isEmpty())
             .count();
-    return isInterface(type)
+    return type.isInterface()
         && abstractMethods == 1
         && (type.declaration().annotation("FunctionalInterface").isPresent()
             || project.filesReferringTo(type, file -> true).stream()
@@ -123,7 +122,7 @@ public final class CallTargets {
     Stream<TypeSymbol> anonymous =
         Stream.of(type)
             .filter(own -> Site.libraryOf(own.file().path()).isEmpty())
-            .filter(own -> first.isEmpty() || (!isInterface(own) && !first.get().equals(own)))
+            .filter(own -> first.isEmpty() || (!own.isInterface() && !first.get().equals(own)))
             .filter(own -> choose(own, call, state).isPresent())
             .flatMap(new AnonymousClasses(project)::extending)
             .filter(runs);
@@ -139,7 +138,7 @@ public final class CallTargets {
             framework.manages(each) || !isConcrete(choose(each, call, state).orElseThrow().owner());
     Stream<TypeSymbol> inheriting =
         Stream.of(type)
-            .filter(declared -> !isConcrete(declared) || isInterface(declared))
+            .filter(declared -> !isConcrete(declared) || declared.isInterface())
             .flatMap(project::subtypesOf)
             .filter(runs.and(differs));
     Stream<TypeSymbol> overriding =
@@ -153,10 +152,6 @@ public final class CallTargets {
 
   private static boolean isConcrete(TypeSymbol type) {
     return !type.declaration().modifiers().contains("abstract");
-  }
-
-  private static boolean isInterface(TypeSymbol type) {
-    return type.declaration().kind() == TypeDeclaration.Kind.INTERFACE;
   }
 
   private static boolean hasBody(Optional<MethodSymbol> method) {

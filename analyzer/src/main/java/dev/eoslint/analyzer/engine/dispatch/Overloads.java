@@ -11,7 +11,6 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Method;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeArguments;
@@ -63,7 +62,7 @@ public final class Overloads {
     TypeSymbol upper = other.owner();
     int count = one.declaration().parameters().size();
     return !lower.equals(upper)
-        && (lower.lineage().contains(upper) || (isInterface(upper) && !isInterface(lower)))
+        && (lower.lineage().contains(upper) || (upper.isInterface() && !lower.isInterface()))
         && count == other.declaration().parameters().size()
         && IntStream.range(0, count)
             .allMatch(
@@ -75,10 +74,6 @@ public final class Overloads {
                       || (inherited.isVariable()
                           && (own.isVariable() || own.is("java.lang.Object")));
                 });
-  }
-
-  private static boolean isInterface(TypeSymbol type) {
-    return type.declaration().kind() == TypeDeclaration.Kind.INTERFACE;
   }
 
   private static JavaType parameter(MethodSymbol method, int index) {
@@ -118,7 +113,7 @@ public final class Overloads {
       return fit(parameter, library.type());
     } else if (object instanceof Closure) {
       return isScalar(parameter)
-              || parameter.symbol().filter(type -> !isInterface(type)).isPresent()
+              || parameter.symbol().filter(type -> !type.isInterface()).isPresent()
           ? MISFIT
           : POSSIBLE;
     }

@@ -121,10 +121,7 @@ public final class EntryPoints {
     types.forEach(type -> mentioned.addAll(CalledNames.in(type.declaration())));
     return types.stream()
         .flatMap(
-            type ->
-                type.declaration().methods().stream()
-                    .filter(method -> hasCode(method) && !isDead(method, mentioned))
-                    .map(method -> new MethodSymbol(type, method)))
+            type -> type.declaredMethods(method -> hasCode(method) && !isDead(method, mentioned)))
         .filter(
             method ->
                 outer.contains(method.owner())
@@ -140,10 +137,7 @@ public final class EntryPoints {
 
   /** Nothing runs a private method that its file does not mention, unless an annotation says so. */
   private static boolean isDead(Method method, Set<String> mentioned) {
-    return method.modifiers().contains("private")
-        && !method.isConstructor()
-        && method.annotations().isEmpty()
-        && !mentioned.contains(method.name());
+    return method.isPrivateHelper() && !mentioned.contains(method.name());
   }
 
   /** What a class with clients closes can be one of them, whatever its declared type. */

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.engine.entry;
 
-import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.Method;
@@ -73,7 +72,9 @@ final class Mentions {
         new TreeWalk(
             expression -> {
               if (expression instanceof Expression.Assignment assignment) {
-                Syntax.variableName(assignment.target())
+                assignment
+                    .target()
+                    .variableName()
                     .filter(name -> constructor.owner().field(name).isPresent())
                     .ifPresent(
                         name ->

@@ -48,11 +48,7 @@ record PollLoops(ClientCallers callers, Function<MethodSymbol, List<TypeSymbol>>
 
   private static Stream<MethodSymbol> methodsOf(List<TypeSymbol> types, String mentioned) {
     return types.stream()
-        .flatMap(
-            type ->
-                type.declaration().methods().stream()
-                    .filter(method -> method.mayMention(mentioned))
-                    .map(method -> new MethodSymbol(type, method)));
+        .flatMap(type -> type.declaredMethods(method -> method.mayMention(mentioned)));
   }
 
   private boolean pollsOnce(MethodSymbol method) {

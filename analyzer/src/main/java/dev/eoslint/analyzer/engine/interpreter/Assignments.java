@@ -151,8 +151,8 @@ record Assignments(Interpreter interpreter) {
   private record Member(FieldSymbol field, AbstractValue owner) {}
 
   private AbstractValue typed(AbstractValue value, FieldSymbol field, ExecutionContext at) {
-    JavaType type = field.owner().resolve(field.declaration().type());
-    return interpreter.symbolicInputs().materialise(value, type, at.state(), at.frame());
+    JavaType type = field.type();
+    return interpreter.symbolicInputs().materialise(value, type, at.state());
   }
 
   private void storeSelected(

@@ -156,8 +156,8 @@ record CallEngine(Interpreter interpreter, Exits exits) implements Engine {
   }
 
   @Override
-  public AbstractValue materialise(AbstractValue value, JavaType type, State state, Frame frame) {
-    return interpreter.symbolicInputs().materialise(value, type, state, frame);
+  public AbstractValue materialise(AbstractValue value, JavaType type, State state) {
+    return interpreter.symbolicInputs().materialise(value, type, state);
   }
 
   @Override

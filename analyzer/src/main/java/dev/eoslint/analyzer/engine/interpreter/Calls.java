@@ -287,9 +287,7 @@ record Calls(Interpreter interpreter) {
       return callStatic(type.get(), call, at);
     }
     AbstractValue receiver =
-        interpreter
-            .symbolicInputs()
-            .materialise(arguments.get(0), type.get(), at.state(), at.frame());
+        interpreter.symbolicInputs().materialise(arguments.get(0), type.get(), at.state());
     EvaluatedCall rest =
         new EvaluatedCall(
             reference.name(), arguments.subList(1, arguments.size()), reference.site());

@@ -143,11 +143,7 @@ record CaseLabels(
   }
 
   private static boolean isNullNamed(Expression.Case of) {
-    return of.labels().stream()
-        .anyMatch(
-            label ->
-                label instanceof Expression.Literal literal
-                    && literal.kind() == Expression.LiteralKind.NULL);
+    return of.labels().stream().anyMatch(Expression::isNull);
   }
 
   /** Tells whether {@code candidate} is certainly not taken. */

@@ -16,7 +16,6 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.state.Widening;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
-import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TaskHooks;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -58,7 +57,7 @@ record Closures(Interpreter interpreter) {
     }
     boolean joined =
         timing == Timing.ELSEWHERE
-            && JoinedTasks.isJoined(creationOf(closure, at.state()), at.frame());
+            && JoinedTasks.isJoined(at.state().creationOfCode(closure), at.frame());
     if (detached && !joined && interpreter.beans().hasStarted(at.frame())) {
       if (timing == Timing.UNKNOWN) {
         doubtCapturedMaps(closure, at.state());
@@ -77,7 +76,7 @@ record Closures(Interpreter interpreter) {
               .handedOver(
                   timing == Timing.UNKNOWN
                       ? at.frame().calledBack()
-                      : JoinedTasks.frameOf(creationOf(closure, path), at.frame()),
+                      : JoinedTasks.frameOf(path.creationOfCode(closure), at.frame()),
                   at);
 
       interpreter.laterChanges().forgetFlags(ownerOf(closure, path), path);
@@ -154,13 +153,6 @@ record Closures(Interpreter interpreter) {
     }
   }
 
-  private static Optional<Site> creationOf(AbstractValue task, State state) {
-    return state
-        .object(task, Closure.class)
-        .map(closure -> closure.code().site())
-        .or(() -> state.object(task, Instance.class).flatMap(Instance::creation));
-  }
-
   /** Returns the object whose fields the code sees. */
   private static AbstractValue ownerOf(AbstractValue closure, State state) {
     return state.object(closure, Closure.class).map(Closure::self).orElse(closure);
@@ -204,10 +196,7 @@ record Closures(Interpreter interpreter) {
   private static List<MethodSymbol> callbacks(Instance object, int count) {
     TypeSymbol type = object.type();
     return object.isAnonymous() && count == 0
-        ? type.declaration().methods().stream()
-            .filter(Closures::isOffered)
-            .map(method -> new MethodSymbol(type, method))
-            .toList()
+        ? type.declaredMethods(Closures::isOffered).toList()
         : TaskHooks.of(type).filter(hook -> count == 0).or(() -> onlyMethod(type, count)).stream()
             .toList();
   }

@@ -52,8 +52,7 @@ record Comparison(Expression subject, Optional<ConstantNames.Constant> constant,
       boolean negated,
       TypeSymbol in,
       Predicate<String> isVariable) {
-    if (other instanceof Expression.Literal literal
-        && literal.kind() == Expression.LiteralKind.NULL) {
+    if (other.isNull()) {
       return Optional.of(new Comparison(subject, Optional.empty(), negated));
     }
     return ConstantNames.named(other, in, isVariable)

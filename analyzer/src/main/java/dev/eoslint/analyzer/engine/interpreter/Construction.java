@@ -95,7 +95,7 @@ record Construction(Interpreter interpreter) {
     Optional<Statement.ConstructorCall> first = constructor.flatMap(Construction::firstCall);
     if (first.isEmpty()) {
       type.superClass()
-          .filter(parent -> parent.declaration().kind() != TypeDeclaration.Kind.INTERFACE)
+          .filter(parent -> !parent.isInterface())
           .ifPresentOrElse(
               parent -> construct(parent, implicit, self, at),
               () ->

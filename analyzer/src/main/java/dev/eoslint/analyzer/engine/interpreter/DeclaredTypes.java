@@ -54,7 +54,7 @@ final class DeclaredTypes {
     return owner
         .map(type -> type.methods(call.name(), call.arguments().size()))
         .filter(methods -> methods.size() == 1)
-        .map(methods -> methods.get(0).owner().resolve(methods.get(0).declaration().returnType()));
+        .map(methods -> methods.get(0).returnType());
   }
 
   private static boolean isLocal(Expression.Name name, ExecutionContext at) {

@@ -330,13 +330,7 @@ record Dispatch(Interpreter interpreter) {
         .choose(type, call, at.state())
         .map(
             method ->
-                interpreter
-                    .symbolicInputs()
-                    .materialise(
-                        result,
-                        method.owner().resolve(method.declaration().returnType()),
-                        at.state(),
-                        at.frame()))
+                interpreter.symbolicInputs().materialise(result, method.returnType(), at.state()))
         .orElse(result);
   }
 
@@ -377,11 +371,9 @@ record Dispatch(Interpreter interpreter) {
 
   /** Lombok's {@code @Delegate} gives a class the methods of a field's type. */
   private static boolean delegates(FieldSymbol field, EvaluatedCall call) {
-    return field.declaration().annotations().stream()
-            .anyMatch(each -> each.simpleName().equals("Delegate"))
+    return field.declaration().hasAnnotation("Delegate")
         && field
-            .owner()
-            .resolve(field.declaration().type())
+            .type()
             .symbol()
             .filter(type -> !type.methods(call.name(), call.arguments().size()).isEmpty())
             .isPresent();

@@ -55,7 +55,7 @@ record Fields(
         obtainedObjects
             .field(owner, opaque, type, at.state())
             .<AbstractValue>map(at.state()::reference)
-            .orElseGet(() -> symbolicInputs.materialise(value, type, at.state(), at.frame()));
+            .orElseGet(() -> symbolicInputs.materialise(value, type, at.state()));
     update(owner, instance -> keyOf(field, instance), materialised, at.state());
     return values.isEmpty()
         ? materialised
@@ -64,7 +64,7 @@ record Fields(
 
   /** Returns the declared type of {@code field}, with the type arguments of its object's class. */
   static JavaType typeOf(FieldSymbol field, AbstractValue owner, State state) {
-    JavaType written = field.owner().resolve(field.declaration().type());
+    JavaType written = field.type();
     return state
         .object(owner, Instance.class)
         .map(instance -> TypeArguments.seenFrom(instance.type(), field.owner(), written))

@@ -48,15 +48,13 @@ final class FollowedResults {
    * @param caller the code that calls it
    */
   Extent by(MethodSymbol method, Site call, Frame caller) {
-    JavaType type = method.owner().resolve(method.declaration().returnType());
+    JavaType type = method.returnType();
     return isOutcome(type) && isUsedPlainly(call, caller) ? Extent.CONSTANTS : byUnseen(method);
   }
 
   /** Returns how far callers out of view are told which way led to what {@code method} returns. */
   static Extent byUnseen(MethodSymbol method) {
-    return isBoolean(method.owner().resolve(method.declaration().returnType()))
-        ? Extent.WHOLE
-        : Extent.NONE;
+    return isBoolean(method.returnType()) ? Extent.WHOLE : Extent.NONE;
   }
 
   /**

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.spi.Engine;
-import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -39,12 +38,6 @@ public record FunctionRoots(Interpreter interpreter) {
           interpreter.semantics().answered(result, state, frame, engine);
           interpreter.ended(state, exits, frame);
         });
-  }
-
-  /** Returns whether the code of {@code function} is in the sources. */
-  public static boolean isVisible(AbstractValue function, State state) {
-    return state.object(function, HeapObject.Closure.class).isPresent()
-        || state.object(function, HeapObject.Instance.class).isPresent();
   }
 
   /** Returns the frame from which a root calls a function that is written in {@code method}. */

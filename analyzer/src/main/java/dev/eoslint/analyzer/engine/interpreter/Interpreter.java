@@ -280,7 +280,7 @@ public final class Interpreter {
     return obtainedObjects
         .object(opaque, type)
         .<AbstractValue>map(at.state()::reference)
-        .orElseGet(() -> symbolicInputs.materialise(value, type, at.state(), at.frame()));
+        .orElseGet(() -> symbolicInputs.materialise(value, type, at.state()));
   }
 
   Optional<AbstractValue> injected(Variable variable, TypeSymbol owner, State state, Frame frame) {

@@ -55,12 +55,10 @@ final class JoinedTasks {
 
   /** An executor that is the resource of a {@code try} waits for its tasks at the end. */
   private static boolean closesExecutor(Site start, Method method) {
-    return method.body().stream()
-        .flatMap(body -> TreeWalk.find(Statement.Try.class, body))
+    return TreeWalk.find(Statement.Try.class, method)
         .filter(attempt -> attempt.body().site().contains(start))
         .flatMap(attempt -> attempt.resources().stream())
-        .flatMap(resource -> TreeWalk.find(Statement.LocalVariables.class, resource))
-        .flatMap(locals -> locals.variables().stream())
+        .flatMap(resource -> TreeWalk.find(Variable.class, resource))
         .anyMatch(
             variable ->
                 variable.type().simpleName().endsWith("ExecutorService")
@@ -69,8 +67,7 @@ final class JoinedTasks {
   }
 
   private static boolean waitsAfter(Site start, Method method) {
-    return method.body().stream()
-        .flatMap(body -> TreeWalk.find(Expression.class, body))
+    return TreeWalk.find(Expression.class, method)
         .filter(
             code ->
                 code.site().contains(start)
@@ -109,11 +106,7 @@ final class JoinedTasks {
     } else if (receiver instanceof Expression.Call link) {
       return link.scope().filter(scope -> isFuture(scope, start, method)).isPresent();
     }
-    List<Variable> variables =
-        method.body().stream()
-            .flatMap(body -> TreeWalk.find(Statement.LocalVariables.class, body))
-            .flatMap(locals -> locals.variables().stream())
-            .toList();
+    List<Variable> variables = TreeWalk.find(Variable.class, method).toList();
     // The variable of a loop or lambda over futures is declared nowhere else.
     return receiver
         .simpleName()

@@ -106,8 +106,7 @@ record LaterChanges(
                               () ->
                                   written.orElse(null) instanceof Expression.Literal
                                       ? new AbstractValue.Null()
-                                      : AbstractValue.ofType(
-                                          field.owner().resolve(field.declaration().type()))));
+                                      : AbstractValue.ofType(field.type())));
       Fields.write(
           owner,
           field,
@@ -161,7 +160,7 @@ record LaterChanges(
   }
 
   private boolean isForClient(FieldSymbol field) {
-    JavaType type = field.owner().resolve(field.declaration().type());
+    JavaType type = field.type();
     return Stream.concat(Stream.of(type), type.arguments().stream())
         .anyMatch(
             each ->
@@ -189,7 +188,7 @@ record LaterChanges(
                             .isPresent())) {
       return false;
     }
-    JavaType type = field.owner().resolve(field.declaration().type());
+    JavaType type = field.type();
     return !relevance.isClient(type)
         && !isForClient(field)
         && (Constants.isOfEnum(value, state)
@@ -292,7 +291,7 @@ record LaterChanges(
   private static boolean isPlainData(TypeSymbol type) {
     return !fields(type).isEmpty()
         && fields(type).stream()
-            .map(field -> field.owner().resolve(field.declaration().type()))
+            .map(field -> field.type())
             .allMatch(
                 held ->
                     held.symbol()

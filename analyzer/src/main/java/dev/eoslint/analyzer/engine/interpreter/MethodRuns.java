@@ -184,9 +184,8 @@ final class MethodRuns {
         .symbolicInputs()
         .materialise(
             AbstractValue.derivedFrom(AbstractValue.union(arguments)),
-            method.owner().resolve(method.declaration().returnType()),
-            at.state(),
-            at.frame());
+            method.returnType(),
+            at.state());
   }
 
   private Frame frameOf(MethodSymbol method, AbstractValue self, Site site, ExecutionContext at) {
@@ -326,8 +325,7 @@ final class MethodRuns {
           index >= arguments.size() && index < declared.size()
               ? interpreter
                   .symbolicInputs()
-                  .materialise(
-                      AbstractValue.opaque(), declared.get(index), at.state(), inside.frame())
+                  .materialise(AbstractValue.opaque(), declared.get(index), at.state())
               : argument(arguments, index);
       variables.put(parameter.name(), interpreter.typed(value, parameter.type(), inside));
     }

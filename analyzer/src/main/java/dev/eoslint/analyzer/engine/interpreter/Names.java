@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
-import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.model.Site;
@@ -50,11 +49,7 @@ record Names(Interpreter interpreter) {
    */
   Optional<FieldSymbol> fieldMeant(
       AbstractValue scope, Expression.Select select, ExecutionContext at) {
-    Optional<TypeSymbol> type =
-        at.state().objects(scope, Instance.class).stream()
-            .findFirst()
-            .map(Instance::type)
-            .or(() -> scope.typeIfOpaque().flatMap(JavaType::symbol));
+    Optional<TypeSymbol> type = at.state().projectTypeOf(scope);
     return type.filter(known -> known.lineage().size() > 1)
         .flatMap(known -> interpreter.declaredTypes().field(select, at))
         .or(() -> type.flatMap(known -> known.field(select.name())));

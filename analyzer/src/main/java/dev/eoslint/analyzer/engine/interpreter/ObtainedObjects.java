@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -50,7 +49,7 @@ final class ObtainedObjects {
     }
     return declared
         .symbol()
-        .filter(type -> isClass(type) && holdsWhatIsToldApart(type))
+        .filter(type -> type.isConcreteClass() && holdsWhatIsToldApart(type))
         .map(Instance::handedOut);
   }
 
@@ -63,11 +62,6 @@ final class ObtainedObjects {
         .object(owner, Instance.class)
         .filter(Instance::isHandedOut)
         .flatMap(instance -> object(value, declared));
-  }
-
-  private static boolean isClass(TypeSymbol type) {
-    return type.declaration().kind() == TypeDeclaration.Kind.CLASS
-        && !type.declaration().modifiers().contains("abstract");
   }
 
   private boolean holdsWhatIsToldApart(TypeSymbol type) {

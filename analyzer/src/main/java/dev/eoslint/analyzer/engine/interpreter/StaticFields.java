@@ -12,7 +12,6 @@ import dev.eoslint.analyzer.engine.state.HeapChange;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
@@ -45,7 +44,7 @@ final class StaticFields {
   }
 
   private static boolean isOfInterface(FieldSymbol field) {
-    return field.owner().declaration().kind() == TypeDeclaration.Kind.INTERFACE;
+    return field.owner().isInterface();
   }
 
   AbstractValue read(FieldSymbol field, ExecutionContext at) {
@@ -58,9 +57,7 @@ final class StaticFields {
             interpreter.fields().read(holder(field, at), field, at), field.declaration().site());
     if (!(value instanceof AbstractValue.Scalar)) {
       doubtIfExposed(value, at.state());
-      return mayBeReplaced(field, value, at)
-          ? AbstractValue.ofType(field.owner().resolve(field.declaration().type()))
-          : value;
+      return mayBeReplaced(field, value, at) ? AbstractValue.ofType(field.type()) : value;
     } else if (field.declaration().isFinal() || isOfInterface(field)) {
       constants.put(field, value);
       return value;
@@ -77,7 +74,7 @@ final class StaticFields {
         || !interpreter.laterChanges().isReplaceable(field, value, at.state())) {
       return false;
     }
-    JavaType type = field.owner().resolve(field.declaration().type());
+    JavaType type = field.type();
     boolean madeOnFirstUse =
         type.is("java.util.Properties")
             || type.is("java.util.Map")

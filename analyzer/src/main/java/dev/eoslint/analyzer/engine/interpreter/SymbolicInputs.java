@@ -51,19 +51,19 @@ final class SymbolicInputs {
       arguments.add(
           interpreter
               .injected(parameter, method.owner(), state, frame)
-              .orElseGet(() -> fromOutside(parameter, method.owner(), state, frame)));
+              .orElseGet(() -> fromOutside(parameter, method.owner(), state)));
     }
     return frame.scopes().isEmpty()
         ? interpreter.semantics().passedIn(method, arguments, state, frame)
         : arguments;
   }
 
-  private AbstractValue fromOutside(Variable variable, TypeSymbol owner, State state, Frame frame) {
-    return materialise(AbstractValue.opaque(), owner.resolve(variable.type()), state, frame);
+  private AbstractValue fromOutside(Variable variable, TypeSymbol owner, State state) {
+    return materialise(AbstractValue.opaque(), owner.resolve(variable.type()), state);
   }
 
   /** Returns {@code value} with its type, as an object if some semantics must tell it apart. */
-  AbstractValue materialise(AbstractValue value, JavaType type, State state, Frame frame) {
+  AbstractValue materialise(AbstractValue value, JavaType type, State state) {
     if (!(value instanceof AbstractValue.Opaque opaque)) {
       return value;
     }

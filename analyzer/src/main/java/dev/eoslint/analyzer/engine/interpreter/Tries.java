@@ -44,7 +44,8 @@ final class Tries {
     State entry = at.state().fork();
     Exits inner = Exits.caught();
     List<State> ends = new ArrayList<>();
-    ExecutionContext body = at.with(at.frame().handling(handled(attempt, at))).with(inner);
+    ExecutionContext body =
+        at.with(at.frame().handling(handled(attempt.handlers(), at))).with(inner);
     Exits openings = Exits.caught();
     List<Expression> resources = new ArrayList<>();
     boolean opened = open(attempt, body.with(openings), resources);
@@ -63,8 +64,8 @@ final class Tries {
     return at.goOn(ends);
   }
 
-  private static Set<String> handled(Statement.Try attempt, ExecutionContext at) {
-    return attempt.handlers().stream()
+  private static Set<String> handled(List<Statement.Catch> handlers, ExecutionContext at) {
+    return handlers.stream()
         .flatMap(handler -> handler.types().stream())
         .map(type -> at.frame().type().resolve(type).name())
         .collect(Collectors.toSet());
@@ -202,7 +203,7 @@ final class Tries {
         attempt.body().site(),
         isSingleCall(attempt.body()),
         leftOut.by(handler, attempt, at),
-        namedBefore(handler, attempt, at));
+        handled(attempt.handlers().subList(0, attempt.handlers().indexOf(handler)), at));
   }
 
   /** A call with arguments may run code that it is given. */
@@ -211,14 +212,6 @@ final class Tries {
         && block.statements().get(0) instanceof Statement.ExpressionStatement statement
         && statement.expression() instanceof Expression.Call call
         && call.arguments().isEmpty();
-  }
-
-  private static Set<String> namedBefore(
-      Statement.Catch handler, Statement.Try attempt, ExecutionContext at) {
-    return attempt.handlers().subList(0, attempt.handlers().indexOf(handler)).stream()
-        .flatMap(earlier -> earlier.types().stream())
-        .map(type -> at.frame().type().resolve(type).name())
-        .collect(Collectors.toSet());
   }
 
   /**

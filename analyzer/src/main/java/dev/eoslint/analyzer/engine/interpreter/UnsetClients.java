@@ -52,7 +52,7 @@ record UnsetClients(Interpreter interpreter) {
     if (state.singleton(key).isEmpty() && interpreter.relevance().isClient(type)) {
       interpreter
           .symbolicInputs()
-          .materialise(AbstractValue.opaque(), type, state, at.frame())
+          .materialise(AbstractValue.opaque(), type, state)
           .references()
           .forEach(id -> state.rememberSingleton(key, id));
     }

@@ -4,8 +4,6 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
-import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
-import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
@@ -64,9 +62,7 @@ final class ExecutorSemantics implements LibrarySemantics {
   private static void runOneAfterTheOther(Invocation invocation) {
     State state = invocation.state();
     for (AbstractValue argument : invocation.arguments()) {
-      boolean task =
-          state.object(argument, Closure.class).isPresent()
-              || state.object(argument, Instance.class).isPresent();
+      boolean task = state.isCode(argument);
       if (task) {
         invocation
             .engine()

@@ -6,14 +6,20 @@ import dev.eoslint.analyzer.engine.spi.Failure;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.knowledge.DataTable;
 import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** All semantics of the JDK, in the order in which they are asked. */
 public final class JdkSemantics implements LibrarySemantics {
+
+  /** The types of the JDK that code imports on demand and that analysis can meet. */
+  private static final Set<String> TYPES =
+      Set.copyOf(DataTable.lines(JdkSemantics.class, "jdk-types.txt"));
 
   private final CompositeSemantics parts;
 
@@ -76,6 +82,6 @@ public final class JdkSemantics implements LibrarySemantics {
 
   @Override
   public boolean knowsType(String qualifiedName) {
-    return JdkTypes.isKnown(qualifiedName) || parts.knowsType(qualifiedName);
+    return TYPES.contains(qualifiedName) || parts.knowsType(qualifiedName);
   }
 }

@@ -139,7 +139,7 @@ final class Constructors {
         // An anonymous class hands its arguments to its super class.
         List<Op> passed = declared.isPresent() ? List.of() : References.locals(parameters);
         type.superClass()
-            .filter(parent -> parent.declaration().kind() != TypeDeclaration.Kind.INTERFACE)
+            .filter(parent -> !parent.isInterface())
             .ifPresent(parent -> parts.add(on(parent, site, passed, path)));
       }
       if (!chains || ((Statement.ConstructorCall) body.get(0)).toSuper()) {

@@ -71,7 +71,7 @@ record Initials(Session session) {
 
   /** Returns an empty collection of the field's type, for one that is handed in from outside. */
   static Optional<Op> empty(FieldSymbol field) {
-    String type = Names.typeOf(field).name();
+    String type = field.type().name();
     return LibraryTypes.isCollection(type) || LibraryTypes.isAtomic(type)
         ? Optional.of(creation(field, type, List.of()))
         : Optional.empty();

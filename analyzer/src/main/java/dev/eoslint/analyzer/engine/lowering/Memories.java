@@ -84,7 +84,7 @@ final class Memories {
   }
 
   private Optional<Memory> memory(Slot slot, FieldSymbol field) {
-    JavaType type = Names.typeOf(field);
+    JavaType type = field.type();
     boolean flag =
         type.simpleName().equalsIgnoreCase("boolean") || type.simpleName().equals("AtomicBoolean");
     boolean container =

@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.record.Read;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -120,7 +119,7 @@ record Names(Session session) {
   }
 
   private static boolean isOfInterface(FieldSymbol field) {
-    return field.owner().declaration().kind() == TypeDeclaration.Kind.INTERFACE;
+    return field.owner().isInterface();
   }
 
   /** The interpreter knows every constant as a text; the declared type tells what it is. */
@@ -135,7 +134,7 @@ record Names(Session session) {
     }
     boolean textual =
         type.equals("String")
-            || typeOf(field).symbol().filter(each -> each.hasEnumConstant(text)).isPresent();
+            || field.type().symbol().filter(each -> each.hasEnumConstant(text)).isPresent();
     return textual ? Optional.of(new Op.Constant(text)) : Optional.empty();
   }
 
@@ -149,19 +148,16 @@ record Names(Session session) {
     return slot;
   }
 
-  static JavaType typeOf(FieldSymbol field) {
-    return field.owner().resolve(field.declaration().type());
-  }
-
   /** Returns the type that an expression has by the declarations alone. */
   Optional<JavaType> declaredType(Expression expression, Scope scope) {
     if (expression instanceof Expression.Name name) {
       return scope
           .locals()
           .getOrDefault(
-              name.identifier(), scope.type().fieldInScope(name.identifier()).map(Names::typeOf));
+              name.identifier(),
+              scope.type().fieldInScope(name.identifier()).map(FieldSymbol::type));
     } else if (expression instanceof Expression.Select select) {
-      return fieldOf(select, scope).map(Names::typeOf);
+      return fieldOf(select, scope).map(FieldSymbol::type);
     } else if (expression instanceof Expression.This self && self.qualifier().isPresent()) {
       return scope.type().resolveName(self.qualifier().get());
     } else if (expression instanceof Expression.Super && scope.type().superClass().isPresent()) {

@@ -31,6 +31,19 @@ public final class CallStack {
     return found;
   }
 
+  /**
+   * Returns the statements that precede {@code site} in its blocks, and in those of its callers.
+   */
+  public static Stream<Statement> before(Site site, Frame frame) {
+    return around(site, frame).stream()
+        .flatMap(
+            level ->
+                level.statement() instanceof Statement.Block block
+                    ? block.statements().stream()
+                        .takeWhile(each -> !each.site().contains(level.call()))
+                    : Stream.empty());
+  }
+
   private static void collect(Site call, Frame frame, List<Enclosing> found) {
     for (MethodSymbol method : Syntax.methodAround(call, frame).stream().toList()) {
       partsOf(method, Statement.class)
@@ -41,7 +54,7 @@ public final class CallStack {
 
   /** Returns the statements or expressions of one form in the body of {@code method}. */
   public static <T> Stream<T> partsOf(MethodSymbol method, Class<T> form) {
-    return method.declaration().body().stream().flatMap(body -> TreeWalk.find(form, body));
+    return TreeWalk.find(form, method.declaration());
   }
 
   /** Returns whether the method of {@code frame} was called on {@code this} or {@code super}. */

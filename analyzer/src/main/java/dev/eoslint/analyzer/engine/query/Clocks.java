@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.engine.query;
 
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -137,8 +136,7 @@ record Clocks(TypeSymbol type) {
 
   private List<Expression> allValues(String name) {
     List<Variable> declared = new ArrayList<>(type.declaration().fields());
-    TreeWalk.find(Statement.LocalVariables.class, type.declaration())
-        .forEach(locals -> declared.addAll(locals.variables()));
+    TreeWalk.find(Variable.class, type.declaration()).forEach(declared::add);
     Stream<Expression> initial =
         declared.stream()
             .filter(variable -> variable.name().equals(name))

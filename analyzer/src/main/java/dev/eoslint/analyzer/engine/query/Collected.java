@@ -47,8 +47,7 @@ final class Collected {
   private static boolean isDeclaredOnce(String name, TypeDeclaration type) {
     List<Variable> declared = new ArrayList<>(type.fields());
     type.methods().forEach(method -> declared.addAll(method.parameters()));
-    TreeWalk.find(Statement.LocalVariables.class, type)
-        .forEach(locals -> declared.addAll(locals.variables()));
+    TreeWalk.find(Variable.class, type).forEach(declared::add);
     TreeWalk.find(Statement.Loop.class, type)
         .forEach(loop -> loop.element().ifPresent(declared::add));
     TreeWalk.find(Expression.Lambda.class, type)

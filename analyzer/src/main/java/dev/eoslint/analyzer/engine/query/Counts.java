@@ -49,6 +49,6 @@ final class Counts {
         .filter(loop -> loop.element().isPresent())
         .flatMap(loop -> TreeWalk.find(Expression.Unary.class, loop.body()))
         .filter(unary -> unary.operator().contains("++"))
-        .anyMatch(unary -> unary.operand().simpleName().equals(Optional.of(name)));
+        .anyMatch(unary -> unary.operand().isName(name));
   }
 }

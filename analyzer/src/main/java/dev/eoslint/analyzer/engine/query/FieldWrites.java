@@ -150,12 +150,7 @@ public final class FieldWrites {
             .map(owner.project()::typesIn)
             .orElse(List.of(owner));
     Stream<MethodSymbol> near =
-        inFile.stream()
-            .flatMap(
-                type ->
-                    type.declaration().methods().stream()
-                        .filter(method -> method.mayMention(member))
-                        .map(method -> new MethodSymbol(type, method)));
+        inFile.stream().flatMap(type -> type.declaredMethods(method -> method.mayMention(member)));
     Stream<MethodSymbol> far =
         Stream.of(owner)
             .filter(any -> !modifiers.contains("private"))

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.query;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -94,8 +95,7 @@ public final class PollLoops {
         TreeWalk.find(Expression.Call.class, code)
             .flatMap(call -> call.scope().flatMap(Expression::simpleName).stream())
             .toList();
-    return TreeWalk.find(Statement.LocalVariables.class, code)
-        .flatMap(locals -> locals.variables().stream())
+    return TreeWalk.find(Variable.class, code)
         .filter(variable -> receivers.contains(variable.name()))
         .flatMap(variable -> variable.initialiser().stream())
         .filter(value -> !(value instanceof Expression.Creation))

@@ -34,9 +34,7 @@ public final class StaticAssignments {
   private static boolean search(FieldSymbol field) {
     Variable declaration = field.declaration();
     if (declaration.modifiers().contains("private")) {
-      return isAssignedInOwnFile(field)
-          || declaration.annotations().stream()
-              .anyMatch(each -> each.simpleName().equals("Setter"));
+      return isAssignedInOwnFile(field) || declaration.hasAnnotation("Setter");
     }
     // Command-line parsers and containers assign annotated fields by reflection.
     return !declaration.type().simpleName().equals("String")

@@ -92,24 +92,19 @@ public final class Syntax {
             .filter(
                 method ->
                     expressionsAround(value, frame).size() == 1
-                        && method.body().stream()
-                            .flatMap(body -> TreeWalk.find(Statement.Return.class, body))
+                        && TreeWalk.find(Statement.Return.class, method)
                             .anyMatch(exit -> isValue.test(exit.value())))
             .map(Method::returnType));
   }
 
   private static Stream<Variable> localsAround(Site site, Frame frame) {
-    return methodAround(site, frame).flatMap(method -> method.declaration().body()).stream()
-        .flatMap(body -> TreeWalk.find(Statement.LocalVariables.class, body))
-        .flatMap(locals -> locals.variables().stream());
+    return methodAround(site, frame).stream()
+        .flatMap(method -> TreeWalk.find(Variable.class, method.declaration()));
   }
 
   /** Returns the method of {@code type} that holds {@code site}, whether or not it is running. */
   public static Optional<MethodSymbol> declaredAround(Site site, TypeSymbol type) {
-    return type.declaration().methods().stream()
-        .filter(method -> method.site().contains(site))
-        .map(method -> new MethodSymbol(type, method))
-        .findFirst();
+    return type.declaredMethods(method -> method.site().contains(site)).findFirst();
   }
 
   public static List<Expression> expressionsIn(Statement code) {
@@ -122,13 +117,8 @@ public final class Syntax {
     return found;
   }
 
-  /** Returns the name in {@code total} or {@code this.total}. */
-  public static Optional<String> variableName(Expression code) {
-    return code.variableName();
-  }
-
   public static boolean names(Expression code, String variable) {
-    return variableName(code).filter(variable::equals).isPresent();
+    return code.variableName().filter(variable::equals).isPresent();
   }
 
   public static List<Statement> statementsIn(Statement code) {

@@ -2,12 +2,11 @@ package dev.eoslint.analyzer.engine.query;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Site;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,18 +20,12 @@ public final class UnusedObjects {
    * setters are called on.
    */
   public static boolean isOnlyConfigured(Site creation, Frame frame) {
-    List<Statement> statements = new ArrayList<>();
-    List<Expression> expressions = new ArrayList<>();
-    frame
-        .method()
-        .flatMap(method -> method.declaration().body())
-        .ifPresent(new TreeWalk(statements::add, expressions::add)::visit);
-    return statements.stream()
-        .flatMap(
-            each ->
-                each instanceof Statement.LocalVariables declared
-                    ? declared.variables().stream()
-                    : Stream.empty())
+    return frame.method().filter(it -> isOnlyConfigured(creation, it.declaration())).isPresent();
+  }
+
+  private static boolean isOnlyConfigured(Site creation, Method method) {
+    List<Expression> expressions = TreeWalk.find(Expression.class, method).toList();
+    return TreeWalk.find(Variable.class, method)
         .filter(
             variable ->
                 variable.initialiser().filter(value -> value.site().equals(creation)).isPresent())
@@ -50,8 +43,6 @@ public final class UnusedObjects {
   }
 
   private static long count(String variable, Stream<Expression> expressions) {
-    return expressions
-        .filter(each -> each instanceof Expression.Name name && name.identifier().equals(variable))
-        .count();
+    return expressions.filter(each -> each.isName(variable)).count();
   }
 }

@@ -296,10 +296,6 @@ public final class Recorder {
       @Nullable AbstractValue owner, String name, State state) {
     return owner == null
         ? Optional.empty()
-        : state.objects(owner, Instance.class).stream()
-            .findFirst()
-            .map(Instance::type)
-            .or(() -> owner.typeIfOpaque().flatMap(JavaType::symbol))
-            .flatMap(type -> type.field(name));
+        : state.projectTypeOf(owner).flatMap(type -> type.field(name));
   }
 }

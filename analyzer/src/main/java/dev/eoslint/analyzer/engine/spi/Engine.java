@@ -140,7 +140,7 @@ public interface Engine {
   /**
    * Returns an object that stands for {@code value} of {@code type}, if it has to be told apart.
    */
-  AbstractValue materialise(AbstractValue value, JavaType type, State state, Frame frame);
+  AbstractValue materialise(AbstractValue value, JavaType type, State state);
 
   /** Returns the semantics that implement {@code form}, so that one library can extend another. */
   <T> List<T> semantics(Class<T> form);

@@ -131,7 +131,7 @@ public record Invocation(
    * Returns {@link #derivedResult} as {@link Engine#materialise} makes it of {@code resultType}.
    */
   public AbstractValue materialised(JavaType resultType) {
-    return engine.materialise(derivedResult(), resultType, state, frame);
+    return engine.materialise(derivedResult(), resultType, state);
   }
 
   /** Returns the object that the receiver refers to, if it is one object of this form. */

@@ -48,7 +48,7 @@ public final class MethodReferences {
     return scope
         .variableName()
         .flatMap(closure.in()::fieldInScope)
-        .flatMap(field -> field.owner().resolve(field.declaration().type()).symbol());
+        .flatMap(field -> field.type().symbol());
   }
 
   /** The first argument of {@code Order::merge} is its receiver, unless the method is static. */

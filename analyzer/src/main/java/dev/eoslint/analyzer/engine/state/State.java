@@ -10,7 +10,9 @@ import dev.eoslint.analyzer.engine.domain.SharedMap;
 import dev.eoslint.analyzer.engine.typestate.Flag;
 import dev.eoslint.analyzer.engine.typestate.GuardedTypestates;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -222,6 +224,27 @@ public final class State {
   public void setAttribute(int id, String name, AbstractValue value) {
     object(id, HeapObject.LibraryObject.class)
         .ifPresent(object -> update(id, object.with(name, value)));
+  }
+
+  /** Returns whether {@code value} is a function or an object whose code is in the sources. */
+  public boolean isCode(AbstractValue value) {
+    return object(value, HeapObject.Closure.class).isPresent()
+        || object(value, HeapObject.Instance.class).isPresent();
+  }
+
+  /** Returns where such a function or object is made. */
+  public Optional<Site> creationOfCode(AbstractValue value) {
+    return object(value, HeapObject.Closure.class)
+        .map(closure -> closure.code().site())
+        .or(() -> object(value, HeapObject.Instance.class).flatMap(HeapObject.Instance::creation));
+  }
+
+  /** Returns the class of an object, or else its declared type, if that is in the sources. */
+  public Optional<TypeSymbol> projectTypeOf(AbstractValue value) {
+    return objects(value, HeapObject.Instance.class).stream()
+        .findFirst()
+        .map(HeapObject.Instance::type)
+        .or(() -> value.typeIfOpaque().flatMap(JavaType::symbol));
   }
 
   /** Returns a local variable. */

@@ -30,10 +30,7 @@ public final class BrokerSettings {
     files.forEach(
         (file, content) -> {
           if (file.matters()) {
-            content.documents().stream()
-                .flatMap(document -> document.entries().stream())
-                .flatMap(entry -> setting(entry).stream())
-                .forEach(settings::add);
+            content.entries().flatMap(entry -> setting(entry).stream()).forEach(settings::add);
           }
         });
     return settings;

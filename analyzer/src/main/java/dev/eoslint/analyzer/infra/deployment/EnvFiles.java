@@ -171,11 +171,8 @@ final class EnvFiles {
   }
 
   private List<ConfigEntry> entries(SourceFile file) {
-    return read
-        .computeIfAbsent(file, any -> ConfigReaders.dotEnv().read(files.text(file)))
-        .documents()
-        .stream()
-        .flatMap(document -> document.entries().stream())
+    return read.computeIfAbsent(file, any -> ConfigReaders.dotEnv().read(files.text(file)))
+        .entries()
         .toList();
   }
 

@@ -40,8 +40,8 @@ final class GeneratedDeployments {
 
   /** The key of the profile sorts first, and wins. */
   private static Optional<ConfigEntry> replicas(ConfigFile content) {
-    return content.documents().stream()
-        .flatMap(document -> document.entries().stream())
+    return content
+        .entries()
         .filter(entry -> REPLICAS.matcher(entry.key()).matches())
         .min(Comparator.comparing(ConfigEntry::key))
         .filter(entry -> SEVERAL.matcher(entry.value().strip()).matches());

@@ -134,8 +134,7 @@ public final class CallDefaults {
 
   /** Returns the supertypes outside the sources from which a method can be inherited. */
   static List<JavaType> libraryParentsOf(TypeSymbol type) {
-    return type.lineage().stream()
-        .flatMap(each -> each.superTypes().stream())
+    return type.allSuperTypes()
         .filter(parent -> parent.symbol().isEmpty() && !WITHOUT_CODE.contains(parent.simpleName()))
         .distinct()
         .toList();

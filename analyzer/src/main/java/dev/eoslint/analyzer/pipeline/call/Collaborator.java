@@ -6,11 +6,11 @@ import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Optional;
 
 /**
@@ -41,7 +41,7 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
     } else if (type.isEmpty() && valueOf(written.get(), call) instanceof Expression.Call link) {
       return chained(link, call, guesser);
     }
-    Optional<String> variable = Syntax.variableName(written.get());
+    Optional<String> variable = written.get().variableName();
     String name = type.or(() -> variable).orElse("");
     boolean local = variable.isEmpty() || call.state().variable(variable.get()).isPresent();
     boolean given =
@@ -75,10 +75,7 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
   }
 
   private static boolean isInterface(UnfollowedCall call) {
-    return call.type()
-        .flatMap(JavaType::symbol)
-        .filter(own -> own.declaration().kind() == TypeDeclaration.Kind.INTERFACE)
-        .isPresent();
+    return call.type().flatMap(JavaType::symbol).filter(TypeSymbol::isInterface).isPresent();
   }
 
   private static Expression valueOf(Expression receiver, UnfollowedCall call) {
@@ -94,7 +91,7 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
     } else if (link.scope().get() instanceof Expression.Call earlier) {
       return chained(earlier, call, guesser);
     }
-    Optional<String> variable = Syntax.variableName(link.scope().get());
+    Optional<String> variable = link.scope().get().variableName();
     Optional<AbstractValue> local = variable.flatMap(call.state()::variable);
     String name =
         local

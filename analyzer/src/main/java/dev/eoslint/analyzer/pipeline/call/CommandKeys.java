@@ -141,7 +141,7 @@ final class CommandKeys {
     }
     return value instanceof Expression.Select field
         ? Stream.of(field.name())
-        : Syntax.variableName(value).stream();
+        : value.variableName().stream();
   }
 
   /** Returns the names of all parts of a value, also if a helper of the class joins them. */
@@ -150,8 +150,7 @@ final class CommandKeys {
     Stream<Expression> ofHelper =
         value instanceof Expression.Call helper && helper.scope().isEmpty()
             ? call.frame().type().methods(helper.name(), helper.arguments().size()).stream()
-                .flatMap(method -> method.declaration().body().stream())
-                .flatMap(body -> TreeWalk.find(Statement.Return.class, body))
+                .flatMap(method -> TreeWalk.find(Statement.Return.class, method.declaration()))
                 .flatMap(exit -> Syntax.expressionsIn(exit).stream())
             : Stream.empty();
     return Stream.concat(Syntax.partsOf(value).stream(), ofHelper).flatMap(CommandKeys::namesIn);
@@ -160,10 +159,8 @@ final class CommandKeys {
   /** Returns the parts of a call, and the code that has made or filled its local variables. */
   private static Stream<Expression> inputsOf(Expression code, Invocation call) {
     List<Expression.Call> earlier =
-        Syntax.methodAround(call.site(), call.frame())
-            .flatMap(method -> method.declaration().body())
-            .stream()
-            .flatMap(body -> TreeWalk.find(Expression.Call.class, body))
+        Syntax.methodAround(call.site(), call.frame()).stream()
+            .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))
             .filter(other -> other.site().compareTo(call.site()) < 0)
             .toList();
     Set<Expression> found = new LinkedHashSet<>();
@@ -186,7 +183,8 @@ final class CommandKeys {
   }
 
   private static Optional<Expression> initialiserOf(Expression value, Invocation call) {
-    return Syntax.variableName(value)
+    return value
+        .variableName()
         .flatMap(name -> Syntax.initialiserOf(name, call.site(), call.frame()));
   }
 

@@ -30,13 +30,13 @@ final class DataOrigins {
           .filter(first -> !first.site().contains(value.site()) && isData(first, frame))
           .isPresent();
     }
-    Optional<String> owner = call.scope().flatMap(Syntax::variableName);
+    Optional<String> owner = call.scope().flatMap(Expression::variableName);
     if (call.name().equals("newBuilder")) {
       return owner.filter(type -> !Guess.CLIENT_WITH_BUILDER.matches(type)).isPresent();
     } else if (call.name().equals("get")) {
       return owner
           .flatMap(frame.type()::fieldInScope)
-          .filter(it -> StateStores.isStore(it.owner().resolve(it.declaration().type()).name()))
+          .filter(it -> StateStores.isStore(it.type().name()))
           .isPresent();
     }
     // A getter with a name as its argument can open a remote collection.

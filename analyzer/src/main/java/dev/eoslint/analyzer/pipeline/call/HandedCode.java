@@ -85,8 +85,7 @@ final class HandedCode {
 
   /** A library can only call back the methods of a type that it knows. */
   private boolean works(TypeSymbol type) {
-    return type.lineage().stream()
-            .flatMap(each -> each.superTypes().stream())
+    return type.allSuperTypes()
             .anyMatch(
                 parent -> parent.symbol().isEmpty() && !Guess.DATA_SUPERTYPE.matches(parent.name()))
         && type.declaration().methods().stream()

@@ -39,7 +39,9 @@ final class MemoryWrites {
       return Optional.empty();
     }
     Optional<Expression> receiver = Syntax.receiverAt(call.site(), call.frame());
-    return receiver.flatMap(Syntax::variableName).flatMap(name -> use(name, receiver.get(), call));
+    return receiver
+        .flatMap(Expression::variableName)
+        .flatMap(name -> use(name, receiver.get(), call));
   }
 
   private static Optional<Event.What> use(String name, Expression receiver, Invocation call) {

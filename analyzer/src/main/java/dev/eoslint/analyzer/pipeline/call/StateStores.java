@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.pipeline.call;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.LibraryCalls.Call;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
@@ -58,7 +59,7 @@ public final class StateStores {
       return Optional.empty();
     }
     String store =
-        PREFIX + Syntax.receiverAt(site, call.frame()).flatMap(Syntax::variableName).orElse("");
+        PREFIX + Syntax.receiverAt(site, call.frame()).flatMap(Expression::variableName).orElse("");
     return Optional.of(
         new Step.Access(
             change == null ? "the lookup" : "the write to the state store",

@@ -165,7 +165,7 @@ public record UnseenCalls(CallDefaults defaults) {
 
   private static boolean isOnField(UnfollowedCall call) {
     return Syntax.receiverAt(call.site(), call.frame())
-        .flatMap(Syntax::variableName)
+        .flatMap(Expression::variableName)
         .flatMap(call.frame().type()::fieldInScope)
         .isPresent();
   }
@@ -196,7 +196,7 @@ public record UnseenCalls(CallDefaults defaults) {
         .anyMatch(
             closure ->
                 Syntax.partsOf(closure.code()).stream()
-                    .flatMap(part -> Syntax.variableName(part).stream())
+                    .flatMap(part -> part.variableName().stream())
                     .flatMap(name -> Stream.ofNullable(closure.captured().get(name)))
                     .anyMatch(value -> !Sources.of(value, state).isEmpty()));
   }

@@ -63,7 +63,7 @@ record SenderReliance(FlowCode code, FactCollector facts) {
   private static boolean saves(MethodSymbol method) {
     return callsIn(method)
         .filter(call -> Guess.CALLER_SAVING_METHOD.matches(call.name()))
-        .flatMap(call -> call.scope().flatMap(Syntax::variableName).stream())
+        .flatMap(call -> call.scope().flatMap(Expression::variableName).stream())
         .anyMatch(Guess.STORE_VARIABLE::matches);
   }
 
@@ -187,7 +187,7 @@ record SenderReliance(FlowCode code, FactCollector facts) {
 
   private static Optional<JavaType> fieldTypeOf(Expression.Call call, TypeSymbol owner) {
     return call.scope()
-        .flatMap(Syntax::variableName)
+        .flatMap(Expression::variableName)
         .flatMap(owner::fieldInScope)
         .map(field -> field.owner().resolve(field.declaration().type()));
   }

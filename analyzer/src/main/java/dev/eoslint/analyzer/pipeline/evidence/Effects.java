@@ -23,7 +23,6 @@ import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.search.Search;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The effects of a flow, with what the search has found for each. */
 public record Effects(FlowCode code, Search search, FlowFacts flows) {
@@ -88,11 +87,7 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
         Transactions.around(event.frame()).database().map(TransactionBoundary::site);
     return Grounds.all(
         event.frame().entered().stream()
-            .flatMap(
-                method ->
-                    Stream.concat(
-                        method.declaration().annotations().stream(),
-                        method.owner().declaration().annotations().stream()))
+            .flatMap(method -> method.annotationsWithOwner())
             .filter(
                 annotation ->
                     effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Site;
@@ -50,8 +51,7 @@ final class LoopModes {
         toCommits.stream()
             .flatMap(
                 method ->
-                    method.body().stream()
-                        .flatMap(body -> Syntax.statementsIn(body).stream())
+                    TreeWalk.find(Statement.class, method)
                         .filter(it -> !method.site().contains(site) || site.contains(it.site())))
             .toList();
     toCommits.stream()
@@ -163,12 +163,8 @@ final class LoopModes {
   }
 
   private void noteChanges(Expression code) {
-    if (code instanceof Expression.Assignment assignment) {
-      Syntax.variableName(assignment.target()).ifPresent(changing::add);
-    } else if (code instanceof Expression.Unary step
-        && Set.of("++", "--").contains(step.operator())) {
-      Syntax.variableName(step.operand()).ifPresent(changing::add);
-    } else if (code instanceof Expression.Lambda lambda) {
+    code.assigned().flatMap(Expression::variableName).ifPresent(changing::add);
+    if (code instanceof Expression.Lambda lambda) {
       lambda.parameters().forEach(parameter -> changing.add(parameter.name()));
     }
   }
@@ -181,9 +177,8 @@ final class LoopModes {
     return Syntax.partsOf(condition).stream()
         .noneMatch(
             part ->
-                Syntax.variableName(part).filter(changing::contains).isPresent()
-                    || (part instanceof Expression.Unary step
-                        && Set.of("++", "--").contains(step.operator()))
+                part.variableName().filter(changing::contains).isPresent()
+                    || (part instanceof Expression.Unary step && step.assigns())
                     || (part instanceof Expression.Call call
                         && call.arguments().isEmpty()
                         && Guess.CHANGING_GETTER.matches(call.name())));

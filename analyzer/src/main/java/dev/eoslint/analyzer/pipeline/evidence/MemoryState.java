@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
@@ -121,9 +120,7 @@ public record MemoryState(FlowCode code) {
 
   private static Stream<Variable> declarations(String name, Event use) {
     return Syntax.methodAround(use.site(), use.frame()).stream()
-        .flatMap(method -> method.declaration().body().stream())
-        .flatMap(body -> TreeWalk.find(Statement.LocalVariables.class, body))
-        .flatMap(locals -> locals.variables().stream())
+        .flatMap(method -> TreeWalk.find(Variable.class, method.declaration()))
         .filter(variable -> variable.name().equals(name));
   }
 
@@ -171,7 +168,7 @@ public record MemoryState(FlowCode code) {
   }
 
   private static void addNames(Expression code, Set<String> names) {
-    Syntax.partsOf(code).forEach(part -> Syntax.variableName(part).ifPresent(names::add));
+    Syntax.partsOf(code).forEach(part -> part.variableName().ifPresent(names::add));
   }
 
   private boolean lasts(String name, Event send) {
@@ -182,18 +179,19 @@ public record MemoryState(FlowCode code) {
 
   private static Optional<String> accumulated(Expression code) {
     if (code instanceof Expression.Assignment change) {
-      return Syntax.variableName(change.target())
+      return change
+          .target()
+          .variableName()
           .filter(
               name ->
                   !change.operator().equals("=")
                       || Syntax.partsOf(change.value()).stream()
                           .anyMatch(part -> Syntax.names(part, name)));
-    } else if (code instanceof Expression.Unary step
-        && Set.of("++", "--").contains(step.operator())) {
-      return Syntax.variableName(step.operand());
+    } else if (code instanceof Expression.Unary step && step.assigns()) {
+      return step.operand().variableName();
     }
     return code instanceof Expression.Call call && LibraryMethod.COUNTS.has(call.name())
-        ? call.scope().flatMap(Syntax::variableName)
+        ? call.scope().flatMap(Expression::variableName)
         : Optional.empty();
   }
 }

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.pipeline.program;
 import dev.eoslint.analyzer.checker.program.Container.Header;
 import dev.eoslint.analyzer.checker.program.Container.Signature;
 import dev.eoslint.analyzer.checker.program.Step;
-import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.record.Recording.Root;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Variable;
@@ -87,6 +86,6 @@ final class Signatures {
     }
     return name instanceof Expression.Literal literal
         ? Optional.of(literal.text()).filter(text -> text.startsWith("kafka_"))
-        : Syntax.variableName(name);
+        : name.variableName();
   }
 }

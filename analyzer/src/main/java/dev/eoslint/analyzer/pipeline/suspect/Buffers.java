@@ -227,7 +227,7 @@ final class Buffers {
   }
 
   private static boolean empties(Method method, String name) {
-    return codeOf(method)
+    return TreeWalk.find(Expression.class, method)
         .flatMap(
             each ->
                 each instanceof Expression.Call call && removes(call.name())
@@ -243,16 +243,12 @@ final class Buffers {
   }
 
   private static boolean mentions(Method method, String name) {
-    return method.mayMention(name) && codeOf(method).anyMatch(each -> names(each, name));
-  }
-
-  private static Stream<Expression> codeOf(Method method) {
-    return method.body().stream().flatMap(body -> TreeWalk.find(Expression.class, body));
+    return method.mayMention(name)
+        && TreeWalk.find(Expression.class, method).anyMatch(each -> names(each, name));
   }
 
   static boolean names(Expression code, String name) {
-    return (code instanceof Expression.Name field && field.identifier().equals(name))
-        || (code instanceof Expression.Select select && select.name().equals(name))
+    return code.lastName().filter(name::equals).isPresent()
         || (code instanceof Expression.Call call && call.name().equals(name));
   }
 }

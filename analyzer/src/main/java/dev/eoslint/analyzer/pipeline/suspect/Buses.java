@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.pipeline.call.Work;
 import dev.eoslint.analyzer.pipeline.suspect.Operand.Trait;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.HashSet;
 import java.util.List;
@@ -131,7 +132,7 @@ record Buses(SuspectPass pass, Futures futures) {
         .filter(word -> !word.isEmpty())
         .flatMap(word -> project.filesContaining(word).stream())
         .flatMap(file -> project.typesIn(file).stream())
-        .flatMap(own -> own.declaration().methods().stream().map(it -> new MethodSymbol(own, it)))
+        .flatMap(TypeSymbol::declaredMethods)
         .filter(method -> subscribes(method, bus.annotation, types))
         .toList();
   }

@@ -114,9 +114,7 @@ final class Calls {
 
   private static boolean runsElsewhere(MethodSymbol target, Call call, List<Visit> visits) {
     return visits.isEmpty()
-        ? call.receiver().isPresent()
-            && target.declaration().annotations().stream()
-                .anyMatch(annotation -> annotation.simpleName().equals("Async"))
+        ? call.receiver().isPresent() && target.declaration().hasAnnotation("Async")
         : visits.stream()
             .anyMatch(
                 visit ->

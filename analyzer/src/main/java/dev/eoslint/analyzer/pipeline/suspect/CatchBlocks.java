@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeName;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
@@ -50,8 +51,7 @@ final class CatchBlocks {
     pass.statements.walk(attempt.body(), guarded);
     Summary body = guarded.summary();
     attempt.resources().stream()
-        .flatMap(resource -> TreeWalk.find(Statement.LocalVariables.class, resource))
-        .flatMap(locals -> locals.variables().stream())
+        .flatMap(resource -> TreeWalk.find(Variable.class, resource))
         .forEach(
             each ->
                 Futures.close(guarded.locals().getOrDefault(each.name(), Operand.UNKNOWN), body));

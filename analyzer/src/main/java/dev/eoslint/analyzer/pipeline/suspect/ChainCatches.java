@@ -3,15 +3,14 @@ package dev.eoslint.analyzer.pipeline.suspect;
 import dev.eoslint.analyzer.dialect.delivery.InertCode;
 import dev.eoslint.analyzer.engine.exception.Failures;
 import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,11 +87,9 @@ final class ChainCatches {
         && only.expression() instanceof Expression.Call call)) {
       return false;
     }
-    List<Expression> parts = new ArrayList<>();
-    call.arguments().forEach(new TreeWalk(parts::add)::visit);
-    return parts.stream()
-        .filter(Expression.Name.class::isInstance)
-        .map(part -> ((Expression.Name) part).identifier())
+    return call.arguments().stream()
+        .flatMap(argument -> Syntax.partsOf(argument).stream())
+        .flatMap(part -> part.simpleName().stream())
         .filter(name -> !Character.isUpperCase(name.charAt(0)))
         .distinct()
         .toList()

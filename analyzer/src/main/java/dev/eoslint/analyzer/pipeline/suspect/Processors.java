@@ -114,8 +114,7 @@ final class Processors {
   }
 
   private static Stream<String> callsOn(Method method, String field) {
-    return method.body().stream()
-        .flatMap(body -> TreeWalk.find(Expression.Call.class, body))
+    return TreeWalk.find(Expression.Call.class, method)
         .filter(call -> call.scope().filter(it -> Buffers.names(it, field)).isPresent())
         .map(Expression.Call::name);
   }

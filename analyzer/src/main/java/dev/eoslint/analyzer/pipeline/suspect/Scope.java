@@ -109,7 +109,7 @@ record Scope(
   private static Operand field(Operand owner, TypeSymbol.FieldSymbol field) {
     boolean isStatic = field.declaration().isStatic();
     return Operand.from(isStatic ? List.of() : List.of(owner))
-        .typed(Optional.of(field.owner().resolve(field.declaration().type())))
+        .typed(Optional.of(field.type()))
         .inside(isStatic ? Operand.of(Operand.Trait.LASTING) : owner, List.of(field));
   }
 

@@ -48,7 +48,7 @@ final class Targets {
     return owner.stream()
         .flatMap(type -> type.methods(call.method(), call.arguments().size()).stream())
         .findFirst()
-        .map(method -> method.owner().resolve(method.declaration().returnType()));
+        .map(method -> method.returnType());
   }
 
   /**

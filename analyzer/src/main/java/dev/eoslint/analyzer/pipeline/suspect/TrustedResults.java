@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.facts.BufferingSend;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Site;
@@ -43,8 +44,7 @@ public final class TrustedResults {
     this.method = method;
     this.call = call;
     method.declaration().body().ifPresent(new TreeWalk(statements::add, expressions::add)::visit);
-    CallStack.partsOf(method, Statement.LocalVariables.class)
-        .flatMap(locals -> locals.variables().stream())
+    CallStack.partsOf(method, Variable.class)
         .filter(local -> local.initialiser().filter(this::isResult).isPresent())
         .forEach(local -> holders.add(local.name()));
     CallStack.partsOf(method, Expression.Assignment.class)

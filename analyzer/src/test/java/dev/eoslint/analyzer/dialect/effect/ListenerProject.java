@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.analysis.ApplicationReader;
 import dev.eoslint.analyzer.analysis.KnownLibraries;
+import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Pipeline;
@@ -96,7 +97,7 @@ public final class ListenerProject {
         SourceTree.read(
             new SourceRequest(
                 folder, List.of(folder), List.of(), ApplicationReader.triggerWords(), false));
-    return ApplicationReader.read(KnownLibraries.load(), tree, Optional.empty(), clients)
+    return SampleReader.read(KnownLibraries.load(), tree, Optional.empty(), clients)
         .application()
         .pipelines()
         .stream()

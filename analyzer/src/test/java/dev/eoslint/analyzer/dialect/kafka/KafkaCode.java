@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
-import dev.eoslint.analyzer.analysis.ApplicationReader;
 import dev.eoslint.analyzer.analysis.KnownLibraries;
+import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.ProducerCall;
@@ -63,7 +63,7 @@ public final class KafkaCode {
     this.lines = source.lines().toList();
     TreeOnDisk tree = TreeOnDisk.in(folder).with(FILE, source);
     this.application =
-        ApplicationReader.read(KnownLibraries.load(), tree.sources(), Optional.empty(), List.of())
+        SampleReader.read(KnownLibraries.load(), tree.sources(), Optional.empty(), List.of())
             .application();
   }
 

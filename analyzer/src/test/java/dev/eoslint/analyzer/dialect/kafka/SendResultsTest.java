@@ -2,8 +2,8 @@ package dev.eoslint.analyzer.dialect.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.analysis.ApplicationReader;
 import dev.eoslint.analyzer.analysis.KnownLibraries;
+import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Sending;
 import dev.eoslint.analyzer.model.Setting;
@@ -63,8 +63,7 @@ final class SendResultsTest {
   private KafkaApplication application(String members) {
     source = HEAD + members.indent(2) + "}\n";
     TreeOnDisk tree = TreeOnDisk.in(folder).with(FILE, source);
-    return ApplicationReader.read(
-            KnownLibraries.load(), tree.sources(), Optional.empty(), List.of())
+    return SampleReader.read(KnownLibraries.load(), tree.sources(), Optional.empty(), List.of())
         .application();
   }
 

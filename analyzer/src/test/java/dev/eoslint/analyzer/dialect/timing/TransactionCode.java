@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.timing;
 
-import dev.eoslint.analyzer.analysis.ApplicationReader;
 import dev.eoslint.analyzer.analysis.KnownLibraries;
+import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Wait;
 import dev.eoslint.analyzer.project.TreeOnDisk;
@@ -53,8 +53,7 @@ final class TransactionCode {
     TreeOnDisk tree =
         TreeOnDisk.in(folder)
             .with("src/main/java/com/acme/Relay.java", SOURCE.formatted(statements.indent(4)));
-    return ApplicationReader.read(
-            KnownLibraries.load(), tree.sources(), Optional.empty(), List.of())
+    return SampleReader.read(KnownLibraries.load(), tree.sources(), Optional.empty(), List.of())
         .application();
   }
 

@@ -2,8 +2,8 @@ package dev.eoslint.analyzer.dialect.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.analysis.ApplicationReader;
 import dev.eoslint.analyzer.analysis.KnownLibraries;
+import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.model.CreatedTopic;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
@@ -186,8 +186,7 @@ final class TopicSemanticsTest {
             .with(
                 "src/main/java/com/acme/" + name + ".java",
                 HEAD + "class " + name + " {\n" + members + "\n}\n");
-    return ApplicationReader.read(
-            KnownLibraries.load(), tree.sources(), Optional.empty(), List.of())
+    return SampleReader.read(KnownLibraries.load(), tree.sources(), Optional.empty(), List.of())
         .application();
   }
 }

@@ -2,8 +2,8 @@ package dev.eoslint.analyzer.infra.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.analysis.ApplicationReader;
 import dev.eoslint.analyzer.analysis.KnownLibraries;
+import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.project.TreeOnDisk;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ final class BrokerSettingsTest {
   @TempDir private Path folder;
 
   private List<String> read(String path, String content) {
-    return ApplicationReader.read(
+    return SampleReader.read(
             KnownLibraries.load(),
             TreeOnDisk.in(folder).with(path, content).sources(),
             Optional.empty(),

@@ -268,7 +268,8 @@ final class DeploymentEnvironmentTest {
 
   private Optional<Value> variable(String name) {
     Modules modules = tree.modules();
-    return DeploymentReader.read(new ConfigurationFiles(tree.sources()), modules)
+    return DeploymentReader.read(
+            new ConfigurationFiles(tree.sources(), any -> Optional.empty()), modules)
         .environment()
         .variable(modules.owning("src/main/java/a/A.java"), name);
   }

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.project.TreeOnDisk;
 import dev.eoslint.analyzer.source.Notice;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +41,8 @@ final class DeploymentReaderTest {
     Notice other = new Notice(Notice.Level.INCOMPLETE, Site.startOf("A.java"), "Malformed.");
 
     Deployments deployments =
-        DeploymentReader.read(new ConfigurationFiles(tree.sources()), tree.modules());
+        DeploymentReader.read(
+            new ConfigurationFiles(tree.sources(), any -> Optional.empty()), tree.modules());
 
     assertThat(deployments.gaps()).extracting(gap -> gap.site().file()).containsExactly(file);
     assertThat(deployments.withoutGaps(List.of(own, other))).containsExactly(other);

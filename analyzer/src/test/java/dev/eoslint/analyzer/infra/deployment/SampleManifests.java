@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.project.TreeOnDisk;
 import java.util.List;
+import java.util.Optional;
 
 /** Manifests of Kubernetes, and the deployments that are read from them. */
 final class SampleManifests {
@@ -54,7 +55,9 @@ final class SampleManifests {
 
   /** Returns the deployments that the files of a tree describe. */
   static List<Deployment> read(TreeOnDisk tree) {
-    return DeploymentReader.read(new ConfigurationFiles(tree.sources()), tree.modules()).all();
+    return DeploymentReader.read(
+            new ConfigurationFiles(tree.sources(), any -> Optional.empty()), tree.modules())
+        .all();
   }
 
   /** Returns the only deployment that the files of a tree describe. */

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.project.TreeOnDisk;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -157,7 +158,9 @@ final class HelmReaderTest {
   }
 
   private List<Deployment> read() {
-    return DeploymentReader.read(new ConfigurationFiles(tree.sources()), tree.modules()).all();
+    return DeploymentReader.read(
+            new ConfigurationFiles(tree.sources(), any -> Optional.empty()), tree.modules())
+        .all();
   }
 
   private static String deployment(String replicas) {

@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.ModuleDependencies;
 import dev.eoslint.analyzer.source.Deferred;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -244,10 +243,7 @@ public final class Binders {
 
   /** Returns the first place that sets anything for Spring Cloud Stream. */
   public Optional<Site> firstSite() {
-    return environment.views().stream()
-        .flatMap(profile -> profile.under(ROOT).stream())
-        .map(SpringProperty::site)
-        .min(Comparator.naturalOrder());
+    return environment.firstSiteUnder(ROOT);
   }
 
   private static Optional<SpringProperty> chosenBinder(String name, SpringProperties profile) {

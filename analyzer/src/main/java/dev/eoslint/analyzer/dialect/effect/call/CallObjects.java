@@ -177,7 +177,7 @@ public final class CallObjects {
 
   /** Returns an unknown result of the type that {@code method} declares. */
   public static AbstractValue typed(MethodSymbol method, Invocation invocation) {
-    return invocation.materialised(method.owner().resolve(method.declaration().returnType()));
+    return invocation.materialised(method.returnType());
   }
 
   /** Runs {@code closure} in place, in a database transaction that the call opens or joins. */

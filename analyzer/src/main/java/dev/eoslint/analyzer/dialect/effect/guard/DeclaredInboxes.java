@@ -8,7 +8,6 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Annotations of unread libraries that are named for a duplicate check, such as
@@ -25,21 +24,15 @@ public final class DeclaredInboxes {
     boolean open = false;
     for (int index = 0; begin.isPresent() && index < callers.size(); index++) {
       MethodSymbol method = callers.get(index);
-      open |= annotationsOf(method).anyMatch(each -> each.site().equals(begin.get()));
+      open |= method.annotationsWithOwner().anyMatch(each -> each.site().equals(begin.get()));
       Optional<Annotation> inbox =
-          annotationsOf(method).filter(each -> isUnreadInbox(each, method)).findFirst();
+          method.annotationsWithOwner().filter(each -> isUnreadInbox(each, method)).findFirst();
       if (open && inbox.isPresent()) {
         return inbox;
       }
       open |= method.declaration().site().contains(begin.get());
     }
     return Optional.empty();
-  }
-
-  private static Stream<Annotation> annotationsOf(MethodSymbol method) {
-    return Stream.concat(
-        method.declaration().annotations().stream(),
-        method.owner().declaration().annotations().stream());
   }
 
   private static boolean isUnreadInbox(Annotation annotation, MethodSymbol method) {

@@ -53,10 +53,7 @@ final class GeneratedOperations {
     Set<Method> methods = new LinkedHashSet<>();
     collect(method.declaration(), method.owner(), methods);
     List<Expression> code =
-        methods.stream()
-            .flatMap(each -> each.body().stream())
-            .flatMap(body -> TreeWalk.find(Expression.class, body))
-            .toList();
+        methods.stream().flatMap(each -> TreeWalk.find(Expression.class, each)).toList();
     List<String> verbs =
         code.stream()
             .flatMap(each -> literal(each).or(each::lastName).stream())
@@ -90,8 +87,7 @@ final class GeneratedOperations {
   /** Collects {@code method} and the methods of its class that it leads to. */
   private static void collect(Method method, TypeSymbol owner, Set<Method> found) {
     if (found.add(method)) {
-      method.body().stream()
-          .flatMap(body -> TreeWalk.find(Expression.Call.class, body))
+      TreeWalk.find(Expression.Call.class, method)
           .filter(
               call -> call.scope().filter(scope -> !(scope instanceof Expression.This)).isEmpty())
           .flatMap(call -> owner.methods(call.name(), call.arguments().size()).stream())

@@ -13,7 +13,6 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.ir.Annotation;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -42,10 +41,7 @@ public record InterfaceClients(
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
     Optional<TypeSymbol> client =
-        invocation
-            .type()
-            .flatMap(JavaType::symbol)
-            .filter(symbol -> symbol.declaration().kind() == TypeDeclaration.Kind.INTERFACE);
+        invocation.type().flatMap(JavaType::symbol).filter(TypeSymbol::isInterface);
     if (client.isEmpty() || invocation.receiver().isEmpty()) {
       return Optional.empty();
     }
@@ -94,8 +90,7 @@ public record InterfaceClients(
 
   @Override
   public boolean provides(TypeSymbol type) {
-    return type.declaration().kind() == TypeDeclaration.Kind.INTERFACE
-        && isMarked("provides", type);
+    return type.isInterface() && isMarked("provides", type);
   }
 
   private Optional<RequestAnnotation> request(TypeSymbol client, MethodSymbol method) {
@@ -137,7 +132,7 @@ public record InterfaceClients(
 
   /** Sends a request, or returns it if {@code method} leaves that to its caller. */
   AbstractValue send(Draft draft, MethodSymbol method, Invocation invocation) {
-    JavaType type = method.owner().resolve(method.declaration().returnType());
+    JavaType type = method.returnType();
     if (isLazy(type)) {
       draft.family(draft.family().orElse("web-client"));
       return invocation

@@ -13,7 +13,6 @@ import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Recognizes a POST that only asks for something, where its URL does not say so. */
@@ -81,17 +80,14 @@ final class Queries {
 
   /** Returns whether {@code method} creates an object such as a {@code SearchRequest}. */
   private static boolean buildsQuery(Method method) {
-    return method.body().stream()
-        .flatMap(body -> TreeWalk.find(Expression.Creation.class, body))
+    return TreeWalk.find(Expression.Creation.class, method)
         .anyMatch(creation -> Guess.QUERY_BODY_TYPE.matches(creation.type().simpleName()));
   }
 
   /** Code that only looks at the status wants the request's effect, and not its answer. */
   private static boolean keepsResponse(Method method, Site call) {
-    List<Statement> statements = new ArrayList<>();
-    method.body().ifPresent(new TreeWalk(statements::add, expression -> {})::visit);
     return returnsValue(method)
-        && statements.stream()
+        && TreeWalk.find(Statement.class, method)
             .filter(statement -> statement.site().contains(call))
             .anyMatch(Queries::keepsValue);
   }

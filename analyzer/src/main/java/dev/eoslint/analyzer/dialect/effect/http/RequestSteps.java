@@ -143,8 +143,8 @@ public record RequestSteps(
   }
 
   private boolean isMethodReference() {
-    return invocation.frame().method().flatMap(method -> method.declaration().body()).stream()
-        .flatMap(body -> TreeWalk.find(Expression.MethodReference.class, body))
+    return invocation.frame().method().stream()
+        .flatMap(method -> TreeWalk.find(Expression.MethodReference.class, method.declaration()))
         .anyMatch(reference -> reference.site().equals(invocation.site()));
   }
 

@@ -58,8 +58,7 @@ public final class IdempotencyNames {
   /** Returns whether one of {@code methods} has a variable or call that is named for such a key. */
   public static boolean isKeyUsedIn(List<MethodSymbol> methods) {
     return methods.stream()
-        .flatMap(method -> method.declaration().body().stream())
-        .flatMap(body -> TreeWalk.find(Expression.class, body))
+        .flatMap(method -> TreeWalk.find(Expression.class, method.declaration()))
         .flatMap(
             code ->
                 code instanceof Expression.Call call

@@ -123,7 +123,7 @@ public final class EntityMappings {
 
   /** Spring Data takes an entity whose version is {@code null} to be new. */
   private static boolean isNullableVersion(Variable field) {
-    return field.annotations().stream().anyMatch(each -> each.simpleName().equals("Version"))
+    return field.hasAnnotation("Version")
         && Character.isUpperCase(field.type().simpleName().charAt(0));
   }
 

@@ -16,7 +16,6 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.Sequences;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
@@ -91,7 +90,7 @@ public final class EntityWrites implements ThirdPartySemantics {
 
   /** Returns the repository that is the only subtype of a domain interface. */
   private Optional<RepositoryType> implementationOf(TypeSymbol port) {
-    if (port.declaration().kind() != TypeDeclaration.Kind.INTERFACE) {
+    if (!port.isInterface()) {
       return Optional.empty();
     }
     List<TypeSymbol> subtypes = port.project().subtypesOf(port).limit(2).toList();
@@ -102,7 +101,7 @@ public final class EntityWrites implements ThirdPartySemantics {
 
   @Override
   public boolean provides(TypeSymbol type) {
-    return type.declaration().kind() == TypeDeclaration.Kind.INTERFACE
+    return type.isInterface()
         && RepositoryType.of(JavaType.of(type), catalogue)
             .filter(repository -> !catalogue.isMarked("service", repository.base().name()))
             .isPresent();

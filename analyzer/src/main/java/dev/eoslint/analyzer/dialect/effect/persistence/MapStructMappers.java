@@ -66,20 +66,21 @@ public record MapStructMappers(EntityMappings mappings) implements ThirdPartySem
         .filter(
             method ->
                 overloads.size() == 1
-                    || sourceTypes(method).findFirst().map(JavaType::name).equals(given))
+                    || method.parameterTypes().findFirst().map(JavaType::name).equals(given))
         .findFirst();
   }
 
   /** A method for collections delegates to the method for their elements. */
   private Optional<AbstractValue> entities(MethodSymbol method, Invocation invocation) {
-    Optional<JavaType> element = targetType(method).elementType();
-    Optional<JavaType> source = sourceTypes(method).findFirst().flatMap(JavaType::elementType);
-    return method.owner().declaration().methods().stream()
-        .map(each -> new MethodSymbol(method.owner(), each))
+    Optional<JavaType> element = method.returnType().elementType();
+    Optional<JavaType> source = method.parameterTypes().findFirst().flatMap(JavaType::elementType);
+    return method
+        .owner()
+        .declaredMethods()
         .filter(
             each ->
-                element.equals(Optional.of(targetType(each)))
-                    && source.equals(sourceTypes(each).findFirst()))
+                element.equals(Optional.of(each.returnType()))
+                    && source.equals(each.parameterTypes().findFirst()))
         .findFirst()
         .flatMap(each -> entity(each, invocation))
         .map(entity -> invocation.state().reference(new Sequence(List.of(entity), false, element)));
@@ -87,8 +88,9 @@ public record MapStructMappers(EntityMappings mappings) implements ThirdPartySem
 
   private Optional<AbstractValue> entity(MethodSymbol method, Invocation invocation) {
     Optional<Site> site = Optional.of(invocation.site());
-    boolean updatesArgument = sourceTypes(method).anyMatch(targetType(method)::equals);
-    return targetType(method)
+    boolean updatesArgument = method.parameterTypes().anyMatch(method.returnType()::equals);
+    return method
+        .returnType()
         .symbol()
         .filter(target -> !updatesArgument && mappings.isEntity(target))
         .map(target -> new Instance(target, fields(target, method, invocation), site))
@@ -140,16 +142,7 @@ public record MapStructMappers(EntityMappings mappings) implements ThirdPartySem
 
     return mappingOf(".", method).isPresent()
         || method.declaration().parameters().stream().anyMatch(each -> each.name().equals(property))
-        || sourceTypes(method).anyMatch(source -> mayHave(property, source));
-  }
-
-  private static Stream<JavaType> sourceTypes(MethodSymbol method) {
-    return method.declaration().parameters().stream()
-        .map(each -> method.owner().resolve(each.type()));
-  }
-
-  private static JavaType targetType(MethodSymbol method) {
-    return method.owner().resolve(method.declaration().returnType());
+        || method.parameterTypes().anyMatch(source -> mayHave(property, source));
   }
 
   private static boolean mayHave(String property, JavaType source) {

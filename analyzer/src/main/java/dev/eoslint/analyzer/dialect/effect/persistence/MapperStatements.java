@@ -16,7 +16,6 @@ import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.AnnotationMembers;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -96,7 +95,7 @@ public record MapperStatements(
    * A statement belongs to the interface that is called, or to the one that declares the method.
    */
   private Optional<Draft> mapped(TypeSymbol mapper, MethodSymbol method) {
-    if (mapper.declaration().kind() != TypeDeclaration.Kind.INTERFACE) {
+    if (!mapper.isInterface()) {
       return Optional.empty();
     }
     String name = method.declaration().name();

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -99,7 +98,7 @@ record RepositoryType(
     return symbol
         .annotationTypes(symbol.declaration().annotations())
         .filter(name -> catalogue.isMarked("repository-annotation", name))
-        .filter(name -> symbol.declaration().kind() == TypeDeclaration.Kind.INTERFACE)
+        .filter(name -> symbol.isInterface())
         .findFirst()
         .map(JavaType::library);
   }

@@ -51,11 +51,7 @@ final class WrittenEntity {
     this.persists = persists;
     this.invocation = invocation;
     this.type =
-        invocation.state().objects(entity, Instance.class).stream()
-            .findFirst()
-            .map(Instance::type)
-            .or(() -> entity.typeIfOpaque().flatMap(JavaType::symbol))
-            .or(() -> declared.flatMap(JavaType::symbol));
+        invocation.state().projectTypeOf(entity).or(() -> declared.flatMap(JavaType::symbol));
     this.mapping = type.map(mappings::of).orElseGet(EntityMapping::unknown);
     this.instances = afterCallbacks().objects(entity, Instance.class);
   }

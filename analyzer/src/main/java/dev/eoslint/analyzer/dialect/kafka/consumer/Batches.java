@@ -5,8 +5,6 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject;
-import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
-import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
@@ -79,9 +77,7 @@ public final class Batches {
 
   /** Returns whether the only argument of a commit is no map of offsets. */
   static boolean isTimeLimitOrCallback(AbstractValue value, State state) {
-    if (value instanceof AbstractValue.Scalar
-        || state.object(value, Closure.class).isPresent()
-        || state.object(value, Instance.class).isPresent()) {
+    if (value instanceof AbstractValue.Scalar || state.isCode(value)) {
       return true;
     }
     Optional<JavaType> type =

@@ -5,8 +5,6 @@ import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
-import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.FactCollector;
@@ -41,13 +39,8 @@ public record Callbacks(FactCollector facts) {
   public void run(int producer, Function<State, AbstractValue> result, Invocation send) {
     send.arguments().stream()
         .skip(1)
-        .filter(callback -> isCode(callback, send.state()))
+        .filter(callback -> send.state().isCode(callback))
         .forEach(callback -> run(callback, producer, result, send));
-  }
-
-  private static boolean isCode(AbstractValue callback, State state) {
-    return state.object(callback, Closure.class).isPresent()
-        || state.object(callback, Instance.class).isPresent();
   }
 
   private static void run(

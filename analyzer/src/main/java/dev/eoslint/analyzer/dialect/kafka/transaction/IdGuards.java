@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeParts;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.HashSet;
@@ -31,23 +32,13 @@ final class IdGuards {
 
   /** Returns whether such a condition can leave a block before that gets to the call. */
   static boolean exitBefore(Site call, Frame frame) {
-    return CallStack.around(call, frame).stream()
-        .flatMap(IdGuards::earlyExits)
-        .anyMatch(site -> isGuard(site, frame));
-  }
-
-  private static Stream<Site> earlyExits(CallStack.Enclosing level) {
-    return level.statement() instanceof Statement.Block block
-        ? block.statements().stream()
-            .takeWhile(each -> !each.site().contains(level.call()))
-            .flatMap(
-                each ->
-                    each instanceof Statement.If test
-                            && leaves(test.whenTrue())
-                            && !findsKey(test.condition())
-                        ? Stream.of(test.condition().site())
-                        : Stream.empty())
-        : Stream.empty();
+    return CallStack.before(call, frame)
+        .anyMatch(
+            earlier ->
+                earlier instanceof Statement.If test
+                    && leaves(test.whenTrue())
+                    && !findsKey(test.condition())
+                    && isGuard(test.condition().site(), frame));
   }
 
   /** Code that leaves if the key is there goes on without it. */
@@ -88,8 +79,7 @@ final class IdGuards {
         && followed.add(call.name() + "()")) {
       return type.methods().stream()
           .filter(method -> method.name().equals(call.name()))
-          .flatMap(method -> method.body().stream())
-          .flatMap(body -> TreeWalk.find(Statement.Return.class, body))
+          .flatMap(method -> TreeWalk.find(Statement.Return.class, method))
           .flatMap(result -> result.value().stream());
     }
     return expression.variableName().filter(followed::add).stream().flatMap(this::valuesOf);
@@ -97,10 +87,7 @@ final class IdGuards {
 
   private Stream<Expression> valuesOf(String name) {
     return Stream.concat(
-        Stream.concat(
-                type.fields().stream(),
-                TreeWalk.find(Statement.LocalVariables.class, type)
-                    .flatMap(it -> it.variables().stream()))
+        Stream.concat(type.fields().stream(), TreeWalk.find(Variable.class, type))
             .filter(variable -> variable.name().equals(name))
             .flatMap(variable -> variable.initialiser().stream()),
         TreeWalk.find(Expression.Assignment.class, type)

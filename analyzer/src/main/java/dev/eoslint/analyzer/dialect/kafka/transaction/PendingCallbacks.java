@@ -74,8 +74,7 @@ final class PendingCallbacks {
    */
   private static Stream<Callback> hooksOf(TypeSymbol type) {
     boolean calledByLibrary =
-        type.lineage().stream()
-            .flatMap(each -> each.superTypes().stream())
+        type.allSuperTypes()
             .filter(parent -> parent.symbol().isEmpty())
             .anyMatch(
                 parent ->

@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.FactCollector;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -182,7 +181,7 @@ public final class BeanFactory {
     return type.symbol().stream()
         .anyMatch(
             symbol ->
-                symbol.declaration().kind() == TypeDeclaration.Kind.INTERFACE
+                symbol.isInterface()
                     && symbol.declaration().methods().stream()
                         .anyMatch(method -> isClient(symbol.resolve(method.returnType()))));
   }

@@ -170,8 +170,7 @@ public final class ComponentScan implements JarClasses {
                 maker.declaration().methods().stream()
                     .anyMatch(
                         method ->
-                            method.annotations().stream()
-                                    .anyMatch(each -> each.simpleName().equals("Bean"))
+                            method.hasAnnotation("Bean")
                                 && maker.resolve(method.returnType()).is(type.qualifiedName())
                                 && conditions.of(new MethodSymbol(maker, method)) != Match.NO));
   }

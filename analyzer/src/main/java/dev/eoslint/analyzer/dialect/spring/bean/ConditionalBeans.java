@@ -29,9 +29,8 @@ public final class ConditionalBeans {
   }
 
   private static Stream<Annotation> conditions(MethodSymbol method) {
-    return Stream.concat(
-            method.declaration().annotations().stream(),
-            method.owner().declaration().annotations().stream())
+    return method
+        .annotationsWithOwner()
         .filter(
             annotation ->
                 annotation.simpleName().equals("Profile")

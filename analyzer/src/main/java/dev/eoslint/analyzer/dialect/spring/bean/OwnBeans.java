@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.inject.SingletonBeans;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
@@ -83,10 +82,7 @@ record OwnBeans(SpringBeans beans, InjectionPoint point, TypeSymbol type) {
     return point.qualifier().isPresent()
         ? point.qualifier().flatMap(AnnotationValue::text)
         : Optional.of(point.variable().name())
-            .filter(
-                any ->
-                    point.variable().annotations().stream()
-                        .anyMatch(annotation -> annotation.simpleName().equals("Resource")));
+            .filter(any -> point.variable().hasAnnotation("Resource"));
   }
 
   private boolean hasOwnQualifier() {
@@ -115,7 +111,7 @@ record OwnBeans(SpringBeans beans, InjectionPoint point, TypeSymbol type) {
   private Stream<TypeSymbol> components() {
     return Stream.concat(Stream.of(type), type.project().subtypesOf(type))
         .distinct()
-        .filter(each -> each.declaration().kind() != TypeDeclaration.Kind.INTERFACE)
+        .filter(each -> !each.isInterface())
         .filter(each -> !each.declaration().name().isEmpty())
         .filter(each -> !each.declaration().annotations().isEmpty());
   }

@@ -111,8 +111,7 @@ public final class SpringBeans {
     }
 
     private boolean isAnnotated(String simpleName) {
-      return method.declaration().annotations().stream()
-          .anyMatch(annotation -> annotation.simpleName().equals(simpleName));
+      return method.declaration().hasAnnotation(simpleName);
     }
   }
 

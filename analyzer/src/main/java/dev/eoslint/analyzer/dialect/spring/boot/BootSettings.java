@@ -196,13 +196,14 @@ public final class BootSettings {
 
   /** Returns the first place that sets something for Boot's producers alone, if there is one. */
   public static Optional<Site> producerSite(SpringEnvironment environment) {
-    return firstSite(PRODUCER, environment);
+    return environment.firstSiteUnder(PRODUCER);
   }
 
   /** Returns the first place that sets something for Boot's consumers or listeners alone. */
   public static Optional<Site> consumerSite(SpringEnvironment environment) {
-    return firstSite("spring.kafka.consumer", environment)
-        .or(() -> firstSite("spring.kafka.listener", environment))
+    return environment
+        .firstSiteUnder("spring.kafka.consumer")
+        .or(() -> environment.firstSiteUnder("spring.kafka.listener"))
         .or(
             () ->
                 environment.views().stream()
@@ -226,7 +227,7 @@ public final class BootSettings {
 
   /** Returns the first place that sets anything under {@code spring.kafka}. */
   public static Optional<Site> firstSite(SpringEnvironment environment) {
-    return firstSite("spring.kafka", environment);
+    return environment.firstSiteUnder("spring.kafka");
   }
 
   /** Returns the settings of a consumer whose auto-commit no container turns off. */
@@ -243,13 +244,6 @@ public final class BootSettings {
         config.beginning(),
         config.naming(),
         config.unreadSource());
-  }
-
-  private static Optional<Site> firstSite(String prefix, SpringEnvironment environment) {
-    return environment.views().stream()
-        .flatMap(view -> view.under(prefix).stream())
-        .map(SpringProperty::site)
-        .min(Comparator.naturalOrder());
   }
 
   private static ClientConfig consumer(SpringProperties view, SpringEnvironment environment) {

@@ -118,11 +118,7 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
   /** A class in the sources shows what it implements. Any other is only known by its name. */
   private static boolean mayServeContainers(JavaType type) {
     return type.symbol()
-        .map(
-            own ->
-                own.lineage().stream()
-                    .flatMap(each -> each.superTypes().stream())
-                    .filter(parent -> parent.symbol().isEmpty()))
+        .map(own -> own.allSuperTypes().filter(parent -> parent.symbol().isEmpty()))
         .orElseGet(() -> Stream.of(type))
         .anyMatch(outside -> !Guess.FOREIGN_ERROR_HANDLER.matches(outside.name()));
   }

@@ -20,10 +20,8 @@ import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.Site;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * States when the container of a listener commits offsets.
@@ -238,17 +236,10 @@ public final class ListenerFlows implements CallObserver {
 
   /** A frame knows the conditions around a call, but not those under which its callers return. */
   private static boolean isOnEveryPath(TracedStep ack) {
-    List<Statement> earlier = new ArrayList<>();
-    CallStack.around(ack.site(), ack.frame()).stream()
-        .flatMap(
-            level ->
-                level.statement() instanceof Statement.Block block
-                    ? block.statements().stream()
-                        .takeWhile(each -> !each.site().contains(level.call()))
-                    : Stream.empty())
-        .forEach(new TreeWalk(earlier::add, expression -> {})::visit);
     return ack.isSynchronous()
         && ack.frame().conditions().isEmpty()
-        && earlier.stream().noneMatch(Statement.Return.class::isInstance);
+        && CallStack.before(ack.site(), ack.frame())
+            .allMatch(
+                earlier -> TreeWalk.find(Statement.Return.class, earlier).findAny().isEmpty());
   }
 }

@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.facts.Transactions;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
@@ -92,9 +91,6 @@ public final class ProxyAnnotations {
   }
 
   private static String lastName(AnnotationValue value) {
-    if (value.expression() instanceof Expression.Select select) {
-      return select.name();
-    }
-    return value.expression() instanceof Expression.Name name ? name.identifier() : "";
+    return value.expression().lastName().orElse("");
   }
 }

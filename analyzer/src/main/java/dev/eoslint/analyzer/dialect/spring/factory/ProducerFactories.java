@@ -46,10 +46,7 @@ public final class ProducerFactories {
 
   static Optional<MethodSymbol> beanAround(Frame frame) {
     return frame.entered().stream()
-        .filter(
-            method ->
-                method.declaration().annotations().stream()
-                    .anyMatch(annotation -> annotation.simpleName().equals("Bean")))
+        .filter(method -> method.declaration().hasAnnotation("Bean"))
         .reduce((outer, inner) -> inner);
   }
 

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Collections;
@@ -78,8 +79,7 @@ record TemplateGuards(SpringBeans beans) {
             .map(Statement::site)
             .toList();
     Stream<Site> reads =
-        TreeWalk.find(Statement.LocalVariables.class, type)
-            .flatMap(locals -> locals.variables().stream())
+        TreeWalk.find(Variable.class, type)
             .filter(local -> local.initialiser().map(Expression::site).equals(Optional.of(asked)))
             .findFirst()
             .map(

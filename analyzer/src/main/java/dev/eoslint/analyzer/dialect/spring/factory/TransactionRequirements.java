@@ -215,8 +215,7 @@ public final class TransactionRequirements implements CallObserver {
   }
 
   private static boolean mayOpenTransaction(MethodSymbol method) {
-    return method.declaration().body().stream()
-        .flatMap(body -> TreeWalk.find(Expression.Call.class, body))
+    return TreeWalk.find(Expression.Call.class, method.declaration())
         .anyMatch(call -> call.name().equals("getTransaction") && call.arguments().size() == 1);
   }
 

@@ -30,10 +30,7 @@ record Listener(TypeSymbol bean, MethodSymbol method, MergedAnnotation annotatio
    * a parameter that only a container of batches can give it.
    */
   Optional<Boolean> takesBatches(State state, Frame frame, Engine engine) {
-    boolean needed =
-        method.declaration().parameters().stream()
-            .map(parameter -> method.owner().resolve(parameter.type()))
-            .anyMatch(Listener::isBatch);
+    boolean needed = method.parameterTypes().anyMatch(Listener::isBatch);
     return needed
         ? Optional.of(true)
         : annotation.member("batch").map(member -> text("batch", state, frame, engine).equals(YES));

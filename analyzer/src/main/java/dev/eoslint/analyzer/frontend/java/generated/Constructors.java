@@ -107,7 +107,7 @@ record Constructors(LombokNames names) {
             field ->
                 !isFinal(field, type)
                     || field.initialiser().isEmpty()
-                    || isMarked(field, "Default"))
+                    || field.hasAnnotation("Default"))
         .toList();
   }
 
@@ -117,11 +117,7 @@ record Constructors(LombokNames names) {
             || type.annotation("FieldDefaults")
                 .filter(each -> AnnotationMembers.isTrue(each, "makeFinal"))
                 .isPresent();
-    return field.isFinal() || (byDefault && !isMarked(field, "NonFinal"));
-  }
-
-  private static boolean isMarked(Variable field, String annotation) {
-    return field.annotations().stream().anyMatch(each -> each.simpleName().equals(annotation));
+    return field.isFinal() || (byDefault && !field.hasAnnotation("NonFinal"));
   }
 
   private List<Variable> required(TypeDeclaration type) {

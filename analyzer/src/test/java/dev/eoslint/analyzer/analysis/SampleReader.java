@@ -1,0 +1,40 @@
+package dev.eoslint.analyzer.analysis;
+
+import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
+import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.kotlin.ClassLocations;
+import dev.eoslint.analyzer.model.RuntimeFacts;
+import dev.eoslint.analyzer.project.BuildFiles;
+import dev.eoslint.analyzer.project.Project;
+import dev.eoslint.analyzer.source.Progress;
+import dev.eoslint.analyzer.source.SourceTree;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads all of a source tree, without jars, settings or a cache. */
+public final class SampleReader {
+  private SampleReader() {}
+
+  public static ReadApplication read(
+      KnownLibraries libraries,
+      SourceTree sources,
+      Optional<KafkaVersion> kafkaVersion,
+      List<DeclaredClient> clients) {
+    return ApplicationReader.read(
+        libraries,
+        new Project(sources, BuildFiles.read(sources)),
+        sources.files(),
+        options(kafkaVersion),
+        clients);
+  }
+
+  static ReadOptions options(Optional<KafkaVersion> kafkaVersion) {
+    return new ReadOptions(
+        kafkaVersion,
+        RuntimeFacts.NONE,
+        Progress.NONE,
+        new AnalysisCache(),
+        ClassPaths.NONE,
+        ClassLocations.DEFAULT);
+  }
+}
