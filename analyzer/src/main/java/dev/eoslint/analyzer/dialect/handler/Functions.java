@@ -28,23 +28,17 @@ final class Functions {
 
   private final MethodSymbol method;
   private final TypeSymbol owner;
-  private final Set<String> subscribing;
   private final List<Variable> locals = new ArrayList<>();
   private final List<Handler> found = new ArrayList<>();
 
-  private Functions(MethodSymbol method, Set<String> subscribing) {
-    this.subscribing = subscribing;
+  private Functions(MethodSymbol method) {
     this.method = method;
     this.owner = method.owner();
   }
 
-  /**
-   * Returns the handlers in {@code method}, in source order.
-   *
-   * @param subscribing the names of the project's methods that give records to a function
-   */
-  static List<Handler> in(MethodSymbol method, Set<String> subscribing) {
-    Functions search = new Functions(method, subscribing);
+  /** Returns the handlers in {@code method}, in source order. */
+  static List<Handler> in(MethodSymbol method) {
+    Functions search = new Functions(method);
     method.declaration().body().ifPresent(new TreeWalk(search::visit, search::visit)::visit);
     return search.found;
   }
@@ -70,7 +64,7 @@ final class Functions {
       addIfTyped(Optional.of(cast.operand()), cast.type());
     } else if (expression instanceof Expression.Creation creation) {
       JavaType type = owner.resolve(creation.type());
-      if (HandlerTypes.isHandler(type, owner)) {
+      if (HandlerTypes.isHandler(type)) {
         creation.arguments().forEach(this::add);
         creation.body().stream()
             .flatMap(body -> body.methods().stream())
@@ -86,7 +80,7 @@ final class Functions {
 
   private void addIfTyped(Optional<Expression> code, TypeName target) {
     code.filter(Functions::isFunction)
-        .filter(function -> HandlerTypes.isHandler(owner.resolve(target), owner))
+        .filter(function -> HandlerTypes.isHandler(owner.resolve(target)))
         .ifPresent(this::add);
   }
 
@@ -109,7 +103,7 @@ final class Functions {
   private boolean registers(Expression.Call call) {
     if (call.arguments().stream().noneMatch(Functions::isFunction)) {
       return false;
-    } else if (subscribing.contains(call.name()) || subscribesToBinding(call)) {
+    } else if (subscribesToBinding(call)) {
       return true;
     }
     return LISTENER_SETTERS.contains(call.name())
