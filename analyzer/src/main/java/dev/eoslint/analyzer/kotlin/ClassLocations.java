@@ -20,7 +20,6 @@ import java.util.Optional;
  */
 public record ClassLocations(
     List<ResolvedModule> modules, List<Path> folders, Map<Path, String> unsaved) {
-  public static final ClassLocations DEFAULT = new ClassLocations(List.of(), List.of(), Map.of());
 
   public ClassLocations {
     modules = List.copyOf(modules);

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads all of a source tree, without jars, settings or a cache. */
@@ -35,6 +36,6 @@ public final class SampleReader {
         Progress.NONE,
         new AnalysisCache(),
         ClassPaths.NONE,
-        ClassLocations.DEFAULT);
+        new ClassLocations(List.of(), List.of(), Map.of()));
   }
 }

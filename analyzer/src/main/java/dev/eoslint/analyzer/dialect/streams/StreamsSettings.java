@@ -171,13 +171,11 @@ final class StreamsSettings {
                 site,
                 "%s drops records that fail.".formatted(handler.name()));
         case UNKNOWN ->
-            flow.note(
-                Grounds.open(
-                    Doubt.LOSS,
-                    site,
-                    "It is not known whether the handler in %s drops records."
-                        .formatted(handler.setting().key()),
-                    "Use a handler of Kafka Streams, with a dead-letter topic if it continues."));
+            flow.leavesLossOpen(
+                site,
+                "It is not known whether the handler in %s drops records."
+                    .formatted(handler.setting().key()),
+                "Use a handler of Kafka Streams, with a dead-letter topic if it continues.");
       }
     }
   }

@@ -355,12 +355,10 @@ final class TopologyFlows {
               .formatted(GUARANTEE));
       flow.note(StreamsSettings.acknowledgments(configs));
     } else if (guarantee.text().isPresent()) {
-      flow.note(
-          Grounds.open(
-              Doubt.LOSS_AND_DUPLICATE,
-              site,
-              "Kafka Streams rejects this value of %s.".formatted(GUARANTEE),
-              "Set it to exactly_once_v2 or at_least_once."));
+      flow.leavesOpen(
+          site,
+          "Kafka Streams rejects this value of %s.".formatted(GUARANTEE),
+          "Set it to exactly_once_v2 or at_least_once.");
     } else {
       flow.state(
           Claim.Commit.AFTER_PROCESSING,

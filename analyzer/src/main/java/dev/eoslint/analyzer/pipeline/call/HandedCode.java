@@ -11,7 +11,6 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
-import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TaskHooks;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
@@ -88,16 +87,13 @@ final class HandedCode {
     return type.allSuperTypes()
             .anyMatch(
                 parent -> parent.symbol().isEmpty() && !Guess.DATA_SUPERTYPE.matches(parent.name()))
-        && type.declaration().methods().stream()
-            .filter(
+        && type.declaredMethods(
                 method ->
-                    method.modifiers().contains("public")
-                        || method.modifiers().contains("protected"))
-            .filter(
-                method -> !method.isConstructor() && !method.isStatic() && !method.isGenerated())
-            .anyMatch(
-                method ->
-                    !interception.onlyObserves(
-                        new MethodSymbol(type, method), /* around= */ false));
+                    (method.modifiers().contains("public")
+                            || method.modifiers().contains("protected"))
+                        && !method.isConstructor()
+                        && !method.isStatic()
+                        && !method.isGenerated())
+            .anyMatch(method -> !interception.onlyObserves(method, /* around= */ false));
   }
 }

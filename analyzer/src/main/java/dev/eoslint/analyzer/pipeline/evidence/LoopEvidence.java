@@ -64,12 +64,10 @@ public record LoopEvidence(FlowCode code, PollLoop loop, Search search, FactColl
           Claim.Commit.AFTER_PROCESSING, poll, "The code keeps its own offsets and seeks to them.");
     } else if (commits.isEmpty()
         && MissingCommit.madeElsewhere(loop, facts).findAny().isPresent()) {
-      flow.note(
-          Grounds.open(
-              Doubt.LOSS_AND_DUPLICATE,
-              poll,
-              "Code outside the loop commits the offsets, and it is not known whether it waits for the records.",
-              "Commit in the loop, after the records are processed."));
+      flow.leavesOpen(
+          poll,
+          "Code outside the loop commits the offsets, and it is not known whether it waits for the records.",
+          "Commit in the loop, after the records are processed.");
     } else if (commits.isEmpty()) {
       Optional<MissingCommit> missing = MissingCommit.of(code, loop, facts);
       missing.map(MissingCommit::hazard).ifPresent(facts::addHazard);
@@ -172,32 +170,26 @@ public record LoopEvidence(FlowCode code, PollLoop loop, Search search, FactColl
     code.events(loop::isCommit)
         .forEach(
             commit ->
-                flow.note(
-                    Grounds.open(
-                        Doubt.LOSS,
-                        commit.site(),
-                        "The consumer also commits offsets outside the transaction.",
-                        "Remove this commit.")));
+                flow.leavesLossOpen(
+                    commit.site(),
+                    "The consumer also commits offsets outside the transaction.",
+                    "Remove this commit."));
     facts.seen(SpanningTransaction.class).stream()
         .filter(open -> code.has(event -> event.site().equals(open.poll())))
         .forEach(
             open ->
-                flow.note(
-                    Grounds.open(
-                        Doubt.LOSS_AND_DUPLICATE,
-                        open.poll(),
-                        "A transaction is open at this poll, where the group can rebalance.",
-                        "Commit before each poll.")));
+                flow.leavesOpen(
+                    open.poll(),
+                    "A transaction is open at this poll, where the group can rebalance.",
+                    "Commit before each poll."));
     facts.seen(ConcurrentTransaction.class).stream()
         .filter(shared -> code.has(event -> event.site().equals(shared.begin())))
         .forEach(
             shared ->
-                flow.note(
-                    Grounds.open(
-                        Doubt.LOSS_AND_DUPLICATE,
-                        shared.begin(),
-                        "Several threads run transactions on one producer.",
-                        "Give each thread its own producer.")));
+                flow.leavesOpen(
+                    shared.begin(),
+                    "Several threads run transactions on one producer.",
+                    "Give each thread its own producer."));
   }
 
   private static Grounds group(OffsetsFact offsets) {

@@ -33,10 +33,7 @@ final class LoopModes {
 
   private LoopModes(FlowCode code, PollLoop loop, Site site) {
     commits =
-        code.events(
-                event ->
-                    event.calls("sendOffsetsToTransaction")
-                        || (event.calls("commitSync", "commitAsync") && loop.isOfConsumer(event)))
+        code.events(event -> event.calls("sendOffsetsToTransaction") || loop.isCommit(event))
             .toList();
     work =
         code.events(event -> PollLoop.isOnRecords(event) || event.what() instanceof Event.Unseen)

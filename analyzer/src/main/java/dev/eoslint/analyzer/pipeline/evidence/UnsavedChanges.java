@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Grounds;
-import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
@@ -22,12 +21,10 @@ public record UnsavedChanges(FlowCode code, FactCollector facts) {
   private void add(UnsavedChange change, FlowFact flow) {
     Site site = change.place().site();
     if (!change.certain()) {
-      flow.note(
-          Grounds.open(
-              Doubt.LOSS,
-              site,
-              "This changes an entity that was loaded outside a transaction and is not seen to be saved.",
-              "Load and change it in one transaction, or save it."));
+      flow.leavesLossOpen(
+          site,
+          "This changes an entity that was loaded outside a transaction and is not seen to be saved.",
+          "Load and change it in one transaction, or save it.");
       return;
     }
     flow.note(

@@ -63,14 +63,12 @@ final class Targets {
         .flatMap(type -> type.lineage().stream())
         .flatMap(
             type ->
-                type.declaration().methods().stream()
-                    .filter(
-                        method ->
-                            type.declaration().name().isEmpty()
-                                || OF_CALLBACKS.contains(method.name())
-                                || hook.equals(Optional.of(method.name())))
-                    .filter(method -> method.body().isPresent())
-                    .map(method -> new MethodSymbol(type, method)))
+                type.declaredMethods(
+                    method ->
+                        type.declaration().name().isEmpty()
+                            || OF_CALLBACKS.contains(method.name())
+                            || hook.equals(Optional.of(method.name()))))
+        .filter(method -> method.declaration().body().isPresent())
         .toList();
   }
 

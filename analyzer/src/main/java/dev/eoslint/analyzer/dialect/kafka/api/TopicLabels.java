@@ -52,9 +52,6 @@ public final class TopicLabels {
   }
 
   private static Optional<Value> topicOf(int id, State state) {
-    return state
-        .object(id, HeapObject.LibraryObject.class)
-        .flatMap(object -> object.attribute(TOPIC))
-        .map(AbstractValue::asValue);
+    return state.attribute(id, TOPIC).map(AbstractValue::asValue);
   }
 }

@@ -65,8 +65,8 @@ public record ListenerContainer(
   /** Returns the setting that turns auto-commit on, if it is on in all profiles. */
   Optional<Setting> autoCommit() {
     List<Setting> on =
-        consumer.configs().stream()
-            .flatMap(config -> config.lastSetting("enable.auto.commit").stream())
+        consumer
+            .settings("enable.auto.commit")
             .filter(
                 setting ->
                     !setting.conditional()

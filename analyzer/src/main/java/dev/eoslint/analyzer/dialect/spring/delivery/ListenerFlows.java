@@ -136,12 +136,10 @@ public final class ListenerFlows implements CallObserver {
                     && container.transactional())
         .forEach(
             step ->
-                flow.note(
-                    Grounds.open(
-                        Doubt.LOSS_AND_DUPLICATE,
-                        step.site(),
-                        "The listener commits or seeks on its own.",
-                        "Leave the offsets to the container.")));
+                flow.leavesOpen(
+                    step.site(),
+                    "The listener commits or seeks on its own.",
+                    "Leave the offsets to the container."));
     if (delivery.proxyFork().isPresent() && delivery.commit() == Delivery.Commit.ON_RETURN) {
       flow.state(
           Claim.Commit.REGARDLESS_OF_PROCESSING,
@@ -162,12 +160,10 @@ public final class ListenerFlows implements CallObserver {
           mode.flatMap(AckMode::setting).orElse(entry),
           "The container commits after the listener has returned.");
     } else if (acknowledgments.isEmpty()) {
-      flow.note(
-          Grounds.open(
-              Doubt.LOSS_AND_DUPLICATE,
-              entry,
-              "The container waits for an acknowledgment, but none was found in the listener.",
-              "Call acknowledge() after the record is processed."));
+      flow.leavesOpen(
+          entry,
+          "The container waits for an acknowledgment, but none was found in the listener.",
+          "Call acknowledge() after the record is processed.");
     } else {
       stateAcknowledged(flow, delivery, acknowledgments.get(0), trace);
     }
