@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.checker.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.checker.library.LibraryModels;
+import dev.eoslint.analyzer.checker.library.Values;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Val;
 import java.util.List;
@@ -27,7 +27,7 @@ class RowOperandsTest {
 
   @Test
   void operandIsFoundInsideAnArray() {
-    List<Val> row = List.of(FIRST, LibraryModels.listOf(List.<Val>of(new Val.Offset(7))));
+    List<Val> row = List.of(FIRST, Values.list(List.<Val>of(new Val.Offset(7))));
 
     assertThat(RowOperands.among(row, Val.Offset.class)).contains(new Val.Offset(7));
     assertThat(RowOperands.among(row, Val.Partition.class)).isEmpty();
