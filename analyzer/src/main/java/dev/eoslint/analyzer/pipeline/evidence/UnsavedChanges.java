@@ -23,7 +23,7 @@ public record UnsavedChanges(FlowCode code, FactCollector facts) {
     if (!change.certain()) {
       flow.leavesLossOpen(
           site,
-          "This changes an entity that was loaded outside a transaction and is not seen to be saved.",
+          "This changes an entity outside the transaction that loaded it, and no save is seen.",
           "Load and change it in one transaction, or save it.");
       return;
     }

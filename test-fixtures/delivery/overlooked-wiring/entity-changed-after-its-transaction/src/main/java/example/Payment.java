@@ -1,0 +1,3 @@
+package example;
+
+public record Payment(String id, long amount) {}
