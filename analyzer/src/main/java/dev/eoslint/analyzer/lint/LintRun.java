@@ -17,7 +17,6 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.KafkaVersions;
-import dev.eoslint.analyzer.model.Peers;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.project.Project;
@@ -25,7 +24,6 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
-import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Folders;
@@ -42,8 +40,6 @@ import dev.eoslint.analyzer.verdict.NamedPipeline;
 import dev.eoslint.analyzer.verdict.ServiceSurvey;
 import dev.eoslint.analyzer.verdict.Verdicts;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -60,7 +56,7 @@ import java.util.stream.Stream;
 /** One run over one tree, from its files to its result. */
 final class LintRun {
 
-  private static final Site NO_FILE = Site.startOf(".");
+  static final Site NO_FILE = Site.startOf(".");
 
   private final Map<String, Rule> rules;
   private final RuleCatalogue catalogue;
@@ -70,17 +66,8 @@ final class LintRun {
   private final LintSettings settings;
   private final List<RuleDescription> active;
 
-  /** What each rule said that ran to its end. */
-  private final Map<String, List<Problem>> problems = new HashMap<>();
-
-  /** The findings as they would be without promises, strict mode and severities in the settings. */
-  private final List<Finding> byDefault = new ArrayList<>();
-
   private final Set<Notice> notices = new TreeSet<>();
-  private LibraryProblems libraryProblems = new LibraryProblems(List.of(), Peers.NONE);
-  private Stakes stakes = new Stakes(List.of(), flow -> false, place -> false);
 
-  private FindingMaker findings;
   private PeerFiles peerFiles = PeerFiles.NONE;
   private Redaction redaction = new Redaction(SecretMask.NONE);
 
@@ -96,7 +83,6 @@ final class LintRun {
     this.selection = new Selection(request);
     this.settings = SettingsFile.relativeTo(request.root(), request.settings());
     this.active = catalogue.active(settings);
-    this.findings = new FindingMaker(settings, problem -> false);
   }
 
   /** Reads the maps of the peers. It comes first, as they are not among the files of the run. */
@@ -141,7 +127,6 @@ final class LintRun {
     redaction = new Redaction(SecretSearch.of(read.application(), sources));
     Neighborhood neighborhood = neighborhood(project, read.application());
     KafkaApplication amongPeers = read.application().withPeers(neighborhood.peers());
-    libraryProblems = new LibraryProblems(amongPeers.flows(), amongPeers.peers());
     notices.addAll(sources.notices());
     notices.addAll(read.notices());
     notices.addAll(IneffectiveSettings.in(settings, sources));
@@ -149,29 +134,31 @@ final class LintRun {
     Supplier<Promises> promises = promises(amongPeers, read, sources, comments);
     boolean promised = !comments.isEmpty() || !settings.guarantees().isEmpty();
     ProfileSettings profiles = new ProfileSettings(amongPeers);
-    stakes =
+    Stakes stakes =
         new Stakes(
             amongPeers.flows(),
             flow -> promised && promises.get().rulesOutLoss(flow),
             profiles::isLocal);
-    findings =
+    FindingMaker findings =
         new FindingMaker(
             settings,
             problem -> promised && stakes.flowsOf(problem).anyMatch(promises.get()::covers));
-    List<Finding> judged = judge(amongPeers);
+    LibraryProblems libraries = new LibraryProblems(amongPeers.flows(), amongPeers.peers());
+    RuleRunner runner = new RuleRunner(active, stakes, libraries, findings, notices::add);
+    List<Finding> judged = runner.judge(rules, amongPeers);
     judged.addAll(
-        judge(
+        runner.judge(
             UnmetGuarantee.class,
             () -> promised ? UnmetGuarantee.in(promises.get(), read.lacksLibraries()) : List.of()));
     Predicate<Site> covered = selection::coversAllOf;
     judged.addAll(
-        judge(
+        runner.judge(
             UnmatchedGuarantee.class,
             () -> promised ? UnmatchedGuarantee.in(promises.get(), covered) : List.of()));
-    Suppressions divided = divide(judged, sources, read);
+    Suppressions divided = divide(judged, runner, sources, read);
     List<Finding> open = divided.open().stream().filter(this::isEnabled).toList();
-    Mistakes mistakes = new Mistakes(amongPeers, problems, byDefault, profiles);
-    Habits habits = new Habits(amongPeers, new MissingLines(problems));
+    Mistakes mistakes = new Mistakes(amongPeers, runner.problems(), runner.byDefault(), profiles);
+    Habits habits = new Habits(amongPeers, new MissingLines(runner.problems()));
     Judged verdicts = verdicts(promises);
     notices.removeIf(notice -> !notice.site().equals(NO_FILE) && !isOwnAndSelected(notice.site()));
     Coverage coverage =
@@ -207,7 +194,7 @@ final class LintRun {
         KnownFindings.NONE,
         Guarantees.of(
             verdicts.reported(), neighborhood, () -> promises.get().inspections(redaction::of)),
-        Fixes.of(read.application(), sources, problems, open),
+        Fixes.of(read.application(), sources, runner.problems(), open),
         mistakes);
   }
 
@@ -295,90 +282,28 @@ final class LintRun {
     return selection.contains(pipeline.first().entry().file());
   }
 
-  private List<Finding> judge(KafkaApplication application) {
-    List<Finding> judged = new ArrayList<>();
-    Counterexamples counterexamples = new Counterexamples(application);
-    EvidenceIndex evidence = new EvidenceIndex(application);
-    for (RuleDescription description : active) {
-      Rule rule = rules.get(description.name());
-      if (rule != null) {
-        judged.addAll(
-            judge(
-                description,
-                () ->
-                    evidence.addedTo(
-                        counterexamples.addedTo(rule.judge(application), rule), rule)));
-      }
-    }
-    return judged;
-  }
-
-  private List<Finding> judge(Class<?> ownRule, Supplier<List<Problem>> rule) {
-    return ownRule(ownRule).map(description -> judge(description, rule)).orElse(List.of());
-  }
-
-  /** A rule that fails is left out; the others still have their say. */
-  private List<Finding> judge(RuleDescription description, Supplier<List<Problem>> rule) {
-    try {
-      List<Problem> said = rule.get();
-      List<Problem> found = weighed(said, stakes, description);
-      byDefault.addAll(
-          FindingMaker.BY_DEFAULT.findings(
-              description, weighed(said, stakes.withoutPromises(), description)));
-      problems.put(description.name(), found);
-      return findings.findings(description, found);
-    } catch (RuntimeException | StackOverflowError fault) {
-      notices.add(
-          Notice.ofFault(
-              NO_FILE,
-              "The rule '%s' failed and reported nothing".formatted(description.name()),
-              fault));
-      return List.of();
-    }
-  }
-
-  private List<Problem> weighed(List<Problem> said, Stakes scale, RuleDescription rule) {
-    return libraryProblems.inOwnCode(
-        said.stream().map(problem -> scale.weigh(problem, rule)).toList(), rule);
-  }
-
-  private Suppressions divide(List<Finding> judged, SourceTree sources, ReadApplication read) {
+  private Suppressions divide(
+      List<Finding> judged, RuleRunner runner, SourceTree sources, ReadApplication read) {
     Set<String> filesWithFindings =
         judged.stream().map(finding -> finding.site().file()).collect(Collectors.toSet());
     Suppressions suppressions =
         new Suppressions(new SuppressionReader(sources).read(filesWithFindings));
     suppressions.divide(judged);
     suppressions.divide(
-        findings(SuppressionWithoutReason.class, SuppressionWithoutReason.in(suppressions)));
+        runner.findings(SuppressionWithoutReason.class, SuppressionWithoutReason.in(suppressions)));
     suppressions.divide(
-        findings(
+        runner.findings(
             UnknownRuleInSuppression.class, UnknownRuleInSuppression.in(suppressions, catalogue)));
     if (unusedIsCertain()) {
       List<Problem> unused =
           UnusedSuppression.in(
               suppressions,
-              problems.keySet(),
+              runner.problems().keySet(),
               read.lacksLibraries().or(awaitsKotlin(sources, read)),
               new StaleSuppressions(read.application(), sources));
-      suppressions.divide(findings(UnusedSuppression.class, unused));
+      suppressions.divide(runner.findings(UnusedSuppression.class, unused));
     }
     return suppressions;
-  }
-
-  /** The findings of one of the linter's own rules, if it runs. */
-  private List<Finding> findings(Class<?> ownRule, Collection<Problem> found) {
-    ownRule(ownRule)
-        .ifPresent(rule -> byDefault.addAll(FindingMaker.BY_DEFAULT.findings(rule, found)));
-    return ownRule(ownRule)
-        .map(description -> findings.findings(description, found))
-        .orElse(List.of());
-  }
-
-  private Optional<RuleDescription> ownRule(Class<?> type) {
-    RuleInfo info = type.getAnnotation(RuleInfo.class);
-    return active.stream()
-        .filter(each -> info != null && each.name().equals(info.name()))
-        .findFirst();
   }
 
   /** Returns the files whose findings can be missing because Kotlin code has no current classes. */

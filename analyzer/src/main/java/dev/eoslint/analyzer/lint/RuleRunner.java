@@ -1,0 +1,114 @@
+package dev.eoslint.analyzer.lint;
+
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Rule;
+import dev.eoslint.analyzer.rule.RuleDescription;
+import dev.eoslint.analyzer.rule.RuleInfo;
+import dev.eoslint.analyzer.source.Notice;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Runs the active rules, and turns their problems into findings. */
+final class RuleRunner {
+  private final List<RuleDescription> active;
+  private final Stakes stakes;
+  private final LibraryProblems libraryProblems;
+  private final FindingMaker findings;
+  private final Consumer<Notice> failures;
+  private final Map<String, List<Problem>> problems = new HashMap<>();
+  private final List<Finding> byDefault = new ArrayList<>();
+
+  RuleRunner(
+      List<RuleDescription> active,
+      Stakes stakes,
+      LibraryProblems libraryProblems,
+      FindingMaker findings,
+      Consumer<Notice> failures) {
+    this.active = active;
+    this.stakes = stakes;
+    this.libraryProblems = libraryProblems;
+    this.findings = findings;
+    this.failures = failures;
+  }
+
+  /** Returns the problems of each rule that has run to its end. */
+  Map<String, List<Problem>> problems() {
+    return problems;
+  }
+
+  /** Returns the findings as they would be without promises, strict mode and chosen severities. */
+  List<Finding> byDefault() {
+    return byDefault;
+  }
+
+  List<Finding> judge(Map<String, Rule> rules, KafkaApplication application) {
+    List<Finding> judged = new ArrayList<>();
+    Counterexamples counterexamples = new Counterexamples(application);
+    EvidenceIndex evidence = new EvidenceIndex(application);
+    for (RuleDescription description : active) {
+      Rule rule = rules.get(description.name());
+      if (rule != null) {
+        judged.addAll(
+            judge(
+                description,
+                () ->
+                    evidence.addedTo(
+                        counterexamples.addedTo(rule.judge(application), rule), rule)));
+      }
+    }
+    return judged;
+  }
+
+  List<Finding> judge(Class<?> ownRule, Supplier<List<Problem>> rule) {
+    return ownRule(ownRule).map(description -> judge(description, rule)).orElse(List.of());
+  }
+
+  /** A rule that fails is left out; the others still have their say. */
+  private List<Finding> judge(RuleDescription description, Supplier<List<Problem>> rule) {
+    try {
+      List<Problem> said = rule.get();
+      List<Problem> found = weighed(said, stakes, description);
+      byDefault.addAll(
+          FindingMaker.BY_DEFAULT.findings(
+              description, weighed(said, stakes.withoutPromises(), description)));
+      problems.put(description.name(), found);
+      return findings.findings(description, found);
+    } catch (RuntimeException | StackOverflowError fault) {
+      failures.accept(
+          Notice.ofFault(
+              LintRun.NO_FILE,
+              "The rule '%s' failed and reported nothing".formatted(description.name()),
+              fault));
+      return List.of();
+    }
+  }
+
+  private List<Problem> weighed(List<Problem> said, Stakes scale, RuleDescription rule) {
+    return libraryProblems.inOwnCode(
+        said.stream().map(problem -> scale.weigh(problem, rule)).toList(), rule);
+  }
+
+  /** The findings of one of the linter's own rules, if it runs. */
+  List<Finding> findings(Class<?> ownRule, Collection<Problem> found) {
+    ownRule(ownRule)
+        .ifPresent(rule -> byDefault.addAll(FindingMaker.BY_DEFAULT.findings(rule, found)));
+    return ownRule(ownRule)
+        .map(description -> findings.findings(description, found))
+        .orElse(List.of());
+  }
+
+  private Optional<RuleDescription> ownRule(Class<?> type) {
+    RuleInfo info = type.getAnnotation(RuleInfo.class);
+    return active.stream()
+        .filter(each -> info != null && each.name().equals(info.name()))
+        .findFirst();
+  }
+}
