@@ -28,17 +28,23 @@ final class Functions {
 
   private final MethodSymbol method;
   private final TypeSymbol owner;
+  private final Set<String> subscribing;
   private final List<Variable> locals = new ArrayList<>();
   private final List<Handler> found = new ArrayList<>();
 
-  private Functions(MethodSymbol method) {
+  private Functions(MethodSymbol method, Set<String> subscribing) {
+    this.subscribing = subscribing;
     this.method = method;
     this.owner = method.owner();
   }
 
-  /** Returns the handlers in {@code method}, in source order. */
-  static List<Handler> in(MethodSymbol method) {
-    Functions search = new Functions(method);
+  /**
+   * Returns the handlers in {@code method}, in source order.
+   *
+   * @param subscribing the names of the project's methods that give records to a function
+   */
+  static List<Handler> in(MethodSymbol method, Set<String> subscribing) {
+    Functions search = new Functions(method, subscribing);
     method.declaration().body().ifPresent(new TreeWalk(search::visit, search::visit)::visit);
     return search.found;
   }
@@ -64,7 +70,7 @@ final class Functions {
       addIfTyped(Optional.of(cast.operand()), cast.type());
     } else if (expression instanceof Expression.Creation creation) {
       JavaType type = owner.resolve(creation.type());
-      if (HandlerTypes.isHandler(type)) {
+      if (HandlerTypes.isHandler(type, owner)) {
         creation.arguments().forEach(this::add);
         creation.body().stream()
             .flatMap(body -> body.methods().stream())
@@ -80,7 +86,7 @@ final class Functions {
 
   private void addIfTyped(Optional<Expression> code, TypeName target) {
     code.filter(Functions::isFunction)
-        .filter(function -> HandlerTypes.isHandler(owner.resolve(target)))
+        .filter(function -> HandlerTypes.isHandler(owner.resolve(target), owner))
         .ifPresent(this::add);
   }
 
@@ -103,7 +109,7 @@ final class Functions {
   private boolean registers(Expression.Call call) {
     if (call.arguments().stream().noneMatch(Functions::isFunction)) {
       return false;
-    } else if (subscribesToBinding(call)) {
+    } else if (subscribing.contains(call.name()) || subscribesToBinding(call)) {
       return true;
     }
     return LISTENER_SETTERS.contains(call.name())

@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Runs code that takes records, and that no known pipeline runs, as the listener of a container
@@ -61,7 +62,10 @@ public final class HandlerDialect implements Dialect {
 
   @Override
   public Triggers triggers() {
-    List<String> words = List.of(".kafka.", ".Kafka", HandlerTypes.PARALLEL_CONSUMER);
+    Stream<String> imports = HandlerTypes.MESSAGE_HANDLERS.stream().map(name -> name + ";");
+    List<String> words =
+        Stream.concat(Stream.of(".kafka.", ".Kafka", HandlerTypes.PARALLEL_CONSUMER), imports)
+            .toList();
     return new Triggers(List.of(), words, List.of(), List.of());
   }
 
@@ -98,7 +102,9 @@ public final class HandlerDialect implements Dialect {
               .flatMap(Handlers::methodsOf)
               .filter(claimed.negate())
               .toList();
-      for (Handler handler : Handlers.in(methods, interpreter::hasWatched)) {
+      List<Handler> handlers = new ArrayList<>(Handlers.in(methods, interpreter::hasWatched));
+      handlers.addAll(handlers.stream().flatMap(it -> Handlers.passedTo(it, own)).toList());
+      for (Handler handler : handlers) {
         if (!interpreter.hasWatched(handler.code())) {
           run(handler, interpreter);
         }
@@ -129,18 +135,25 @@ public final class HandlerDialect implements Dialect {
 
     /** Spares the parsing of files that only share a package with Kafka code. */
     private boolean importsRecordsOrHandlers(SourceFile file) {
-
+      String user = project.frontend().declarations(file).packageName();
       return project.frontend().declarations(file).imports().stream()
-          .filter(each -> HandlerTypes.isAboutKafka(each.name()))
           .filter(
               each ->
-                  each.onDemand()
-                      || !each.name().startsWith("org.apache.kafka.")
-                      || Guess.HANDLER_IMPORT.matches(each.name()))
+                  HandlerTypes.isAboutKafka(each.name())
+                      ? each.onDemand()
+                          || !each.name().startsWith("org.apache.kafka.")
+                          || Guess.HANDLER_IMPORT.matches(each.name())
+                      : HandlerTypes.isCompanyHandler(each.name(), user) && usesKafka())
           .anyMatch(
               each ->
                   project.sources().javaFilesNamed(each.simpleName()).stream()
                       .allMatch(SourceFile::isInLibrary));
+    }
+
+    private boolean usesKafka() {
+      return project.mattering().stream()
+          .flatMap(file -> project.frontend().declarations(file).imports().stream())
+          .anyMatch(each -> HandlerTypes.isAboutKafka(each.name()));
     }
 
     private void run(Handler handler, Interpreter interpreter) {

@@ -6,8 +6,10 @@ import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Tells by their names what types and methods have to do with the delivery of records. */
 final class HandlerTypes {
@@ -18,6 +20,12 @@ final class HandlerTypes {
   private static final Set<String> RECORDS = Set.of("ConsumerRecord", "SinkRecord");
 
   private static final Set<String> BATCHES = Set.of("List", "Collection", "Iterable", "Set");
+
+  /** How the names of handler types end in a messaging library that does not name its broker. */
+  static final List<String> MESSAGE_HANDLERS =
+      Guess.HANDLER_SUBJECT.words().stream()
+          .flatMap(subject -> Guess.HANDLER_SUFFIX.words().stream().map(subject::concat))
+          .toList();
 
   private HandlerTypes() {}
 
@@ -40,8 +48,7 @@ final class HandlerTypes {
         .anyMatch(each -> Guess.FAILURE_PARAMETER.matches(each.type().simpleName()));
   }
 
-  /** Returns whether a container or library calls an object of this type with records. */
-  static boolean isHandler(JavaType type) {
+  private static boolean isKafkaHandler(JavaType type) {
     if (type.is("java.util.function.Consumer")) {
       return type.arguments().stream().anyMatch(each -> RECORDS.contains(each.simpleName()));
     }
@@ -50,6 +57,34 @@ final class HandlerTypes {
         : isOfKafkaLibrary(type)
             && Guess.HANDLER_SUFFIX.words().stream().anyMatch(type.simpleName()::endsWith)
             && !assists(type.simpleName());
+  }
+
+  /** Returns whether a container or library calls an object of this type with records. */
+  static boolean isHandler(JavaType type, TypeSymbol user) {
+    return isKafkaHandler(type)
+        || (isCompanyHandler(type.name(), user.file().packageName()) && isOfLibrary(type));
+  }
+
+  /**
+   * A company's messaging library often leaves the broker out of its names. The message handlers of
+   * other organizations are those of their own protocols.
+   */
+  static boolean isCompanyHandler(String type, String userPackage) {
+    return MESSAGE_HANDLERS.stream().anyMatch(type::endsWith)
+        && organization(type).equals(organization(userPackage))
+        && !Guess.OTHER_TRANSPORT.matches(type)
+        && !assists(type.substring(type.lastIndexOf('.') + 1));
+  }
+
+  private static List<String> organization(String qualifiedName) {
+    return Stream.of(qualifiedName.split("\\.", -1)).limit(2).toList();
+  }
+
+  /** Returns whether this is a record of a Kafka library, or a batch of them. */
+  static boolean isEnvelope(JavaType type) {
+    return BATCHES.contains(type.simpleName())
+        ? type.arguments().stream().anyMatch(HandlerTypes::isEnvelope)
+        : Guess.RECORD_ENVELOPE.matches(type.simpleName()) && isOfKafkaLibrary(type);
   }
 
   static boolean isModeled(JavaType type) {

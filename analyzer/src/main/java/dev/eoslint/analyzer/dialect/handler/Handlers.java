@@ -2,10 +2,15 @@ package dev.eoslint.analyzer.dialect.handler;
 
 import dev.eoslint.analyzer.engine.entry.Worklist;
 import dev.eoslint.analyzer.engine.query.CalledNames;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -15,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the code that seems to be called with records. */
@@ -35,13 +41,13 @@ final class Handlers {
     Worklist callersFirst =
         new Worklist(
             candidates.stream()
-                .filter(method -> handles(method) || !Functions.in(method).isEmpty())
+                .filter(method -> handles(method) || !Functions.in(method, Set.of()).isEmpty())
                 .toList());
     for (Optional<MethodSymbol> next = callersFirst.next();
         next.isPresent();
         next = callersFirst.next()) {
       next.filter(Handlers::handles).map(Handler::of).ifPresent(found::add);
-      found.addAll(Functions.in(next.get()));
+      found.addAll(Functions.in(next.get(), Set.of()));
       callersFirst.remove(next.get());
     }
     return found;
@@ -52,19 +58,62 @@ final class Handlers {
     return type.declaredMethods(method -> !method.isGenerated() && method.body().isPresent());
   }
 
+  /**
+   * Returns the functions that callers pass to a method such as {@code subscribe(topic, action)},
+   * whose own handler calls {@code action}.
+   */
+  static Stream<Handler> passedTo(Handler wrapper, Predicate<SourceFile> among) {
+    MethodSymbol method = wrapper.method();
+    Set<String> functions =
+        method.declaration().parameters().stream()
+            .filter(it -> Guess.CALLBACK_PARAMETER.matches(it.type().simpleName()))
+            .map(Variable::name)
+            .collect(Collectors.toSet());
+    Set<String> subscribing = new HashSet<>();
+    TreeWalk walk =
+        new TreeWalk(
+            part -> {
+              if (part instanceof Expression.Name name && functions.contains(name.identifier())) {
+                subscribing.add(method.declaration().name());
+              }
+            });
+    wrapper.function().ifPresent(walk::visit);
+    if (subscribing.isEmpty()) {
+      return Stream.empty();
+    }
+    JavaProject project = method.owner().project();
+    return method.owner().lineage().stream()
+        .flatMap(type -> project.filesReferringTo(type, among).stream())
+        .distinct()
+        .filter(file -> !file.test() && project.frontend().usesOneOf(file, subscribing))
+        .flatMap(file -> project.typesIn(file).stream())
+        .flatMap(Handlers::methodsOf)
+        .flatMap(caller -> Functions.in(caller, subscribing).stream());
+  }
+
   /** A method that returns a value maps or tests a record, and its caller does the work. */
   private static boolean handles(MethodSymbol method) {
     Method declared = method.declaration();
     return isDeclaredHandler(method)
-        || (HandlerTypes.takesRecords(declared.parameters())
+        || ((HandlerTypes.takesRecords(declared.parameters()) || takesEnvelope(method))
             && !declared.isConstructor()
             && LibraryName.HANDLER_RESULT_TYPE.matches(declared.returnType().simpleName()));
   }
 
+  /** Some libraries send the same type that they deliver, so the method's name must fit too. */
+  private static boolean takesEnvelope(MethodSymbol method) {
+    return isCallback(method.declaration())
+        && method.declaration().parameters().stream()
+            .anyMatch(each -> HandlerTypes.isEnvelope(method.owner().resolve(each.type())));
+  }
+
   private static boolean isDeclaredHandler(MethodSymbol method) {
     return (isCallback(method.declaration())
-            && method.owner().allSuperTypes().anyMatch(HandlerTypes::isHandler))
-        || annotations(method).anyMatch(HandlerTypes::isHandler);
+            && method
+                .owner()
+                .allSuperTypes()
+                .anyMatch(type -> HandlerTypes.isHandler(type, method.owner())))
+        || annotations(method).anyMatch(type -> HandlerTypes.isHandler(type, method.owner()));
   }
 
   /** Returns whether this can be the method by which a handler type gets records. */
