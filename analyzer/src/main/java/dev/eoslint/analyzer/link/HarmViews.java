@@ -88,7 +88,9 @@ record HarmViews(List<DeliveryHazard> stated) {
     return inLoops(
         Kind.HAND_OFF,
         loop -> !loop.autoCommit(),
-        (harm, loop) -> new PollingFault(kind, harm.other(), harm.site(), harm.path()));
+        (harm, loop) ->
+            new PollingFault(
+                kind, /* site= */ harm.other(), /* other= */ harm.site(), harm.path()));
   }
 
   private <T> List<T> inLoops(

@@ -8,17 +8,14 @@ import shop.generated.ClaimsApi;
 @RestController
 class Claims implements ClaimsApi {
   private final KafkaTemplate<String, String> kafka;
-  private final UsageStats usage;
 
-  Claims(KafkaTemplate<String, String> kafka, UsageStats usage) {
+  Claims(KafkaTemplate<String, String> kafka) {
     this.kafka = kafka;
-    this.usage = usage;
   }
 
   @Override
   public ResponseEntity<String> submitClaim(String claim) {
     kafka.send("claims", claim);
-    usage.count(claim);
     return ResponseEntity.ok(claim);
   }
 }

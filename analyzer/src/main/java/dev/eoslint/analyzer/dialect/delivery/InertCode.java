@@ -64,7 +64,7 @@ public final class InertCode {
   }
 
   /** Returns whether {@code code} is {@code return message.ack()}. */
-  public static boolean returnsAcknowledgment(Statement code) {
+  private static boolean returnsAcknowledgment(Statement code) {
     return code instanceof Statement.Return exit
         && exit.value().orElse(null) instanceof Expression.Call call
         && call.name().equals("ack");

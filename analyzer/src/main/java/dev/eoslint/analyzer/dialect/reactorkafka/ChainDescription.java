@@ -51,8 +51,7 @@ record ChainDescription(Reception reception, List<TracedStep> work) {
         Wording.NEUTRAL
             .with(Mistake.ACKNOWLEDGED_BEFORE_WORK, EARLY)
             .with(Mistake.HANDED_OFF, DETACHED)
-            .with(Mistake.ACKNOWLEDGED_OUT_OF_ORDER, OUT_OF_ORDER)
-            .with(Mistake.SWALLOWED_FAILURE, skipped("The failure of a record is only logged")));
+            .with(Mistake.ACKNOWLEDGED_OUT_OF_ORDER, OUT_OF_ORDER));
   }
 
   private ReactiveChain.Acknowledgment describe(Reception.Acknowledgment ack) {

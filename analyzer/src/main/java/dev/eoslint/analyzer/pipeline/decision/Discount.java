@@ -11,18 +11,13 @@ enum Discount {
   COMPUTATION(Stake.SLIGHT, "It only matters if '%s' does lasting work."),
   /** No outage can reach the handler. */
   LOCAL_FAILURE(Stake.SLIGHT, "It only matters if a call in the try reaches another system."),
-  /** The handler gives the failure to the observer that has missed the record. */
-  STREAM_ENDS(Stake.SLIGHT, "It only matters if the receiver of the stream does not ask again."),
-  /** All statements whose SQL is not known count as one table, which they need not be. */
-  UNKNOWN_TABLE(Stake.SLIGHT, "It only matters if the query reads the table that is written."),
   /** The loss rests on an assumption, and no suspect shows it in the code. */
   NOT_EVIDENT(Stake.SLIGHT),
   /** A call without source that comes after the work and its commit only tells someone of it. */
   AFTER_THE_WORK(Stake.SLIGHT),
   /** The code retries the work before it gives up. */
   RETRIED(Stake.SLIGHT),
-  /** The producer of the send is not known, and the application has a transactional one. */
-  MAYBE_TRANSACTIONAL(Stake.SLIGHT),
+
   /**
    * The framework's default error handler skips a dead letter, side work, or a call that may be
    * local.

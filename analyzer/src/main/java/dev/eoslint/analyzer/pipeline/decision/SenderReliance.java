@@ -13,7 +13,6 @@ import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.DeliveryDependency;
-import dev.eoslint.analyzer.model.SideWork;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -34,8 +33,6 @@ record SenderReliance(FlowCode code, FactCollector facts) {
   /** They run a send after a commit that it announces, or retry it to make sure of it. */
   private static final Set<String> RELYING =
       Set.of("TransactionalEventListener", "Retryable", "Retry");
-
-  private static final Set<String> STREAMS = Set.of("Flux", "Multi", "Flowable", "Observable");
 
   /** From a sender to its controller are a service and perhaps a facade. */
   private static final int MOST_LAYERS = 3;
@@ -80,16 +77,7 @@ record SenderReliance(FlowCode code, FactCollector facts) {
 
   /** Returns whether the send passes on input whose source then no longer has it. */
   private boolean givesUpInput(Site send) {
-    return leadingTo(send).anyMatch(it -> listens(it) || takesRecords(it) || settles(it))
-        || (leadingTo(send).anyMatch(SenderReliance::subscribes)
-            && leadingTo(send).noneMatch(it -> SideWork.named(it.displayName()).isPresent()));
-  }
-
-  /** A stream that is handed in gives its subscriber each element once. */
-  private static boolean subscribes(MethodSymbol method) {
-    return CalledNames.in(method.declaration()).contains("subscribe")
-        && method.declaration().parameters().stream()
-            .anyMatch(it -> STREAMS.contains(it.type().simpleName()));
+    return leadingTo(send).anyMatch(it -> listens(it) || takesRecords(it) || settles(it));
   }
 
   /**

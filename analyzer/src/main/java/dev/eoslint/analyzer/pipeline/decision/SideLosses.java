@@ -38,8 +38,7 @@ record SideLosses(FlowCode code, Set<Site> work, List<Loss> losses, List<Lead> s
     if (isBackgroundNotification(loss) || isSentByBackgroundNotification(loss)) {
       return true;
     } else if (step.action() instanceof Step.Send send) {
-      return SideWork.named(send.topic()).filter(SideWork.TELEMETRY::equals).isPresent()
-          || (code.onlyProduces() && isReportBesideMainSend(step));
+      return SideWork.named(send.topic()).filter(SideWork.TELEMETRY::equals).isPresent();
     }
     Optional<Effect> effect = code.effectAt(step.site());
     List<String> names = new ArrayList<>(SideWork.namesOnPath(step.path(), step.site()));
@@ -52,7 +51,6 @@ record SideLosses(FlowCode code, Set<Site> work, List<Loss> losses, List<Lead> s
         (effect.isPresent() && !drain ? SideWork.of(effect.get()) : SideWork.named(names))
             // A buffer of records is often called a cache, but cannot be loaded again.
             .filter(kind -> kind != SideWork.CACHE || loss.cause() != Cause.BUFFERED)
-            .filter(kind -> !isDomain(kind))
             .isPresent();
     if (named) {
       noteWords(names, code.trace().guesserAt(loss.site()));
@@ -97,27 +95,6 @@ record SideLosses(FlowCode code, Set<Site> work, List<Loss> losses, List<Lead> s
             .map(Step.Write::store);
     return Harms.isMinor(effect)
         || Stream.concat(Stream.of(effect.call()), tables).anyMatch(Guess.DELIVERY_RECORD::matches);
-  }
-
-  /** In a package for logs or alerts, every name speaks of them, also that of the main work. */
-  private boolean isDomain(SideWork kind) {
-    String file = code.flow().entry().file();
-    int root = file.lastIndexOf("/java/");
-    return !code.onlyProduces()
-        && root >= 0
-        && kind.isNamedIn(file.substring(root, file.lastIndexOf('/')));
-  }
-
-  /** The topic of a sender is seldom known, but its methods tell which of two sends is a report. */
-  private boolean isReportBesideMainSend(Step send) {
-    return isReport(send.path(), send.site())
-        && code.has(other -> other.isSend() && !isReport(other.frame().path(), other.site()));
-  }
-
-  private static boolean isReport(List<CallStep> path, Site send) {
-    return SideWork.named(SideWork.namesOnPath(path, send))
-        .filter(kind -> kind == SideWork.TELEMETRY || kind == SideWork.STATISTICS)
-        .isPresent();
   }
 
   /** Returns whether a pipeline only does side work, and another one of its unit the main work. */

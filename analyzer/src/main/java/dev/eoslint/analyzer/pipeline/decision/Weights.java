@@ -14,7 +14,6 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.AutoCommit;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.search.Search;
-import dev.eoslint.analyzer.pipeline.suspect.Exemption;
 import dev.eoslint.analyzer.pipeline.suspect.Lead;
 import java.util.List;
 import java.util.Optional;
@@ -85,13 +84,9 @@ record Weights(
       case ONLY_LOGGED -> loss.step().action() == Step.Marker.OBSERVE;
       case COMPUTATION -> isComputation(loss);
       case LOCAL_FAILURE -> new LocalFailures(code, leads).includes(loss);
-      case STREAM_ENDS -> endsStream(loss);
-      case UNKNOWN_TABLE ->
-          loss.cause() == Cause.MARKED_EARLY && search.readsUnknownTable(loss.site());
       case NOT_EVIDENT -> !loss.evident();
       case AFTER_THE_WORK -> isAfterthought(loss);
       case RETRIED -> loss.cause() == Cause.RETRIES_EXHAUSTED;
-      case MAYBE_TRANSACTIONAL -> mayBeTransactional(loss);
       case BEARABLE_DEFAULT -> isBearableDefault(loss);
       case NOT_RELIED_ON -> code.onlyProduces() && !isReliedOn(loss);
       case SIDE_WORK ->
@@ -102,19 +97,6 @@ record Weights(
                   .anyMatch(
                       it -> SettingValue.of(it.configs(), "acks", "all", loss.site()).is("0"));
     };
-  }
-
-  private boolean endsStream(Loss loss) {
-    return loss.step().name().endsWith(".onNext")
-        && leads.stream()
-            .filter(lead -> lead.site().equals(loss.site()))
-            .anyMatch(lead -> lead.exemption().equals(Optional.of(Exemption.REPORTS_FAILURE)));
-  }
-
-  private boolean mayBeTransactional(Loss loss) {
-    return loss.cause() == Cause.UNCONFIRMED_SEND
-        && code.producersAt(loss.site()).findAny().isEmpty()
-        && facts.producers().stream().anyMatch(it -> !it.identities().isEmpty());
   }
 
   /**

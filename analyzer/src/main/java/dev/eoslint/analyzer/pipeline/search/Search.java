@@ -254,18 +254,6 @@ public final class Search {
                         .isPresent());
   }
 
-  /** Returns whether a step at {@code site} queries a relational table that is not known. */
-  public boolean readsUnknownTable(Site site) {
-    return reachedAt(site)
-        .anyMatch(
-            step ->
-                step.action() instanceof Step.Access lookup
-                    && lookup.relational()
-                    && lookup.check() != null
-                    && !lookup.check().claims()
-                    && !lookup.check().hasNamedStore());
-  }
-
   /**
    * A remote effect cannot share a transaction with its guard, so only the repetition for a
    * finished record counts, past lookups whose tables the search has kept.

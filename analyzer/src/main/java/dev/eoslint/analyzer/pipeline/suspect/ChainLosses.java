@@ -35,10 +35,7 @@ public final class ChainLosses {
     ChainLosses losses = new ChainLosses(chain);
     return Stream.of(
             losses.early().or(losses::detached).or(losses::outOfOrder),
-            losses
-                .swallowedByOperator()
-                .or(losses::swallowedByCatch)
-                .or(losses::acknowledgedOnFailure))
+            losses.swallowedByOperator().or(losses::acknowledgedOnFailure))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -115,13 +112,6 @@ public final class ChainLosses {
             step ->
                 handlersOf(step, Handler.Kind.SWALLOWS)
                     .map(handler -> skipped(handler.function(), step, handler.explanation())))
-        .findFirst();
-  }
-
-  private Optional<ProvenHarm> swallowedByCatch() {
-    Explanation words = chain.wording().of(Mistake.SWALLOWED_FAILURE);
-    return unhandled()
-        .flatMap(step -> ChainCatches.swallowing(step).map(it -> skipped(it, step, words)).stream())
         .findFirst();
   }
 

@@ -66,23 +66,6 @@ final class DiscountTest {
                           + "}"),
               "prices.decrypt(order)",
               "rest.getForObject(\"http://shop\", String.class, order)");
-      case STREAM_ENDS ->
-          new Example(
-              loop(caught("observer.onNext(order);", "observer.onError(e);"))
-                  .with("StreamObserver<String> observer;"),
-              "observer.onError(e);",
-              "");
-      case UNKNOWN_TABLE ->
-          new Example(
-              listener(
-                      """
-          if (jdbc.queryForObject(FIND, Integer.class, order) > 0) return; // here
-          jdbc.update(MARK, order);
-          rest.postForObject("http://shop/orders", order, String.class);
-          """)
-                  .with("static String FIND = Gateway.find(), MARK = Gateway.mark();"),
-              "Gateway.find(), MARK = Gateway.mark()",
-              "\"select count(*) from seen where id = ?\", MARK = \"insert into seen (id) values (?)\"");
       case NOT_EVIDENT ->
           new Example(
               loop(caught(STORE, "if (gateway.isStrict()) throw e;")),
@@ -100,13 +83,6 @@ final class DiscountTest {
               loop("for (int i = 0; i < 3; i++) {" + caught(STORE + " break;", "") + "}"),
               "for (int i = 0; i < 3; i++) {try { store(order); break;",
               "{try { store(order);");
-      case MAYBE_TRANSACTIONAL ->
-          new Example(
-              loop("Producer<String, String> out = Gateway.producer();" + SEND)
-                  .with(
-                      "Producer<String, String> other = new KafkaProducer<>(Map.of(\"transactional.id\", \"a\"));"),
-              "transactional.id",
-              "client.id");
       case BEARABLE_DEFAULT ->
           new Example(
               listener(STORE)
