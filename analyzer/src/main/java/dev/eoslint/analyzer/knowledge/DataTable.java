@@ -26,10 +26,14 @@ public final class DataTable {
 
   /** Returns the lines between the heading {@code [section]} and the next one, in order. */
   public static List<String> list(Class<?> owner, String name, String section) {
-    List<String> lines = lines(owner, name);
+    return section(lines(owner, name), section);
+  }
+
+  /** The same, of a table that has been read. */
+  public static List<String> section(List<String> lines, String section) {
     int heading = lines.indexOf("[" + section + "]");
     if (heading < 0) {
-      throw new IllegalStateException("The table " + name + " has no section " + section + ".");
+      throw new IllegalStateException("The table has no section " + section + ".");
     }
     return lines.stream().skip(heading + 1L).takeWhile(line -> !line.startsWith("[")).toList();
   }

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Map;
@@ -14,51 +15,9 @@ import java.util.Set;
 /** Runs a callback in place, and its fallback where it fails. */
 final class CallbackSemantics implements LibrarySemantics {
 
-  private static final String RETRY = "io.github.resilience4j.retry.Retry";
-  private static final String CIRCUIT_BREAKER =
-      "io.github.resilience4j.circuitbreaker.CircuitBreaker";
-  private static final String FAILSAFE = "dev.failsafe.FailsafeExecutor";
-  private static final String OLD_FAILSAFE = "net.jodah.failsafe.FailsafeExecutor";
-  private static final String TIMER = "io.micrometer.core.instrument.Timer";
-  private static final String OBSERVATION = "io.micrometer.observation.Observation";
+  private static final Map<String, Set<String>> RUNNERS = ApiTables.groups("callback-runners");
 
-  private static final Set<String> RESILIENCE4J =
-      Set.of(
-          "executeRunnable",
-          "executeSupplier",
-          "executeCallable",
-          "executeCheckedRunnable",
-          "executeCheckedSupplier");
-
-  /** The methods that run their first argument, by type. */
-  private static final Map<String, Set<String>> RUNNERS =
-      Map.ofEntries(
-          Map.entry("org.springframework.retry.support.RetryTemplate", Set.of("execute")),
-          Map.entry("org.springframework.retry.RetryOperations", Set.of("execute")),
-          Map.entry("org.springframework.core.retry.RetryTemplate", Set.of("execute", "invoke")),
-          Map.entry(RETRY, RESILIENCE4J),
-          Map.entry(CIRCUIT_BREAKER, RESILIENCE4J),
-          Map.entry("io.github.resilience4j.ratelimiter.RateLimiter", RESILIENCE4J),
-          Map.entry("io.github.resilience4j.bulkhead.Bulkhead", RESILIENCE4J),
-          Map.entry(FAILSAFE, Set.of("run", "get")),
-          Map.entry(OLD_FAILSAFE, Set.of("run", "get")),
-          Map.entry(TIMER, Set.of("record", "recordCallable")),
-          Map.entry(OBSERVATION, Set.of("observe", "observeChecked", "scoped")));
-
-  /** The result types of the calls that usually precede a runner in a chain. */
-  private static final Map<String, String> FACTORIES =
-      Map.ofEntries(
-          Map.entry(RETRY + "Registry.retry", RETRY),
-          Map.entry(CIRCUIT_BREAKER + "Registry.circuitBreaker", CIRCUIT_BREAKER),
-          Map.entry("io.micrometer.core.instrument.MeterRegistry.timer", TIMER),
-          Map.entry("io.micrometer.core.instrument.Metrics.timer", TIMER),
-          Map.entry(TIMER + ".builder", TIMER + ".Builder"),
-          Map.entry(TIMER + ".Builder.tag", TIMER + ".Builder"),
-          Map.entry(TIMER + ".Builder.tags", TIMER + ".Builder"),
-          Map.entry(TIMER + ".Builder.description", TIMER + ".Builder"),
-          Map.entry(TIMER + ".Builder.register", TIMER),
-          Map.entry(OBSERVATION + ".createNotStarted", OBSERVATION),
-          Map.entry(OBSERVATION + ".lowCardinalityKeyValue", OBSERVATION));
+  private static final Map<String, String> FACTORIES = ApiTables.pairs("runner-factories");
 
   @Override
   public boolean knowsType(String qualifiedName) {

@@ -6,23 +6,13 @@ import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spi.Triggers;
-import java.util.List;
 
 /** Spring Cloud Stream. Beans, injection and proxies are left to the Spring dialect. */
 public final class CloudStreamDialect implements Dialect {
 
   @Override
   public Triggers triggers() {
-    return new Triggers(
-        /* configuration= */ List.of("spring.cloud.stream", "-in-0", "-out-0"),
-        /* source= */ List.of("org.springframework.cloud.stream"),
-        /* clients= */ List.of(
-            "StreamBridge",
-            "StreamOperations",
-            "StreamListener",
-            "EnableBinding",
-            "MessageChannel"),
-        /* hints= */ List.of());
+    return Triggers.listed("cloud-stream");
   }
 
   @Override

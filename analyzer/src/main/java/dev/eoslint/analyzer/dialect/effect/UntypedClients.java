@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Map;
@@ -19,22 +20,7 @@ final class UntypedClients {
   private static final String CONNECTION = "java.sql.Connection";
   private static final String REST_TEMPLATE = "org.springframework.web.client.RestTemplate";
 
-  private static final Map<String, String> BY_VARIABLE =
-      Map.of(
-          "restTemplate",
-          REST_TEMPLATE,
-          "restClient",
-          "org.springframework.web.client.RestClient",
-          "webClient",
-          "org.springframework.web.reactive.function.client.WebClient",
-          "jdbcTemplate",
-          "org.springframework.jdbc.core.JdbcTemplate",
-          "jdbcClient",
-          "org.springframework.jdbc.core.simple.JdbcClient",
-          "mongoTemplate",
-          "org.springframework.data.mongodb.core.MongoTemplate",
-          "jedis",
-          "redis.clients.jedis.Jedis");
+  private static final Map<String, String> BY_VARIABLE = ApiTables.pairs("client-variables");
 
   private UntypedClients() {}
 

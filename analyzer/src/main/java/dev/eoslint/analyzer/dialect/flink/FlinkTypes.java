@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.flink;
 
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -75,31 +76,7 @@ final class FlinkTypes {
           FLINK + "configuration.CheckpointingOptions",
           CONNECTOR + "source.KafkaSourceOptions");
 
-  private static final Set<String> OTHERS =
-      Set.of(
-          CHECKPOINT_CONFIG,
-          CONFIGURATION,
-          OPTION,
-          OPTION_BUILDER,
-          TABLE_CONFIG,
-          TABLE_SETTINGS,
-          TABLE_DESCRIPTOR,
-          TABLE,
-          FLINK + "api.common.state.ListState",
-          FLINK + "api.common.state.MapState",
-          FLINK + "api.common.state.ValueState",
-          STREAM,
-          STREAMS + "AsyncDataStream",
-          STREAMS + "DataStreamSource",
-          STREAMS + "KeyedStream",
-          STREAMS + "SingleOutputStreamOperator",
-          SOURCE,
-          SOURCE_BUILDER,
-          OFFSETS,
-          SINK,
-          SINK_BUILDER,
-          SERIALIZER,
-          JDBC_SINK);
+  private static final Set<String> OTHERS = ApiTables.types("flink-types");
 
   private FlinkTypes() {}
 

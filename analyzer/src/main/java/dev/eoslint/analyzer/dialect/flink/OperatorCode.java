@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Site;
@@ -30,27 +31,7 @@ final class OperatorCode {
 
   private static final String RECORD = "org.apache.kafka.clients.producer.ProducerRecord";
 
-  private static final Set<String> PER_RECORD =
-      Set.of(
-          "apply",
-          "asyncInvoke",
-          "coGroup",
-          "filter",
-          "flatMap",
-          "flatMap1",
-          "flatMap2",
-          "invoke",
-          "join",
-          "map",
-          "map1",
-          "map2",
-          "onTimer",
-          "process",
-          "processBroadcastElement",
-          "processElement",
-          "processElement1",
-          "processElement2",
-          "reduce");
+  private static final Set<String> PER_RECORD = ApiTables.names("flink-record-methods");
 
   /** The operators whose functions take two arguments. */
   private static final Set<String> BINARY =

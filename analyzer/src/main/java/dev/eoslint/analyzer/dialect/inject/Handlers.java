@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.ConcurrentTransaction.Threads;
 import dev.eoslint.analyzer.source.Numerals;
@@ -26,35 +27,10 @@ import java.util.stream.Stream;
  */
 public final class Handlers {
 
-  private static final String WEB = "org.springframework.web.bind.annotation.";
-  private static final String MICRONAUT = "io.micronaut.http.annotation.";
   private static final String LISTENER = "org.springframework.kafka.annotation.KafkaListener";
   private static final String STREAM_OBSERVER = "io.grpc.stub.StreamObserver";
 
-  /** Annotations of methods that answer requests. */
-  private static final Set<String> REQUESTS =
-      Set.of(
-          WEB + "RequestMapping",
-          WEB + "GetMapping",
-          WEB + "PostMapping",
-          WEB + "PutMapping",
-          WEB + "PatchMapping",
-          WEB + "DeleteMapping",
-          "jakarta.ws.rs.GET",
-          "jakarta.ws.rs.POST",
-          "jakarta.ws.rs.PUT",
-          "jakarta.ws.rs.PATCH",
-          "jakarta.ws.rs.DELETE",
-          "javax.ws.rs.GET",
-          "javax.ws.rs.POST",
-          "javax.ws.rs.PUT",
-          "javax.ws.rs.PATCH",
-          "javax.ws.rs.DELETE",
-          MICRONAUT + "Get",
-          MICRONAUT + "Post",
-          MICRONAUT + "Put",
-          MICRONAUT + "Patch",
-          MICRONAUT + "Delete");
+  private static final Set<String> REQUESTS = ApiTables.types("request-annotations");
 
   /** Annotations of methods that get messages, or that a clock calls. */
   private static final Set<String> OTHERS =
@@ -80,16 +56,7 @@ public final class Handlers {
           "io.vertx.ext.web.RoutingContext",
           "io.javalin.http.Context");
 
-  private static final Set<String> ANSWERS =
-      Set.of(
-          "sendResponseHeaders",
-          "setStatusCode",
-          "endExchange",
-          "getResponseSender",
-          "end",
-          "status",
-          "result",
-          "json");
+  private static final Set<String> ANSWERS = ApiTables.names("answering-methods");
   private static final Set<String> SOAP = Set.of("PayloadRoot", "SoapAction", "WebService");
 
   private static final Set<String> QUERIES = Set.of("RequestMapping", "GetMapping", "GET", "Get");

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.inject;
 
 import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Set;
@@ -15,26 +16,13 @@ import java.util.Set;
  */
 public final class SingletonBeans {
 
-  private static final String STEREOTYPE = "org.springframework.stereotype.";
-
   private static final Set<String> GRPC =
       Set.of(
           "net.devh.boot.grpc.server.service.GrpcService",
           "org.springframework.grpc.server.service.GrpcService",
           "org.lognet.springboot.grpc.GRpcService");
 
-  private static final Set<String> OF_SINGLETONS =
-      Set.of(
-          STEREOTYPE + "Component",
-          STEREOTYPE + "Service",
-          STEREOTYPE + "Repository",
-          STEREOTYPE + "Controller",
-          "org.springframework.web.bind.annotation.RestController",
-          "jakarta.enterprise.context.ApplicationScoped",
-          "javax.enterprise.context.ApplicationScoped",
-          "jakarta.inject.Singleton",
-          "javax.inject.Singleton",
-          "io.micronaut.http.annotation.Controller");
+  private static final Set<String> OF_SINGLETONS = ApiTables.types("singleton-annotations");
 
   private static final Set<String> SERVLETS =
       Set.of("jakarta.servlet.http.HttpServlet", "javax.servlet.http.HttpServlet");

@@ -13,50 +13,7 @@ import java.util.List;
 public final class KafkaDialect implements Dialect {
   @Override
   public Triggers triggers() {
-    return new Triggers(
-        /* configuration= */ List.of(
-            "kafka",
-            "transactional.id",
-            "isolation.level",
-            "enable.auto.commit",
-            "transaction.state.log",
-            "transaction.max.timeout",
-            "transaction.partition.verification",
-            "producer.id.expiration",
-            "replication.factor",
-            "unclean.leader.election",
-            "min.insync.replicas"),
-        /* source= */ List.of(
-            "org.apache.kafka.clients",
-            "module kafka.clients",
-            "KafkaProducer<",
-            "KafkaConsumer<",
-            "new KafkaProducer(",
-            "new KafkaConsumer(",
-            "ProducerRecord",
-            "ConsumerRecord",
-            "BOOTSTRAP_SERVERS_CONFIG",
-            "ENABLE_AUTO_COMMIT_CONFIG",
-            "ISOLATION_LEVEL_CONFIG",
-            "beginTransaction",
-            "sendOffsetsToTransaction",
-            "transactional.id",
-            "TRANSACTIONAL_ID"),
-        /* clients= */ List.of(
-            "KafkaProducer",
-            "KafkaConsumer",
-            "KafkaShareConsumer",
-            "ShareConsumer",
-            "Producer",
-            "Consumer",
-            "beginTransaction",
-            "ConsumerInterceptor"),
-        /* hints= */ List.of(
-            "ProducerRecord",
-            "ConsumerRecords",
-            "initTransactions",
-            "commitTransaction",
-            "abortTransaction"));
+    return Triggers.listed("kafka");
   }
 
   @Override

@@ -24,11 +24,7 @@ public final class SettingsDialect implements Dialect {
 
   @Override
   public Triggers triggers() {
-    return new Triggers(
-        /* configuration= */ List.of("group.id", "auto.offset.reset", "key.deserializer"),
-        /* source= */ List.of("enable.auto.commit", "key.deserializer", "GROUP_ID_CONFIG"),
-        /* clients= */ List.of(),
-        /* hints= */ List.of());
+    return Triggers.listed("settings");
   }
 
   @Override

@@ -25,11 +25,7 @@ public final class SmallRyeDialect implements Dialect {
 
   @Override
   public Triggers triggers() {
-    return new Triggers(
-        /* configuration= */ List.of("mp.messaging"),
-        /* source= */ List.of("reactive.messaging"),
-        /* clients= */ List.of("Emitter", "MutinyEmitter", "KafkaTransactions"),
-        /* hints= */ List.of());
+    return Triggers.listed("smallrye");
   }
 
   @Override

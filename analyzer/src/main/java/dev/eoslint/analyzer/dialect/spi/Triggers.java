@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.spi;
 
+import dev.eoslint.analyzer.knowledge.DataTable;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,6 +17,23 @@ public record Triggers(
     List<String> configuration, List<String> source, List<String> clients, List<String> hints) {
   /** For a dialect that only models code that other dialects lead to. */
   public static final Triggers NONE = new Triggers(List.of(), List.of(), List.of(), List.of());
+
+  /** Returns the words in a section of {@code triggers.txt}. */
+  public static Triggers listed(String section) {
+    List<String> rows = DataTable.list(Triggers.class, "triggers.txt", section);
+    return new Triggers(
+        words(rows, "configuration: "),
+        words(rows, "source: "),
+        words(rows, "clients: "),
+        words(rows, "hints: "));
+  }
+
+  private static List<String> words(List<String> rows, String kind) {
+    return rows.stream()
+        .filter(row -> row.startsWith(kind))
+        .flatMap(row -> Stream.of(row.substring(kind.length()).split(", ", -1)))
+        .toList();
+  }
 
   /** Returns the words of both. */
   public Triggers and(Triggers other) {

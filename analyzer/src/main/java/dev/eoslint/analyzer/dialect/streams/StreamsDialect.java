@@ -14,24 +14,7 @@ import java.util.Map;
 public final class StreamsDialect implements Dialect {
   @Override
   public Triggers triggers() {
-    return new Triggers(
-        /* configuration= */ List.of("processing.guarantee", "application.id"),
-        /* source= */ List.of(
-            "org.apache.kafka.streams",
-            "module kafka.streams",
-            "StreamsBuilder",
-            "StreamsConfig.",
-            "KStream<",
-            "processing.guarantee"),
-        /* clients= */ List.of(
-            "KafkaStreams",
-            "StreamsConfig",
-            "StreamsBuilder",
-            "KStreamBuilder",
-            "Topology",
-            "KStream",
-            "KTable"),
-        /* hints= */ List.of("processing.guarantee", "PROCESSING_GUARANTEE_CONFIG"));
+    return Triggers.listed("streams");
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.StreamsFacts;
 import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
@@ -21,16 +22,7 @@ import java.util.Optional;
 /** What Kafka Streams does, each group of classes in a class of its own. */
 final class StreamsSemantics implements LibrarySemantics, BoundTopologies {
 
-  /** {@code StreamsConfig.producerPrefix} and the like. */
-  private static final Map<String, String> PREFIXES =
-      Map.of(
-          "producerPrefix", "producer.",
-          "consumerPrefix", "consumer.",
-          "mainConsumerPrefix", "main.consumer.",
-          "restoreConsumerPrefix", "restore.consumer.",
-          "globalConsumerPrefix", "global.consumer.",
-          "adminClientPrefix", "admin.",
-          "topicPrefix", "topic.");
+  private static final Map<String, String> PREFIXES = ApiTables.pairs("streams-prefixes");
 
   private final StreamsCreation creations;
   private final FactoryBeans factoryBeans;

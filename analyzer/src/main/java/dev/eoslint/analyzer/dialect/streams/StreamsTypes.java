@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.streams;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,6 @@ final class StreamsTypes {
   private static final String STREAMS = "org.apache.kafka.streams.";
   private static final String DSL = STREAMS + "kstream.";
   private static final String PROCESSOR = STREAMS + "processor.";
-  private static final String ERRORS = STREAMS + "errors.";
 
   static final String KAFKA_STREAMS = STREAMS + "KafkaStreams";
   static final String STREAMS_CONFIG = STREAMS + "StreamsConfig";
@@ -23,65 +23,14 @@ final class StreamsTypes {
 
   static final String TOPOLOGY = STREAMS + "Topology";
   static final String STREAM = DSL + "KStream";
-  static final String TABLE = DSL + "KTable";
   static final String BRANCHED = DSL + "Branched";
   static final String RECORD = PROCESSOR + "api.Record";
   static final String SPRING_CONFIGURATION =
       "org.springframework.kafka.config.KafkaStreamsConfiguration";
   static final String SPRING_FACTORY = "org.springframework.kafka.config.StreamsBuilderFactoryBean";
 
-  private static final String GROUPED_STREAM = DSL + "KGroupedStream";
-  private static final String GROUPED_TABLE = DSL + "KGroupedTable";
-  private static final String WINDOWED_STREAM = DSL + "TimeWindowedKStream";
-  private static final String SESSIONS = DSL + "SessionWindowedKStream";
-  private static final String COGROUPED = DSL + "CogroupedKStream";
-  private static final String WINDOWED_COGROUPED = DSL + "TimeWindowedCogroupedKStream";
-  private static final String SESSIONS_COGROUPED = DSL + "SessionWindowedCogroupedKStream";
-  private static final String BRANCHES = DSL + "BranchedKStream";
-
-  /** What the methods of each type give, and under the empty name what all others give. */
-  private static final Map<String, Map<String, String>> RESULTS =
-      Map.ofEntries(
-          Map.entry(
-              BUILDER,
-              Map.of(
-                  "stream",
-                  STREAM,
-                  "table",
-                  TABLE,
-                  "build",
-                  TOPOLOGY,
-                  "addStateStore",
-                  BUILDER,
-                  "addGlobalStore",
-                  BUILDER)),
-          Map.entry(OLD_BUILDER, Map.of("stream", STREAM, "table", TABLE)),
-          Map.entry(TOPOLOGY, Map.of("", TOPOLOGY)),
-          Map.entry(
-              STREAM,
-              Map.of(
-                  "",
-                  STREAM,
-                  "groupBy",
-                  GROUPED_STREAM,
-                  "groupByKey",
-                  GROUPED_STREAM,
-                  "toTable",
-                  TABLE,
-                  "split",
-                  BRANCHES)),
-          Map.entry(TABLE, Map.of("", TABLE, "toStream", STREAM, "groupBy", GROUPED_TABLE)),
-          Map.entry(
-              GROUPED_STREAM,
-              Map.of("", TABLE, "windowedBy", WINDOWED_STREAM, "cogroup", COGROUPED)),
-          Map.entry(GROUPED_TABLE, Map.of("", TABLE)),
-          Map.entry(WINDOWED_STREAM, Map.of("", TABLE, "emitStrategy", WINDOWED_STREAM)),
-          Map.entry(SESSIONS, Map.of("", TABLE, "emitStrategy", SESSIONS)),
-          Map.entry(
-              COGROUPED, Map.of("", TABLE, "cogroup", COGROUPED, "windowedBy", WINDOWED_COGROUPED)),
-          Map.entry(WINDOWED_COGROUPED, Map.of("", TABLE)),
-          Map.entry(SESSIONS_COGROUPED, Map.of("", TABLE)),
-          Map.entry(BRANCHES, Map.of("branch", BRANCHES)));
+  private static final Set<String> TAKING_CODE = ApiTables.types("streams-builders");
+  private static final Map<String, String> RESULTS = ApiTables.pairs("streams-results");
 
   private static final Set<String> CONTEXTS =
       Set.of(
@@ -90,67 +39,17 @@ final class StreamsTypes {
           PROCESSOR + "api.ProcessingContext",
           PROCESSOR + "api.FixedKeyProcessorContext");
 
-  private static final Set<String> OTHERS =
-      Set.of(
-          KAFKA_STREAMS,
-          BRANCHED,
-          RECORD,
-          DSL + "Consumed",
-          DSL + "Produced",
-          DSL + "Grouped",
-          DSL + "Materialized",
-          DSL + "Named",
-          DSL + "ForeachAction",
-          DSL + "ValueMapper",
-          DSL + "KeyValueMapper",
-          DSL + "Predicate",
-          DSL + "Transformer",
-          DSL + "TransformerSupplier",
-          DSL + "ValueTransformer",
-          DSL + "ValueTransformerSupplier",
-          DSL + "ValueTransformerWithKey",
-          DSL + "ValueTransformerWithKeySupplier",
-          DSL + "GlobalKTable",
-          PROCESSOR + "Processor",
-          PROCESSOR + "ProcessorSupplier",
-          PROCESSOR + "AbstractProcessor",
-          PROCESSOR + "PunctuationType",
-          PROCESSOR + "api.Processor",
-          PROCESSOR + "api.ProcessorSupplier",
-          PROCESSOR + "api.ContextualProcessor",
-          PROCESSOR + "api.FixedKeyProcessor",
-          PROCESSOR + "api.FixedKeyProcessorSupplier",
-          PROCESSOR + "api.FixedKeyRecord",
-          PROCESSOR + "api.ContextualFixedKeyProcessor",
-          ERRORS + "LogAndContinueExceptionHandler",
-          ERRORS + "LogAndFailExceptionHandler",
-          ERRORS + "LogAndContinueProcessingExceptionHandler",
-          ERRORS + "LogAndFailProcessingExceptionHandler",
-          ERRORS + "DefaultProductionExceptionHandler",
-          ERRORS + "DeserializationExceptionHandler",
-          ERRORS + "ProductionExceptionHandler",
-          ERRORS + "ProcessingExceptionHandler",
-          ERRORS + "DeserializationExceptionHandler.DeserializationHandlerResponse",
-          ERRORS + "DeserializationExceptionHandler.Response",
-          ERRORS + "DeserializationExceptionHandler.Result",
-          ERRORS + "ProductionExceptionHandler.ProductionExceptionHandlerResponse",
-          ERRORS + "ProductionExceptionHandler.Response",
-          ERRORS + "ProductionExceptionHandler.Result",
-          ERRORS + "ProcessingExceptionHandler.ProcessingHandlerResponse",
-          ERRORS + "ProcessingExceptionHandler.Response",
-          ERRORS + "ProcessingExceptionHandler.Result",
-          ERRORS + "ErrorHandlerContext",
-          ERRORS + "StreamsUncaughtExceptionHandler");
+  private static final Set<String> OTHERS = ApiTables.types("streams-types");
 
   private StreamsTypes() {}
 
   static boolean isKnown(String name) {
-    return RESULTS.containsKey(name) || CONTEXTS.contains(name) || OTHERS.contains(name);
+    return TAKING_CODE.contains(name) || CONTEXTS.contains(name) || OTHERS.contains(name);
   }
 
   /** Returns whether {@code name} is a type whose methods take code that runs for each record. */
   static boolean takesCode(String name) {
-    return RESULTS.containsKey(name);
+    return TAKING_CODE.contains(name);
   }
 
   /** Returns whether an object of this type is a topology that is still being built. */
@@ -175,10 +74,10 @@ final class StreamsTypes {
     if (type.equals(STREAM) && method.equals("branch")) {
       return AbstractValue.ofType(JavaType.library(STREAM).withArrayDepth(1));
     }
-    Map<String, String> results = RESULTS.getOrDefault(type, Map.of());
-    return Optional.ofNullable(results.get(method))
-        .or(() -> Optional.ofNullable(results.get("")))
-        .map(JavaType::library)
+    String owner = JavaType.library(type).simpleName();
+    return Optional.ofNullable(RESULTS.getOrDefault(owner + "." + method, RESULTS.get(owner)))
+        .filter(any -> takesCode(type))
+        .map(result -> JavaType.library(STREAMS + result))
         .map(AbstractValue::ofType)
         .orElseGet(AbstractValue::opaque);
   }

@@ -4,17 +4,12 @@ import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spi.Triggers;
-import java.util.List;
 
 /** Topics that code creates or configures, or names in a message header or an outbox row. */
 public final class TopicDialect implements Dialect {
   @Override
   public Triggers triggers() {
-    return new Triggers(
-        /* configuration= */ List.of(),
-        /* source= */ List.of(),
-        /* clients= */ List.of("NewTopic", "TopicBuilder", "AlterConfigOp", "alterConfigs"),
-        /* hints= */ List.of());
+    return Triggers.listed("topic");
   }
 
   @Override

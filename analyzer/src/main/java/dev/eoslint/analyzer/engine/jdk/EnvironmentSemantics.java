@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.jdk;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -14,28 +15,9 @@ import java.util.Set;
 /** Environment variables, system properties, host names, random numbers, clocks, process ids. */
 record EnvironmentSemantics(EnvironmentModel environment) implements LibrarySemantics {
 
-  private static final String SECURE_RANDOM = "java.security.SecureRandom";
   private static final String RUNTIME = "java.lang.management.RuntimeMXBean";
 
-  /** Static methods, and constructors, whose result is new at each start. */
-  private static final Map<String, Set<String>> RANDOM =
-      Map.ofEntries(
-          Map.entry("java.util.UUID", Set.of("randomUUID")),
-          Map.entry("java.lang.System", Set.of("currentTimeMillis", "nanoTime")),
-          Map.entry("java.lang.Math", Set.of("random")),
-          Map.entry("java.time.Instant", Set.of("now")),
-          Map.entry("java.time.LocalDateTime", Set.of("now")),
-          Map.entry("java.time.LocalDate", Set.of("now")),
-          Map.entry("java.time.LocalTime", Set.of("now")),
-          Map.entry("java.time.ZonedDateTime", Set.of("now")),
-          Map.entry("java.time.OffsetDateTime", Set.of("now")),
-          Map.entry("java.time.Clock", Set.of("systemUTC", "systemDefaultZone", "system")),
-          Map.entry(SECURE_RANDOM, Set.of("<init>", "getInstance", "getInstanceStrong")),
-          Map.entry("java.util.concurrent.ThreadLocalRandom", Set.of("current")),
-          Map.entry("java.lang.ProcessHandle", Set.of("current")),
-          Map.entry(
-              "org.apache.commons.lang3.RandomStringUtils",
-              Set.of("random", "randomAlphabetic", "randomAlphanumeric", "randomNumeric")));
+  private static final Map<String, Set<String>> RANDOM = ApiTables.groups("random-sources");
 
   /** A seed or a time that they are made of decides on what they are. */
   private static final Set<String> RANDOM_OBJECTS =

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import java.math.BigDecimal;
@@ -12,6 +13,9 @@ import java.math.BigInteger;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Boxed numbers and booleans, durations and time units. */
 final class NumberSemantics implements LibrarySemantics {
@@ -28,34 +32,13 @@ final class NumberSemantics implements LibrarySemantics {
   private static final String NANOSECONDS = Durations.NANOSECONDS;
 
   private static final Map<String, Long> UNIT_NANOSECONDS =
-      Map.of(
-          "NANOSECONDS", 1L,
-          "MICROSECONDS", 1_000L,
-          "MILLISECONDS", 1_000_000L,
-          "SECONDS", 1_000_000_000L,
-          "MINUTES", 60_000_000_000L,
-          "HOURS", 3_600_000_000_000L,
-          "DAYS", 86_400_000_000_000L);
+      Stream.of(TimeUnit.values())
+          .collect(Collectors.toUnmodifiableMap(TimeUnit::name, unit -> unit.toNanos(1)));
 
   private static final Map<String, String> DURATION_FACTORIES =
-      Map.of(
-          "ofNanos", "NANOSECONDS",
-          "ofMillis", "MILLISECONDS",
-          "ofSeconds", "SECONDS",
-          "ofMinutes", "MINUTES",
-          "ofHours", "HOURS",
-          "ofDays", "DAYS");
+      ApiTables.pairs("duration-factories");
 
-  private static final Map<String, String> CONVERSIONS =
-      Map.of(
-          "toNanos", "NANOSECONDS",
-          "toMicros", "MICROSECONDS",
-          "toMillis", "MILLISECONDS",
-          "toSeconds", "SECONDS",
-          "getSeconds", "SECONDS",
-          "toMinutes", "MINUTES",
-          "toHours", "HOURS",
-          "toDays", "DAYS");
+  private static final Map<String, String> CONVERSIONS = ApiTables.pairs("duration-conversions");
 
   @Override
   public Optional<AbstractValue> constant(String typeName, String field, Site site) {

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.infra.workload.ManifestView;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.Workload.Platform;
 import dev.eoslint.analyzer.infra.workload.WorkloadContainer;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -35,23 +36,7 @@ public final class ComposeReader {
 
   static final String KIND = "Compose service";
 
-  /** Keys of a service that its program does not see. */
-  private static final Set<String> UNSEEN =
-      Set.of(
-          "container_name",
-          "depends_on",
-          "deploy",
-          "expose",
-          "healthcheck",
-          "hostname",
-          "labels",
-          "links",
-          "logging",
-          "networks",
-          "ports",
-          "restart",
-          "scale",
-          "stop_grace_period");
+  private static final Set<String> UNSEEN = ApiTables.names("compose-outside-keys");
 
   private static final Set<String> OTHER_CONFIGURATION =
       Set.of("build", "command", "configs", "entrypoint", "env_file", "extends");

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.infra.workload.InfrastructureImages;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.Workload.Platform;
 import dev.eoslint.analyzer.infra.workload.WorkloadContainer;
+import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.Folders;
@@ -31,21 +32,6 @@ final class ModuleMatching {
 
   private static final Set<String> DOCKER_FOLDERS =
       Set.of("build", "container", "deploy", "deployment", "docker");
-
-  /** Names of containers and labels that say nothing about the program. */
-  private static final Set<String> MEANINGLESS =
-      Set.of(
-          "api",
-          "app",
-          "application",
-          "backend",
-          "container",
-          "java",
-          "main",
-          "server",
-          "service",
-          "web",
-          "worker");
 
   private final Modules modules;
   private final ModuleNames names;
@@ -108,7 +94,7 @@ final class ModuleMatching {
   }
 
   private static List<String> meaningful(List<String> names) {
-    return names.stream().filter(name -> !MEANINGLESS.contains(name)).toList();
+    return names.stream().filter(name -> !Guess.COMMON_CONTAINER_NAME.matches(name)).toList();
   }
 
   private Optional<ApplicationModule> byBuildFolder(Workload workload) {

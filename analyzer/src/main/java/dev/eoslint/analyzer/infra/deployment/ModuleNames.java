@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.infra.deployment;
 
+import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.project.Modules;
 import java.util.HashMap;
@@ -13,19 +14,6 @@ import java.util.stream.Stream;
 
 /** Finds modules by the names that deployment files use for them. */
 final class ModuleNames {
-
-  private static final List<String> SUFFIXES =
-      List.of(
-          "-api",
-          "-app",
-          "-application",
-          "-backend",
-          "-deployment",
-          "-microservice",
-          "-ms",
-          "-server",
-          "-service",
-          "-svc");
 
   private final Modules modules;
   private final Map<String, Set<ApplicationModule>> exact = new HashMap<>();
@@ -83,7 +71,7 @@ final class ModuleNames {
     for (String project : projectNames) {
       core = core.startsWith(project + "-") ? core.substring(project.length() + 1) : core;
     }
-    for (String suffix : SUFFIXES) {
+    for (String suffix : Guess.SERVICE_NAME_SUFFIX.words()) {
       if (core.endsWith(suffix) && core.length() > suffix.length()) {
         return core.substring(0, core.length() - suffix.length());
       }

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.infra.workload.ManifestView;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.Workload.Platform;
 import dev.eoslint.analyzer.infra.workload.WorkloadContainer;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.Deployment.Names;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -37,14 +38,7 @@ import java.util.stream.Stream;
  */
 public final class KubernetesReader {
 
-  private static final Set<String> SCALED_KINDS =
-      Set.of(
-          "Deployment",
-          "DeploymentConfig",
-          "ReplicaSet",
-          "ReplicationController",
-          "Rollout",
-          "StatefulSet");
+  private static final Set<String> SCALED_KINDS = ApiTables.names("kubernetes-scaled-kinds");
 
   private static final List<String> POD_LABELS =
       List.of("app.kubernetes.io/name", "app", "k8s-app");

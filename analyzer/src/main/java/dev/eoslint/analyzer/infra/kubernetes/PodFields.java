@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.infra.kubernetes;
 
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import java.util.List;
@@ -16,16 +17,7 @@ public final class PodFields {
 
   private static final String NAME = "metadata.name";
 
-  private static final Set<String> PER_POD =
-      Set.of(
-          NAME,
-          "metadata.uid",
-          "status.podIP",
-          "status.podIPs",
-          "metadata.labels['apps.kubernetes.io/pod-index']",
-          "metadata.labels['statefulset.kubernetes.io/pod-name']",
-          "metadata.labels['batch.kubernetes.io/job-completion-index']",
-          "metadata.annotations['batch.kubernetes.io/job-completion-index']");
+  private static final Set<String> PER_POD = ApiTables.names("kubernetes-pod-fields");
 
   private PodFields() {}
 

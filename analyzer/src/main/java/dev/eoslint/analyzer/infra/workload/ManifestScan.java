@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.infra.workload;
 
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -12,17 +13,7 @@ public final class ManifestScan {
 
   private static final Pattern KIND = Pattern.compile("kind:[ \\t\"']*+(\\p{L}*+)");
 
-  private static final Set<String> KINDS =
-      Set.of(
-          "ConfigMap",
-          "Deployment",
-          "DeploymentConfig",
-          "HorizontalPodAutoscaler",
-          "ReplicaSet",
-          "ReplicationController",
-          "Rollout",
-          "ScaledObject",
-          "StatefulSet");
+  private static final Set<String> KINDS = ApiTables.names("kubernetes-kinds");
 
   private ManifestScan() {}
 

@@ -236,6 +236,9 @@ public enum Guess {
   LOCAL_COMPOSE_FILE,
   TEST_SCRIPT,
   EXAMPLE_FOLDER,
+  COMMON_PROJECT_NAME,
+  COMMON_CONTAINER_NAME,
+  SERVICE_NAME_SUFFIX,
   LOAD_GENERATOR;
 
   private static final Map<Guess, NameRow> ROWS = NameRow.read("guesses.txt", Guess.class);

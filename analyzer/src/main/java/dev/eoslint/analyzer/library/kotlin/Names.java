@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.library.kotlin;
 
 import static org.objectweb.asm.Opcodes.ASM9;
 
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.objectweb.asm.commons.Remapper;
@@ -11,30 +12,7 @@ import org.objectweb.asm.commons.Remapper;
  * them.
  */
 final class Names extends Remapper {
-  private static final String FUTURE = "java/util/concurrent/CompletableFuture";
-  private static final String QUEUE = "java/util/concurrent/BlockingQueue";
-  private static final String ATOMIC = "java/util/concurrent/atomic/Atomic";
-  private static final Map<String, String> TYPES =
-      Map.ofEntries(
-          Map.entry("kotlin/Pair", "java/util/Map$Entry"),
-          Map.entry("kotlin/NoWhenBranchMatchedException", "java/lang/IllegalStateException"),
-          Map.entry("kotlin/Lazy", "java/lang/Object"),
-          Map.entry("kotlin/sequences/Sequence", "java/util/List"),
-          Map.entry("kotlin/jvm/internal/Ref$ObjectRef", ATOMIC + "Reference"),
-          Map.entry("kotlin/jvm/internal/Ref$BooleanRef", ATOMIC + "Boolean"),
-          Map.entry("kotlin/jvm/internal/Ref$IntRef", ATOMIC + "Integer"),
-          Map.entry("kotlin/jvm/internal/Ref$LongRef", ATOMIC + "Long"),
-          Map.entry("kotlin/coroutines/SafeContinuation", FUTURE),
-          Map.entry("kotlinx/coroutines/CancellableContinuationImpl", FUTURE),
-          Map.entry("kotlinx/coroutines/channels/Channel", QUEUE),
-          Map.entry("kotlinx/coroutines/channels/SendChannel", QUEUE),
-          Map.entry("kotlinx/coroutines/channels/ReceiveChannel", QUEUE),
-          Map.entry("kotlinx/coroutines/channels/ChannelIterator", QUEUE),
-          Map.entry("kotlinx/coroutines/flow/MutableSharedFlow", QUEUE),
-          Map.entry("kotlinx/coroutines/Job", FUTURE),
-          Map.entry("kotlinx/coroutines/Deferred", FUTURE),
-          Map.entry("kotlinx/coroutines/CompletableDeferred", FUTURE),
-          Map.entry("kotlinx/coroutines/CancellableContinuation", FUTURE));
+  private static final Map<String, String> TYPES = ApiTables.pairs("kotlin-types");
 
   /** Words that Java reserves and Kotlin does not. */
   private static final Pattern RESERVED =

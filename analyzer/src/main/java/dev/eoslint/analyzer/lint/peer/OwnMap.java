@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint.peer;
 
+import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Service;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
@@ -31,26 +32,6 @@ import java.util.stream.Stream;
 public record OwnMap(
     SourceTree sources, Path home, Map<String, String> projects, List<Service> services) {
 
-  private static final Set<String> COMMON_NAMES =
-      Set.of(
-          "api",
-          "app",
-          "application",
-          "backend",
-          "common",
-          "core",
-          "demo",
-          "example",
-          "kafka",
-          "main",
-          "parent",
-          "project",
-          "root",
-          "sample",
-          "server",
-          "service",
-          "template");
-
   /**
    * Returns whether a file has the name of the project's folder, or is where its map goes by
    * default.
@@ -78,7 +59,7 @@ public record OwnMap(
   }
 
   static boolean isTelling(String name) {
-    return !name.isBlank() && !COMMON_NAMES.contains(name.toLowerCase(Locale.ROOT));
+    return !name.isBlank() && !Guess.COMMON_PROJECT_NAME.matches(name.toLowerCase(Locale.ROOT));
   }
 
   boolean is(PeerFiles.Loaded file) {

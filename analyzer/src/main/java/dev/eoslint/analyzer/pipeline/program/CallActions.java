@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.facts.LibraryCalls;
 import dev.eoslint.analyzer.facts.LibraryCalls.Call;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Site;
@@ -28,40 +29,8 @@ import java.util.function.Predicate;
 
 /** Decides what a call does for the delivery of one program's records. */
 final class CallActions {
-  private static final Map<String, Client> OF_CONSUMER =
-      Map.ofEntries(
-          Map.entry("subscribe", Client.SUBSCRIBE),
-          Map.entry("assign", Client.ASSIGN),
-          Map.entry("unsubscribe", Client.UNSUBSCRIBE),
-          Map.entry("poll", Client.POLL),
-          Map.entry("commitSync", Client.COMMIT),
-          Map.entry("commitAsync", Client.COMMIT_ASYNC),
-          Map.entry("seek", Client.SEEK),
-          Map.entry("seekToBeginning", Client.SEEK_TO_BEGINNING),
-          Map.entry("seekToEnd", Client.SEEK_TO_END),
-          Map.entry("position", Client.POSITION),
-          Map.entry("committed", Client.COMMITTED),
-          Map.entry("assignment", Client.ASSIGNMENT),
-          Map.entry("partitionsFor", Client.PARTITIONS_FOR),
-          Map.entry("beginningOffsets", Client.BEGINNING_OFFSETS),
-          Map.entry("endOffsets", Client.END_OFFSETS),
-          Map.entry("pause", Client.PAUSE),
-          Map.entry("resume", Client.RESUME),
-          Map.entry("close", Client.CLOSE));
-  private static final Map<String, Client> OF_PRODUCER =
-      Map.of(
-          "initTransactions",
-          Client.INIT_TRANSACTIONS,
-          "beginTransaction",
-          Client.BEGIN,
-          "sendOffsetsToTransaction",
-          Client.SEND_OFFSETS,
-          "commitTransaction",
-          Client.COMMIT_TRANSACTION,
-          "abortTransaction",
-          Client.ABORT,
-          "flush",
-          Client.FLUSH);
+  private static final Map<String, String> OF_CONSUMER = ApiTables.pairs("consumer-steps");
+  private static final Map<String, String> OF_PRODUCER = ApiTables.pairs("producer-steps");
 
   private final FlowCode code;
   private final Trace trace;
@@ -188,7 +157,7 @@ final class CallActions {
       action =
           call.method().equals("close")
               ? Optional.of(closing(event))
-              : Optional.ofNullable(OF_PRODUCER.get(call.method()));
+              : Optional.ofNullable(OF_PRODUCER.get(call.method())).map(Client::valueOf);
     } else if (SpringTypes.isTemplate(call.type()) && call.method().equals("flush")) {
       action = Optional.of(Client.FLUSH);
     } else if (KafkaTypes.isConsumer(type) && call.method().equals("<init>")) {
@@ -200,7 +169,11 @@ final class CallActions {
     } else if (KafkaTypes.isConsumer(type)) {
       event = first(events, each -> each.calls(call.method()) && isOfConsumer(each));
       action =
-          event.map(own -> isStrayPoll(call) ? Client.STRAY_POLL : OF_CONSUMER.get(call.method()));
+          event.flatMap(
+              own ->
+                  isStrayPoll(call)
+                      ? Optional.of(Client.STRAY_POLL)
+                      : Optional.ofNullable(OF_CONSUMER.get(call.method())).map(Client::valueOf));
       if (action.isEmpty() && call.method().equals("poll") && isBesideOwnPoll(call)) {
         action = Optional.of(Client.OTHER_POLL);
       }

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.cloudstream.binding;
 import dev.eoslint.analyzer.config.spring.SpringNames;
 import dev.eoslint.analyzer.config.spring.SpringProperty;
 import dev.eoslint.analyzer.kafka.ClientRole;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.IgnoredSetting;
@@ -29,17 +30,11 @@ public record StrayProperties(Set<String> inUse) {
   private static final Map<ClientRole, Map<String, String>> MEANT =
       Map.of(
           ClientRole.CONSUMER,
-          Map.of("isolationlevel", "isolation.level"),
+          ApiTables.pairs("binder-misplaced-consumer"),
           ClientRole.PRODUCER,
-          Map.of(
-              "acks", "acks",
-              "requiredacks", "acks",
-              "enableidempotence", "enable.idempotence",
-              "transactionidprefix", "transactional.id",
-              "transactionalidprefix", "transactional.id",
-              "transactiontimeoutms", "transaction.timeout.ms"),
+          ApiTables.pairs("binder-misplaced-producer"),
           ClientRole.STREAMS,
-          Map.of("processingguarantee", "processing.guarantee"));
+          ApiTables.pairs("binder-misplaced-streams"));
 
   /** Returns the settings of Kafka keys that do not reach the client of {@code view}. */
   public List<IgnoredSetting> missing(ClientConfig config, BindingView view) {

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.spi.TextParser;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import java.util.ArrayList;
@@ -30,17 +31,7 @@ import java.util.stream.Stream;
 public final class DocumentUpdates {
   private static final Set<String> COUNTING = Set.of("$inc", "$mul", "$pop", "$bit");
   private static final Set<String> APPENDING = Set.of("$push", "$pushAll");
-  private static final Set<String> SETTING =
-      Set.of(
-          "$set",
-          "$unset",
-          "$addToSet",
-          "$max",
-          "$min",
-          "$pull",
-          "$pullAll",
-          "$currentDate",
-          "$rename");
+  private static final Set<String> SETTING = ApiTables.names("mongodb-setting-operators");
   private static final Set<String> COMPARING =
       Set.of("$ne", "$nin", "$lt", "$lte", "$gt", "$gte", "$exists", "$not");
   private static final Set<String> COMBINING = Set.of("$and", "$or", "$nor", "$expr");

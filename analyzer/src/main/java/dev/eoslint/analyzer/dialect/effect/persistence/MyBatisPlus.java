@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -32,25 +33,7 @@ public record MyBatisPlus(
   private static final Set<String> FACTORIES =
       Set.of(LIBRARY + "core.toolkit.Wrappers", LIBRARY + "extension.toolkit.Db");
   private static final Map<String, String> COMPARISONS =
-      Map.of(
-          "eq",
-          "= %s",
-          "ne",
-          "<> %s",
-          "lt",
-          "< %s",
-          "le",
-          "<= %s",
-          "gt",
-          "> %s",
-          "ge",
-          ">= %s",
-          "in",
-          "IN (%s)",
-          "isNull",
-          "IS NULL",
-          "isNotNull",
-          "IS NOT NULL");
+      ApiTables.pairs("mybatis-plus-comparisons");
   private static final String SET = "assignments";
   private static final String WHERE = "conditions";
   private static final String HOLE = String.valueOf(SqlClassifier.HOLE);

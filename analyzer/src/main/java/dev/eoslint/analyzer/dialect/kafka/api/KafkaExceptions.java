@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.kafka.api;
 
 import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import java.util.Optional;
 import java.util.Set;
@@ -26,21 +27,7 @@ public final class KafkaExceptions {
   public static final String WAKEUP = ERRORS + "WakeupException";
   public static final String COMMIT_FAILED = PACKAGE + "clients.consumer.CommitFailedException";
 
-  private static final String RECOVERABLE = ERRORS + "ApplicationRecoverableException";
-  private static final String CONFIGURATION = ERRORS + "InvalidConfigurationException";
-  private static final String AUTHORIZATION = ERRORS + "AuthorizationException";
-
-  private static final Set<String> FATAL =
-      Set.of(
-          FENCED,
-          RECOVERABLE,
-          CONFIGURATION,
-          AUTHORIZATION,
-          ERRORS + "InvalidPidMappingException",
-          ERRORS + "InvalidTxnStateException",
-          ERRORS + "TransactionalIdAuthorizationException",
-          ERRORS + "ClusterAuthorizationException",
-          ERRORS + "UnsupportedVersionException");
+  private static final Set<String> FATAL = ApiTables.types("fatal-exceptions");
 
   private static final Set<String> CATCH_ALL =
       Set.of(

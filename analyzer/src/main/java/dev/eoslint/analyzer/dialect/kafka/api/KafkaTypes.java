@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.kafka.api;
 
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;
@@ -33,32 +34,7 @@ public final class KafkaTypes {
 
   public static final String CALLBACK = PRODUCERS + "Callback";
 
-  private static final Set<String> KNOWN =
-      Set.of(
-          KAFKA_PRODUCER,
-          PRODUCER,
-          PRODUCERS + "MockProducer",
-          PRODUCERS + "ProducerConfig",
-          PRODUCER_RECORD,
-          PRODUCERS + "RecordMetadata",
-          CALLBACK,
-          KAFKA_CONSUMER,
-          CONSUMER,
-          KAFKA_SHARE_CONSUMER,
-          SHARE_CONSUMER,
-          CONSUMERS + "ConsumerConfig",
-          CONSUMER_RECORD,
-          CONSUMER_RECORDS,
-          OFFSET_AND_METADATA,
-          CONSUMERS + "ConsumerRebalanceListener",
-          CONSUMERS + "ConsumerInterceptor",
-          GROUP_METADATA,
-          "org.apache.kafka.clients.CommonClientConfigs",
-          "org.apache.kafka.clients.admin.AdminClientConfig",
-          "org.apache.kafka.streams.StreamsConfig",
-          TOPIC_PARTITION,
-          PARTITION_INFO,
-          ISOLATION_LEVEL);
+  private static final Set<String> KNOWN = ApiTables.types("kafka-types");
 
   public static final Set<String> PRODUCER_TYPES = Set.of(KAFKA_PRODUCER, PRODUCER);
   private static final Set<String> DATA =

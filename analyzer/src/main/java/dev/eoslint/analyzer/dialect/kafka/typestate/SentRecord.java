@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.kafka.typestate;
 
-import dev.eoslint.analyzer.dialect.kafka.api.KafkaExceptions;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Optional;
 import java.util.Set;
@@ -17,18 +17,7 @@ import java.util.Set;
 public record SentRecord(Site send, int producer, boolean awaited, Optional<Site> handler)
     implements Typestate {
 
-  /** With these, nobody knows whether the record was written. */
-  private static final Set<String> IN_DOUBT =
-      Set.of(
-          "java.lang.Throwable",
-          "java.lang.Exception",
-          "java.lang.InterruptedException",
-          "java.util.concurrent.ExecutionException",
-          "java.util.concurrent.TimeoutException",
-          KafkaExceptions.KAFKA,
-          KafkaExceptions.API,
-          KafkaExceptions.RETRIABLE,
-          KafkaExceptions.TIMEOUT);
+  private static final Set<String> IN_DOUBT = ApiTables.types("in-doubt-exceptions");
 
   private static final Set<String> OF_FUTURES =
       Set.of("java.util.concurrent.ExecutionException", "java.util.concurrent.TimeoutException");

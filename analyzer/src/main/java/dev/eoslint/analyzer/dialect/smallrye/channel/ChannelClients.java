@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.kafka.ConfigConstants;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.FrameworkDefault;
@@ -32,18 +33,7 @@ record ChannelClients(Platform platform, Wiring wiring, ConfigConstants keys, bo
   private static final String ACKS = "acks";
   private static final String IDEMPOTENCE = "enable.idempotence";
 
-  /** Attributes of the connector that could be taken for misspelled keys of Kafka. */
-  private static final Set<String> OF_CONNECTOR =
-      Set.of(
-          "connector",
-          "enabled",
-          "topic",
-          "topics",
-          "retry",
-          "batch",
-          "key",
-          "partition",
-          "partitions");
+  private static final Set<String> OF_CONNECTOR = ApiTables.names("smallrye-attributes");
 
   private static final FrameworkDefault NO_AUTO_COMMIT =
       new FrameworkDefault("enable.auto.commit", "false", "SmallRye turns it off");

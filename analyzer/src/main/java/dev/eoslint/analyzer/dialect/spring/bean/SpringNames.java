@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.spring.bean;
 
-import java.util.List;
-import java.util.Map;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
+import java.util.Set;
 
 /**
  * The types of Spring that code imports on demand and that analysis can meet. A name that several
@@ -9,79 +9,12 @@ import java.util.Map;
  */
 public final class SpringNames {
 
-  private static final Map<String, List<String>> BY_PACKAGE =
-      Map.ofEntries(
-          Map.entry(
-              "org.springframework.beans.factory.annotation",
-              List.of("Autowired", "Qualifier", "Value")),
-          Map.entry(
-              "org.springframework.boot.autoconfigure.kafka",
-              List.of(
-                  "ConcurrentKafkaListenerContainerFactoryConfigurer",
-                  "DefaultKafkaConsumerFactoryCustomizer",
-                  "DefaultKafkaProducerFactoryCustomizer",
-                  "KafkaProperties")),
-          Map.entry(
-              "org.springframework.boot.context.properties", List.of("ConfigurationProperties")),
-          Map.entry(
-              "org.springframework.boot.kafka.autoconfigure",
-              List.of(
-                  "ConcurrentKafkaListenerContainerFactoryConfigurer",
-                  "DefaultKafkaConsumerFactoryCustomizer",
-                  "DefaultKafkaProducerFactoryCustomizer",
-                  "KafkaProperties")),
-          Map.entry(
-              "org.springframework.context.annotation",
-              List.of("Bean", "Conditional", "Configuration", "Primary", "Profile")),
-          Map.entry("org.springframework.messaging.handler.annotation", List.of("SendTo")),
-          Map.entry("org.springframework.core.env", List.of("Environment")),
-          Map.entry(
-              "org.springframework.kafka.annotation",
-              List.of("KafkaHandler", "KafkaListener", "KafkaListeners", "RetryableTopic")),
-          Map.entry(
-              "org.springframework.kafka.config",
-              List.of(
-                  "ConcurrentKafkaListenerContainerFactory",
-                  "ContainerCustomizer",
-                  "KafkaListenerContainerFactory",
-                  "KafkaStreamsConfiguration",
-                  "StreamsBuilderFactoryBean",
-                  "StreamsBuilderFactoryBeanConfigurer",
-                  "StreamsBuilderFactoryBeanCustomizer")),
-          Map.entry(
-              "org.springframework.kafka.core",
-              List.of(
-                  "ConsumerFactory",
-                  "DefaultKafkaConsumerFactory",
-                  "DefaultKafkaProducerFactory",
-                  "KafkaOperations",
-                  "KafkaTemplate",
-                  "ProducerFactory",
-                  "RoutingKafkaTemplate")),
-          Map.entry(
-              "org.springframework.kafka.listener",
-              List.of("AbstractConsumerSeekAware", "ConsumerSeekAware", "ContainerProperties")),
-          Map.entry("org.springframework.kafka.support", List.of("Acknowledgment")),
-          Map.entry(
-              "org.springframework.kafka.transaction",
-              List.of(
-                  "ChainedKafkaTransactionManager",
-                  "KafkaAwareTransactionManager",
-                  "KafkaTransactionManager")),
-          Map.entry("org.springframework.transaction", List.of("PlatformTransactionManager")),
-          Map.entry("org.springframework.transaction.annotation", List.of("Transactional")),
-          Map.entry("org.springframework.transaction.event", List.of("TransactionalEventListener")),
-          Map.entry("org.springframework.scheduling.annotation", List.of("Async")),
-          Map.entry("org.springframework.transaction.support", List.of("TransactionTemplate")));
+  private static final Set<String> TYPES = ApiTables.types("spring-types");
 
   private SpringNames() {}
 
   /** Returns whether {@code qualifiedName} is one of the types. */
   public static boolean contains(String qualifiedName) {
-    int dot = qualifiedName.lastIndexOf('.');
-    return dot > 0
-        && BY_PACKAGE
-            .getOrDefault(qualifiedName.substring(0, dot), List.of())
-            .contains(qualifiedName.substring(dot + 1));
+    return TYPES.contains(qualifiedName);
   }
 }

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.config.spring.SpringProperties;
 import dev.eoslint.analyzer.config.spring.SpringProperty;
 import dev.eoslint.analyzer.kafka.ClientRole;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.FrameworkDefault;
 import dev.eoslint.analyzer.model.IgnoredSetting;
@@ -45,57 +46,17 @@ public final class BootSettings {
           ISOLATION, "read_uncommitted", "Spring Boot writes it into every consumer");
 
   private static final Map<String, String> CONSUMER_FIELDS =
-      fields(
-          Map.of(
-              "enable-auto-commit",
-              "enable.auto.commit",
-              "isolation-level",
-              ISOLATION,
-              "group-id",
-              "group.id",
-              "auto-offset-reset",
-              "auto.offset.reset",
-              "max-poll-records",
-              "max.poll.records",
-              "max-poll-interval",
-              MAX_POLL_INTERVAL,
-              "auto-commit-interval",
-              "auto.commit.interval.ms",
-              "bootstrap-servers",
-              "bootstrap.servers",
-              "client-id",
-              "client.id"));
+      ApiTables.pairs("boot-consumer-fields");
 
   private static final Map<String, String> PRODUCER_FIELDS =
-      fields(
-          Map.of(
-              "acks", "acks",
-              "retries", "retries",
-              "bootstrap-servers", "bootstrap.servers",
-              "client-id", "client.id",
-              "batch-size", "batch.size"));
+      ApiTables.pairs("boot-producer-fields");
 
-  private static final Map<String, String> STREAMS_FIELDS =
-      fields(
-          Map.of(
-              "application-id", "application.id",
-              "bootstrap-servers", "bootstrap.servers",
-              "client-id", "client.id",
-              "replication-factor", "replication.factor",
-              "state-dir", "state.dir"));
+  private static final Map<String, String> STREAMS_FIELDS = ApiTables.pairs("boot-streams-fields");
 
   private static final String STREAMS = "spring.kafka.streams";
   private static final String GUARANTEE = "processing.guarantee";
 
   private BootSettings() {}
-
-  private static Map<String, String> fields(Map<String, String> fields) {
-    Map<String, String> sorted = new LinkedHashMap<>();
-    fields.entrySet().stream()
-        .sorted(Map.Entry.comparingByKey())
-        .forEach(entry -> sorted.put(entry.getKey(), entry.getValue()));
-    return sorted;
-  }
 
   /** Returns the configuration that Boot gives to consumers, once for each profile. */
   public static List<ClientConfig> consumers(SpringEnvironment environment) {

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.config.spring.SpringProperty;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.kafka.ClientRole;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.IgnoredSetting;
@@ -32,34 +33,11 @@ public final class IgnoredProperties {
   private static final Map<ClientRole, Map<String, String>> MEANT =
       Map.of(
           ClientRole.CONSUMER,
-              Map.of(
-                  "isolationlevel",
-                  "isolation.level",
-                  "autooffsetreset",
-                  "auto.offset.reset",
-                  "maxpollintervalms",
-                  "max.poll.interval.ms"),
+          ApiTables.pairs("boot-misplaced-consumer"),
           ClientRole.PRODUCER,
-              Map.of(
-                  "acks",
-                  "acks",
-                  "enableidempotence",
-                  "enable.idempotence",
-                  "transactionalid",
-                  "transactional.id",
-                  "transactionid",
-                  "transactional.id",
-                  "transactionidprefix",
-                  "transactional.id",
-                  "transactionalidprefix",
-                  "transactional.id",
-                  "propertiestransactionidprefix",
-                  "transactional.id",
-                  "transactiontimeout",
-                  "transaction.timeout.ms",
-                  "transactiontimeoutms",
-                  "transaction.timeout.ms"),
-          ClientRole.STREAMS, Map.of("processingguarantee", "processing.guarantee"));
+          ApiTables.pairs("boot-misplaced-producer"),
+          ClientRole.STREAMS,
+          ApiTables.pairs("boot-misplaced-streams"));
 
   private final ModuleContext module;
   private final Deferred<Set<String>> namedInCode = new Deferred<>(this::findNamesInCode);

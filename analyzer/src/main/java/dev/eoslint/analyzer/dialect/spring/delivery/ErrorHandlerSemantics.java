@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Numerals;
@@ -60,15 +61,7 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
   private static final String EXPONENTIAL = "org.springframework.util.backoff.ExponentialBackOff";
   private static final Set<String> BACK_OFFS =
       Set.of(FIXED, EXPONENTIAL, SpringTypes.KAFKA + "support.ExponentialBackOffWithMaxRetries");
-  static final Set<String> CALLBACKS =
-      Set.of(
-          "accept",
-          "handle",
-          "handleError",
-          "handleOne",
-          "handleRecord",
-          "handleRemaining",
-          "handleBatch");
+  static final Set<String> CALLBACKS = ApiTables.names("error-handler-methods");
 
   @Override
   public boolean knowsType(String name) {
