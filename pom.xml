@@ -26,6 +26,7 @@
     <module>lsp</module>
     <module>cli</module>
     <module>maven-plugin</module>
+    <module>drills</module>
     <module>test-fixtures</module>
     <module>verification/benchmarks</module>
     <module>verification/broker-proofs</module>
@@ -49,6 +50,7 @@
     <tests.jvm-options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.jvm-options>
     <version.asm>9.11.1</version.asm>
     <version.broker-proofs.kafka>4.4.0</version.broker-proofs.kafka>
+    <version.drills.oldest-kafka>3.2.3</version.drills.oldest-kafka>
     <version.error-prone>2.42.0</version.error-prone>
     <version.guava>33.8.0-jre</version.guava>
     <version.key-table.kafka-2.8>2.8.2</version.key-table.kafka-2.8>
@@ -60,6 +62,7 @@
     <version.maven>3.9.16</version.maven>
     <version.maven-plugin-tools>3.15.2</version.maven-plugin-tools>
     <version.picocli>4.7.7</version.picocli>
+    <version.spring-boot>3.5.6</version.spring-boot>
     <version.surefire>3.6.0</version.surefire>
   </properties>
 
@@ -140,6 +143,11 @@
       <dependency>
         <groupId>dev.eoslint</groupId>
         <artifactId>eoslint-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.eoslint</groupId>
+        <artifactId>eoslint-drills</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -324,8 +332,13 @@
       </dependency>
       <dependency>
         <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-autoconfigure</artifactId>
+        <version>${version.spring-boot}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-starter-data-jpa</artifactId>
-        <version>3.5.6</version>
+        <version>${version.spring-boot}</version>
       </dependency>
       <dependency>
         <groupId>org.springframework.kafka</groupId>
@@ -712,6 +725,7 @@
     <profile>
       <id>framework-proofs</id>
       <modules>
+        <module>verification/drill-proofs</module>
         <module>verification/effect-tables</module>
         <module>verification/framework-proofs</module>
         <module>verification/kotlin-proofs</module>

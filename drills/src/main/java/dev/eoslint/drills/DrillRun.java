@@ -1,0 +1,122 @@
+package dev.eoslint.drills;
+
+import dev.eoslint.drills.InconclusiveDrillError.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+
+/** One run of a drill: the steps that all faults are made of, and the records sent so far. */
+final class DrillRun {
+  final Plan plan;
+  final Cluster cluster;
+  final Waiter waiter;
+  final Group group;
+  final Instance application;
+
+  private final Map<TopicPartition, Long> startOffsets;
+  private final List<RecordMetadata> sent = new ArrayList<>();
+
+  DrillRun(Plan plan, Cluster cluster, Instance application) throws Exception {
+    this.plan = plan;
+    this.cluster = cluster;
+    this.waiter = cluster.waiter();
+    this.group = new Group(plan.group(), cluster.admin(), waiter);
+    this.application = application;
+    this.startOffsets = cluster.endOffsets(plan.topic());
+  }
+
+  DrillResult perform(Fault fault) throws Exception {
+    // Without an offset, auto.offset.reset=latest would skip the records and still seem to catch
+    // up.
+    rewind();
+    Optional<String> output = plan.outputTopic();
+    Map<TopicPartition, Long> outputStarts =
+        output.isPresent() ? cluster.endOffsets(output.get()) : Map.of();
+    fault.inject(this);
+    application.stop();
+    return new DrillResult(
+        output.isPresent()
+            ? Optional.of(cluster.read(output.get(), outputStarts))
+            : Optional.empty());
+  }
+
+  /** Moves the stopped application to the first record of this run. */
+  void rewind() throws Exception {
+    group.moveTo(startOffsets);
+  }
+
+  void restart() throws Exception {
+    application.stop();
+    group.awaitEmpty();
+    application.start();
+  }
+
+  void send(List<Input> records) throws Exception {
+    cluster.withProducer(Map.of(), producer -> send(records, producer));
+  }
+
+  void send(List<Input> records, Producer<Object, Object> producer) throws Exception {
+    for (Input record : records) {
+      sent.add(waiter.answer(producer.send(record.to(plan.topic(), null))));
+    }
+  }
+
+  /** Puts the sentinel, if there is one, behind the records in each of their partitions. */
+  void sendSentinel() throws Exception {
+    if (plan.sentinel().isEmpty()) {
+      return;
+    }
+    Input sentinel = plan.sentinel().get();
+    cluster.withProducer(
+        Map.of(),
+        producer -> {
+          for (int partition : sent.stream().map(RecordMetadata::partition).distinct().toList()) {
+            sent.add(waiter.answer(producer.send(sentinel.to(plan.topic(), partition))));
+          }
+        });
+  }
+
+  /** Returns the sent records that the group has not committed. */
+  List<RecordMetadata> uncommitted() throws Exception {
+    Map<TopicPartition, Long> offsets = group.offsets();
+    return sent.stream()
+        .filter(
+            record ->
+                offsets.getOrDefault(new TopicPartition(record.topic(), record.partition()), 0L)
+                    <= record.offset())
+        .toList();
+  }
+
+  void awaitCommit() throws Exception {
+    waiter.until(() -> uncommitted().isEmpty(), Reason.NEVER_CAUGHT_UP, this::describeLag);
+  }
+
+  /** Waits until the application is done with all that was sent. */
+  void catchUp() throws Exception {
+    sendSentinel();
+    awaitCommit();
+    waiter.until(
+        plan.finished(),
+        Reason.NEVER_CAUGHT_UP,
+        () -> "the offsets are committed, but the condition of finishedWhen() is still false.");
+  }
+
+  String describeLag() throws Exception {
+    String hint;
+    if (group.members().isEmpty()) {
+      hint =
+          "The group has no member: the application has stopped, or uses another group or broker.";
+    } else if (plan.sentinel().isEmpty()) {
+      hint =
+          "If the application commits a skipped record only with the next one, add a sentinel().";
+    } else {
+      hint = "Its log may show a record that keeps failing.";
+    }
+    return "the group '%s' has not committed %d of %d records on '%s'. %s"
+        .formatted(group.name(), uncommitted().size(), sent.size(), plan.topic(), hint);
+  }
+}

@@ -1,0 +1,53 @@
+package dev.eoslint.drills;
+
+import dev.eoslint.drills.InconclusiveDrillError.Reason;
+import java.util.Set;
+import java.util.concurrent.Callable;
+
+/**
+ * Keeps a system broken until the application has moved on, has stopped, or has proved persistent.
+ */
+record Outage(Action breakIt, Action repair, Callable<? extends Number> failedCalls, int attempts)
+    implements Fault {
+  @Override
+  public void inject(DrillRun run) throws Exception {
+    run.application.start();
+    run.group.awaitNewMember(Set.of(), "the application");
+    long earlier = failedCalls.call().longValue();
+    AutoCloseable repairing = repair::run;
+    try (repairing) {
+      breakIt.run();
+      run.send(run.plan.records());
+      run.sendSentinel();
+      awaitReaction(run, () -> failedCalls.call().longValue() - earlier);
+    }
+    // A restart would bring back a record that was skipped and not yet committed, and so hide its
+    // loss. Only an application that has stopped gets one.
+    run.sendSentinel();
+    run.waiter.until(() -> hasMovedOnOrStopped(run), Reason.NEVER_CAUGHT_UP, run::describeLag);
+    if (run.group.members().isEmpty()) {
+      run.restart();
+    }
+    run.catchUp();
+  }
+
+  private void awaitReaction(DrillRun run, Callable<Long> failures) throws Exception {
+    run.waiter.until(
+        () -> failures.call() > 0,
+        Reason.FAULT_NEVER_FIRED,
+        () -> "no call has failed during the outage.");
+    // A batch that is retried as a whole fails once for each of its records.
+    long persistent =
+        (long) attempts * (run.plan.records().size() + run.plan.sentinel().stream().count());
+    run.waiter.until(
+        () -> failures.call() >= persistent || hasMovedOnOrStopped(run),
+        Reason.NEVER_CAUGHT_UP,
+        () ->
+            "%d of the %d failed calls that end the outage were made, and %s If it is still retrying, shorten its back-off or lower outageAttempts()."
+                .formatted(failures.call(), persistent, run.describeLag()));
+  }
+
+  private static boolean hasMovedOnOrStopped(DrillRun run) throws Exception {
+    return run.uncommitted().isEmpty() || run.group.members().isEmpty();
+  }
+}

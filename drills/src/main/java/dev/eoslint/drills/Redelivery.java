@@ -1,0 +1,15 @@
+package dev.eoslint.drills;
+
+/** Delivers the records twice, as after a crash just before the commit of their offsets. */
+final class Redelivery implements Fault {
+  @Override
+  public void inject(DrillRun run) throws Exception {
+    run.send(run.plan.records());
+    run.application.start();
+    run.catchUp();
+    run.application.stop();
+    run.rewind();
+    run.application.start();
+    run.catchUp();
+  }
+}
