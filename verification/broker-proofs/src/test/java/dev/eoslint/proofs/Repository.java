@@ -69,6 +69,11 @@ final class Repository {
     return root().resolve(PAGES).resolve(rule + ".md");
   }
 
+  /** Returns the page that names the metrics of transactions. */
+  static Path monitoringPage() {
+    return root().resolve(Path.of("docs", "monitoring.md"));
+  }
+
   /** Returns the file with all that was observed. */
   static Path observations() {
     return root().resolve(MODULE).resolve("observations.tsv");
