@@ -66,7 +66,9 @@ public final class ChainLosses {
         .filter(it -> !chain.awaitsWork() || !it.step().is(Operation.Basic.OTHER_EFFECT))
         .filter(it -> chain.acknowledgments().isEmpty() || isOvertaken(it.fork()))
         .findFirst()
-        .map(it -> EvidentHarms.handedOff(it.fork(), it.step().site(), words));
+        .map(
+            it ->
+                EvidentHarms.handedOff(/* site= */ it.fork(), /* work= */ it.step().site(), words));
   }
 
   private boolean isOvertaken(Site fork) {
