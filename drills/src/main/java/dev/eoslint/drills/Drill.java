@@ -50,8 +50,10 @@ public final class Drill {
   private @Nullable String prefix;
   private @Nullable Input sentinel;
   private @Nullable Application application;
-  private Action before = () -> {};
-  private Action after = () -> {};
+
+  /** Stops a running application, and returns what starts it again. */
+  private @Nullable Callable<AutoCloseable> pause;
+
   private Callable<Boolean> finished = () -> true;
   private Duration timeout = Duration.ofSeconds(60);
   private int outageAttempts = 11;
@@ -115,8 +117,7 @@ public final class Drill {
   @CanIgnoreReturnValue
   public Drill application(Application starter) {
     application = starter;
-    before = () -> {};
-    after = () -> {};
+    pause = null;
     return this;
   }
 
@@ -131,12 +132,17 @@ public final class Drill {
           start.run();
           return stop::run;
         };
-    before = stop;
-    after = start;
+    pause =
+        () -> {
+          stop.run();
+          return start::run;
+        };
     return this;
   }
 
-  /** Adds a condition to wait for, if work goes on after the commit, as on a retry topic. */
+  /**
+   * Adds a condition that holds while no work is pending, for work that goes on after the commit.
+   */
   @CanIgnoreReturnValue
   public Drill finishedWhen(Callable<Boolean> condition) {
     finished = condition;
@@ -200,9 +206,17 @@ public final class Drill {
    */
   @CanIgnoreReturnValue
   public DrillResult fenceBeforeCommit() {
-    return run(
-        new Fencing(
-            required(prefix, "transactionalIdPrefix()"), required(outputTopic, "outputTopic()")));
+    return fence(/* restarts= */ true);
+  }
+
+  /**
+   * Fences as {@link #fenceBeforeCommit} does, but leaves the application to itself unless it
+   * stops. That shows code that goes on without seeking back. It also needs a {@link #sentinel}.
+   */
+  @CanIgnoreReturnValue
+  public DrillResult fenceWithoutRestart() {
+    require(sentinel != null, "sentinel()");
+    return fence(/* restarts= */ false);
   }
 
   /**
@@ -213,6 +227,9 @@ public final class Drill {
    */
   @CanIgnoreReturnValue
   public DrillResult secondInstance(Application second) {
+    // Spring numbers the ids of a prefix, so a used context can be at tx-2 while a new one has
+    // tx-0.
+    require(pause == null, "two new instances, so application() instead of runningApplication()");
     require(records.size() > 1, "a record() for each of the two instances");
     return run(new SecondInstance(required(prefix, "transactionalIdPrefix()"), second));
   }
@@ -241,6 +258,14 @@ public final class Drill {
     return run(new Kill(processed, Optional.ofNullable(prefix)));
   }
 
+  private DrillResult fence(boolean restarts) {
+    return run(
+        new Fencing(
+            required(prefix, "transactionalIdPrefix()"),
+            required(outputTopic, "outputTopic()"),
+            restarts));
+  }
+
   private DrillResult run(Fault fault) {
     Plan plan =
         new Plan(
@@ -261,12 +286,13 @@ public final class Drill {
       if (!remoteAllowed) {
         advertised.forEach(Loopback::requireHost);
       }
-      AutoCloseable resuming = after::run;
-      try (resuming;
+      try (AutoCloseable resuming = pause == null ? null : pause.call();
           instance) {
-        before.run();
         return new DrillRun(plan, cluster, instance).perform(fault);
       }
+    } catch (NoSuchMethodError missing) {
+      throw new InconclusiveDrillError(
+          Reason.COULD_NOT_RUN, missing + ". Drills need kafka-clients 3.2 to 4.x.", missing);
     } catch (Exception failure) {
       if (failure instanceof InterruptedException) {
         Thread.currentThread().interrupt();

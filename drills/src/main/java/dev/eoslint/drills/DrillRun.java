@@ -37,7 +37,7 @@ final class DrillRun {
     Map<TopicPartition, Long> outputStarts =
         output.isPresent() ? cluster.endOffsets(output.get()) : Map.of();
     fault.inject(this);
-    application.stop();
+    stop();
     return new DrillResult(
         output.isPresent()
             ? Optional.of(cluster.read(output.get(), outputStarts))
@@ -49,8 +49,15 @@ final class DrillRun {
     group.moveTo(startOffsets);
   }
 
-  void restart() throws Exception {
+  void stop() throws Exception {
     application.stop();
+    if (application.isProcess()) {
+      group.evictMembers();
+    }
+  }
+
+  void restart() throws Exception {
+    stop();
     group.awaitEmpty();
     application.start();
   }

@@ -11,10 +11,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class Fencing implements Fault {
   private final String prefix;
   private final String outputTopic;
+  private final boolean restarts;
   private final AtomicBoolean armed = new AtomicBoolean(true);
   private final CompletableFuture<Boolean> aborted = new CompletableFuture<>();
 
-  Fencing(String prefix, String outputTopic) {
+  Fencing(String prefix, String outputTopic, boolean restarts) {
+    this.restarts = restarts;
     this.prefix = prefix;
     this.outputTopic = outputTopic;
   }
@@ -25,6 +27,13 @@ final class Fencing implements Fault {
     run.send(run.plan.allButLastRecord());
     run.application.start();
     run.awaitCommit();
+    Action reaction = restarts ? run::restart : new Recovery(run)::await;
+    fenceLastRecord(run);
+    reaction.run();
+    run.catchUp();
+  }
+
+  private void fenceLastRecord(DrillRun run) throws Exception {
     FencingInterceptor.Listener listener =
         (id, topic) -> {
           if (id.startsWith(prefix) && topic.equals(outputTopic) && armed.getAndSet(false)) {
@@ -44,8 +53,6 @@ final class Fencing implements Fault {
           "the producer that wrote to '%s' has no open transaction on this broker."
               .formatted(outputTopic));
     }
-    run.restart();
-    run.catchUp();
   }
 
   /** Kafka only logs what an interceptor throws, so a failure is passed to the test's thread. */

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.MemberDescription;
@@ -18,9 +19,14 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 record Group(String name, Admin admin, Waiter waiter) {
 
   Set<String> members() throws Exception {
+    return members(any -> true);
+  }
+
+  private Set<String> members(Predicate<MemberDescription> which) throws Exception {
     try {
       return waiter.answer(admin.describeConsumerGroups(List.of(name)).all()).values().stream()
           .flatMap(group -> group.members().stream())
+          .filter(which)
           .map(MemberDescription::consumerId)
           .collect(Collectors.toSet());
     } catch (GroupIdNotFoundException notYetUsed) {
@@ -28,12 +34,12 @@ record Group(String name, Admin admin, Waiter waiter) {
     }
   }
 
-  /** Waits until a consumer joins that is not among the {@code known} ones. */
-  void awaitNewMember(Set<String> known, String instance) throws Exception {
-    waiter.until(
-        () -> !known.containsAll(members()),
-        Reason.FAULT_NEVER_FIRED,
-        () -> "%s has not joined the group '%s'.".formatted(instance, name));
+  /** Returns the members that have a partition of the topic. During a rebalance there are none. */
+  Set<String> readersOf(String topic) throws Exception {
+    return members(
+        member ->
+            member.assignment().topicPartitions().stream()
+                .anyMatch(partition -> partition.topic().equals(topic)));
   }
 
   void awaitEmpty() throws Exception {
@@ -45,7 +51,9 @@ record Group(String name, Admin admin, Waiter waiter) {
                 .formatted(name));
   }
 
-  /** Removes the members of a killed process, which would stay until their sessions expire. */
+  /**
+   * Removes the members of a process that has ended, which would stay until their sessions expire.
+   */
   void evictMembers() throws Exception {
     if (!members().isEmpty()) {
       try {

@@ -33,4 +33,8 @@ final class Instance implements AutoCloseable {
   public void close() throws Exception {
     stop();
   }
+
+  boolean isProcess() {
+    return application instanceof ChildProcess;
+  }
 }

@@ -1,7 +1,6 @@
 package dev.eoslint.drills;
 
 import dev.eoslint.drills.InconclusiveDrillError.Reason;
-import java.util.Set;
 import java.util.concurrent.Callable;
 
 /**
@@ -12,26 +11,21 @@ record Outage(Action breakIt, Action repair, Callable<? extends Number> failedCa
   @Override
   public void inject(DrillRun run) throws Exception {
     run.application.start();
-    run.group.awaitNewMember(Set.of(), "the application");
+    Recovery recovery = new Recovery(run);
     long earlier = failedCalls.call().longValue();
     AutoCloseable repairing = repair::run;
     try (repairing) {
       breakIt.run();
       run.send(run.plan.records());
       run.sendSentinel();
-      awaitReaction(run, () -> failedCalls.call().longValue() - earlier);
+      awaitReaction(run, recovery, () -> failedCalls.call().longValue() - earlier);
     }
-    // A restart would bring back a record that was skipped and not yet committed, and so hide its
-    // loss. Only an application that has stopped gets one.
-    run.sendSentinel();
-    run.waiter.until(() -> hasMovedOnOrStopped(run), Reason.NEVER_CAUGHT_UP, run::describeLag);
-    if (run.group.members().isEmpty()) {
-      run.restart();
-    }
+    recovery.await();
     run.catchUp();
   }
 
-  private void awaitReaction(DrillRun run, Callable<Long> failures) throws Exception {
+  private void awaitReaction(DrillRun run, Recovery recovery, Callable<Long> failures)
+      throws Exception {
     run.waiter.until(
         () -> failures.call() > 0,
         Reason.FAULT_NEVER_FIRED,
@@ -40,14 +34,10 @@ record Outage(Action breakIt, Action repair, Callable<? extends Number> failedCa
     long persistent =
         (long) attempts * (run.plan.records().size() + run.plan.sentinel().stream().count());
     run.waiter.until(
-        () -> failures.call() >= persistent || hasMovedOnOrStopped(run),
+        () -> failures.call() >= persistent || recovery.hasMovedOnOrStopped(),
         Reason.NEVER_CAUGHT_UP,
         () ->
             "%d of the %d failed calls that end the outage were made, and %s If it is still retrying, shorten its back-off or lower outageAttempts()."
                 .formatted(failures.call(), persistent, run.describeLag()));
-  }
-
-  private static boolean hasMovedOnOrStopped(DrillRun run) throws Exception {
-    return run.uncommitted().isEmpty() || run.group.members().isEmpty();
   }
 }

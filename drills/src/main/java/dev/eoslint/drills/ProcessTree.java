@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A running process with its descendants, such as the JVM that a start script runs. */
@@ -27,6 +29,15 @@ final class ProcessTree implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(onShutdown);
     forward(root.getInputStream(), System.out);
     forward(root.getErrorStream(), System.err);
+    watchDescendants();
+  }
+
+  /** A start script can fail and leave its children behind. */
+  private void watchDescendants() {
+    if (root.isAlive()) {
+      root.descendants().forEach(known::add);
+      CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(this::watchDescendants);
+    }
   }
 
   /**

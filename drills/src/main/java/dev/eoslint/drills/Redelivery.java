@@ -7,7 +7,7 @@ final class Redelivery implements Fault {
     run.send(run.plan.records());
     run.application.start();
     run.catchUp();
-    run.application.stop();
+    run.stop();
     run.rewind();
     run.application.start();
     run.catchUp();

@@ -18,7 +18,10 @@ record SecondInstance(String prefix, Application other) implements Fault {
     Set<String> members = run.group.members();
     try (Instance second = new Instance(other)) {
       second.start();
-      run.group.awaitNewMember(members, "the second instance");
+      run.waiter.until(
+          () -> !members.containsAll(run.group.members()),
+          Reason.FAULT_NEVER_FIRED,
+          () -> "the second instance has not joined the group.");
       run.application.stop();
       run.waiter.until(
           () -> run.group.members().stream().noneMatch(members::contains),

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,11 +21,7 @@ final class ChildProcessTest {
     Path marker = folder.resolve("running");
     List<ProcessHandle> processes;
     try (var tree = (ProcessTree) ChildProcess.java(Launcher.class, marker.toString()).start()) {
-      new Waiter(Duration.ofMinutes(1))
-          .until(
-              () -> Files.exists(marker),
-              InconclusiveDrillError.Reason.COULD_NOT_RUN,
-              () -> "no start");
+      awaitFile(marker);
       processes = ProcessHandle.current().descendants().toList();
       if (kill) {
         tree.kill();
@@ -35,11 +32,42 @@ final class ChildProcessTest {
     assertThat(Files.exists(marker)).isEqualTo(kill);
   }
 
+  @Test
+  void childOfAFailedScriptEnds() throws Exception {
+    Process script =
+        new ProcessBuilder(
+                ProcessHandle.current().info().command().orElseThrow(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                Launcher.class.getName(),
+                folder.resolve("running").toString())
+            .start();
+    awaitFile(folder.resolve("running"));
+    List<ProcessHandle> orphans = script.descendants().toList();
+
+    try (var tree = new ProcessTree(script)) {
+      script.destroyForcibly().waitFor();
+    }
+
+    assertThat(orphans).hasSize(1).noneMatch(ProcessTree::isRunning);
+  }
+
+  private static void awaitFile(Path file) throws Exception {
+    new Waiter(Duration.ofMinutes(1))
+        .until(
+            () -> Files.exists(file),
+            InconclusiveDrillError.Reason.COULD_NOT_RUN,
+            () -> "no start");
+  }
+
   /** Stands for a start script, which passes no signal on. */
   static final class Launcher {
     public static void main(String[] args) throws Exception {
       String java = ProcessHandle.current().info().command().orElseThrow();
-      new ProcessBuilder(java, Service.class.getName(), args[0]).start().waitFor();
+      new ProcessBuilder(
+              java, "-cp", System.getProperty("java.class.path"), Service.class.getName(), args[0])
+          .start()
+          .waitFor();
     }
   }
 

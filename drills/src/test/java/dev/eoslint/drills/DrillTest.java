@@ -62,6 +62,14 @@ final class DrillTest {
   }
 
   @Test
+  void usedContextIsNoFirstInstance() {
+    Drill drill = on("localhost").runningApplication(() -> {}, starts::incrementAndGet);
+
+    assertThatThrownBy(() -> drill.secondInstance(() -> () -> {}))
+        .hasMessageContaining("two new instances");
+  }
+
+  @Test
   void emptyPrefixCannotNameEveryId() {
     assertThatThrownBy(() -> on("localhost").transactionalIdPrefix(""))
         .hasMessageContaining("must not be empty");

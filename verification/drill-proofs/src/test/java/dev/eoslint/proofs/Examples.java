@@ -69,7 +69,7 @@ record Examples(String broker, Billing billing, Payments payments) {
   }
 
   void killMidBatch() {
-    payments.answerAfter(Duration.ofMillis(200));
+    payments.answerAfter(Duration.ofMillis(500));
     Drill drill = Drill.on(broker).group("billing").topic("orders");
     IntStream.range(0, 20).forEach(number -> drill.record("alice", "order-" + number));
     drill

@@ -29,12 +29,12 @@ final class Payments implements AutoCloseable {
   }
 
   private void answer(HttpExchange request) throws IOException {
-    LockSupport.parkNanos(latency.toNanos());
     boolean refuses = down;
     String key = request.getRequestHeaders().getFirst("Idempotency-Key");
     if (refuses) {
       refused.incrementAndGet();
     } else if (key == null || keys.add(key)) {
+      LockSupport.parkNanos(latency.toNanos());
       charges.add(request.getRequestURI().getPath().substring(1));
     }
     request.sendResponseHeaders(refuses ? 503 : 204, -1);

@@ -52,7 +52,9 @@ final class PlainBilling implements AutoCloseable {
             producer.commitTransaction();
           } else {
             bill(order, producer, payments);
-            consumer.commitSync(next);
+            if (!autoCommits()) {
+              consumer.commitSync(next);
+            }
           }
         }
       }
@@ -82,12 +84,17 @@ final class PlainBilling implements AutoCloseable {
     }
   }
 
+  private boolean autoCommits() {
+    return billing.mistake() == Mistake.AUTO_COMMITS
+        || billing.mistake() == Mistake.QUEUES_IN_MEMORY;
+  }
+
   private KafkaConsumer<String, String> consumer() {
     Map<String, Object> config = new HashMap<>();
     config.put("bootstrap.servers", billing.broker());
     config.put("group.id", "billing");
     config.put("isolation.level", billing.isolationLevel());
-    config.put("enable.auto.commit", billing.mistake() == Mistake.AUTO_COMMITS);
+    config.put("enable.auto.commit", autoCommits());
     config.put("heartbeat.interval.ms", 100);
     config.put("fetch.max.wait.ms", 50);
     return new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
