@@ -51,9 +51,6 @@ public final class Drill {
   private @Nullable Input sentinel;
   private @Nullable Application application;
 
-  /** Stops a running application, and returns what starts it again. */
-  private @Nullable Callable<AutoCloseable> pause;
-
   private Callable<Boolean> finished = () -> true;
   private Duration timeout = Duration.ofSeconds(60);
   private int outageAttempts = 11;
@@ -117,7 +114,7 @@ public final class Drill {
   @CanIgnoreReturnValue
   public Drill application(Application starter) {
     application = starter;
-    pause = null;
+
     return this;
   }
 
@@ -127,16 +124,7 @@ public final class Drill {
    */
   @CanIgnoreReturnValue
   public Drill runningApplication(Action stop, Action start) {
-    application =
-        () -> {
-          start.run();
-          return stop::run;
-        };
-    pause =
-        () -> {
-          stop.run();
-          return start::run;
-        };
+    application = new RunningApplication(stop, start);
     return this;
   }
 
@@ -229,7 +217,9 @@ public final class Drill {
   public DrillResult secondInstance(Application second) {
     // Spring numbers the ids of a prefix, so a used context can be at tx-2 while a new one has
     // tx-0.
-    require(pause == null, "two new instances, so application() instead of runningApplication()");
+    require(
+        !(application instanceof RunningApplication),
+        "two new instances, so application() instead of runningApplication()");
     require(records.size() > 1, "a record() for each of the two instances");
     return run(new SecondInstance(required(prefix, "transactionalIdPrefix()"), second));
   }
@@ -286,9 +276,13 @@ public final class Drill {
       if (!remoteAllowed) {
         advertised.forEach(Loopback::requireHost);
       }
-      try (AutoCloseable resuming = pause == null ? null : pause.call();
+      Group consumers = new Group(plan.group(), cluster.admin(), cluster.waiter());
+      try (AutoCloseable resuming =
+              application instanceof RunningApplication running
+                  ? running.pause(consumers, plan.topic())
+                  : null;
           instance) {
-        return new DrillRun(plan, cluster, instance).perform(fault);
+        return new DrillRun(plan, cluster, consumers, instance).perform(fault);
       }
     } catch (NoSuchMethodError missing) {
       throw new InconclusiveDrillError(

@@ -20,11 +20,11 @@ final class DrillRun {
   private final Map<TopicPartition, Long> startOffsets;
   private final List<RecordMetadata> sent = new ArrayList<>();
 
-  DrillRun(Plan plan, Cluster cluster, Instance application) throws Exception {
+  DrillRun(Plan plan, Cluster cluster, Group group, Instance application) throws Exception {
     this.plan = plan;
     this.cluster = cluster;
     this.waiter = cluster.waiter();
-    this.group = new Group(plan.group(), cluster.admin(), waiter);
+    this.group = group;
     this.application = application;
     this.startOffsets = cluster.endOffsets(plan.topic());
   }

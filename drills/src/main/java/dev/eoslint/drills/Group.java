@@ -1,7 +1,9 @@
 package dev.eoslint.drills;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.drills.InconclusiveDrillError.Reason;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +42,20 @@ record Group(String name, Admin admin, Waiter waiter) {
         member ->
             member.assignment().topicPartitions().stream()
                 .anyMatch(partition -> partition.topic().equals(topic)));
+  }
+
+  /**
+   * Waits for the end of a rebalance, and returns the readers of the topic. A consumer that is
+   * closed while it joins blocks its group until its session expires.
+   */
+  @CanIgnoreReturnValue
+  Set<String> awaitReaders(String topic) throws Exception {
+    Set<String> readers = new HashSet<>();
+    waiter.until(
+        () -> readers.addAll(readersOf(topic)),
+        Reason.COULD_NOT_RUN,
+        () -> "no member of the group '%s' reads '%s'.".formatted(name, topic));
+    return readers;
   }
 
   void awaitEmpty() throws Exception {

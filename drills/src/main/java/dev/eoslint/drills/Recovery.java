@@ -18,12 +18,7 @@ final class Recovery {
   /** Waits until the started application reads the topic. */
   Recovery(DrillRun run) throws Exception {
     this.run = run;
-    run.waiter.until(
-        () -> !hasStopped(),
-        Reason.FAULT_NEVER_FIRED,
-        () ->
-            "no member of the group '%s' reads '%s'."
-                .formatted(run.group.name(), run.plan.topic()));
+    readers.addAll(run.group.awaitReaders(run.plan.topic()));
   }
 
   boolean hasMovedOnOrStopped() throws Exception {

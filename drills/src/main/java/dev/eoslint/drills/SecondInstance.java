@@ -22,6 +22,7 @@ record SecondInstance(String prefix, Application other) implements Fault {
           () -> !members.containsAll(run.group.members()),
           Reason.FAULT_NEVER_FIRED,
           () -> "the second instance has not joined the group.");
+      run.group.awaitReaders(run.plan.topic());
       run.application.stop();
       run.waiter.until(
           () -> run.group.members().stream().noneMatch(members::contains),

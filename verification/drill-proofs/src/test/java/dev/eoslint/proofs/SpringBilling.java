@@ -47,6 +47,7 @@ final class SpringBilling {
                 "spring.kafka.consumer.enable-auto-commit="
                     + (billing.mistake() == Mistake.AUTO_COMMITS),
                 "spring.kafka.consumer.heartbeat-interval=100ms",
+                "spring.kafka.consumer.properties.session.timeout.ms=20000",
                 "spring.kafka.consumer.fetch-max-wait=50ms",
                 "spring.kafka.producer.properties.interceptor.classes=dev.eoslint.drills.FencingInterceptor");
     if (billing.transactional()) {

@@ -91,19 +91,19 @@ final class SpringListenerTest extends DrillFixture {
       var other = context.getBean(KafkaListenerContainerFactory.class).createContainer("invoices");
       other.getContainerProperties().setGroupId("billing");
       other.setupMessageListener((MessageListener<String, String>) invoice -> {});
-      listeners.stop();
 
       drill()
-          .application(
+          .runningApplication(
+              () -> {
+                listeners.stop();
+                other.stop();
+              },
               () -> {
                 other.start();
                 listeners.start();
-                return () -> {
-                  listeners.stop();
-                  other.stop();
-                };
               })
           .outage(payments::goDown, payments::comeBack, payments::refusedCalls);
+      other.stop();
 
       assertThat(payments.charges()).containsExactly("order-1");
     }
