@@ -3,6 +3,7 @@ package dev.eoslint.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.fixtures.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,6 +85,26 @@ final class ApiCompatibilityTest {
                 assertThat(facts).containsSubsequence("public String file()", "public final type"));
   }
 
+  @Test
+  void internalMembersAreNoApi() {
+    assertThat(ApiSignatures.of(Grown.class))
+        .filteredOn(fact -> fact.contains("("))
+        .containsExactly(
+            "public " + Grown.class.getName() + "(String)", "public String released()");
+  }
+
+  /** A released record that has gained an internal component and an internal method. */
+  public record Grown(String released, @Internal int added) {
+    public Grown(String released) {
+      this(released, 0);
+    }
+
+    @Internal
+    public boolean isEmpty() {
+      return added == 0;
+    }
+  }
+
   private static void check(Path file, boolean update) throws IOException, ClassNotFoundException {
     RecordedApi recorded = RecordedApi.parse(Files.readString(file));
     assertThat(removed(recorded)).as("removed or changed API").isEmpty();
@@ -96,7 +117,7 @@ final class ApiCompatibilityTest {
     List<String> added = current.missingIn(recorded);
     assertThat(added)
         .withFailMessage(
-            "This API is not recorded:\n  %s\nMake it internal, or record it with: %s",
+            "This API is not recorded:\n  %s\nMark it @Internal, or record it with: %s",
             String.join("\n  ", added), UPDATE)
         .isEmpty();
   }

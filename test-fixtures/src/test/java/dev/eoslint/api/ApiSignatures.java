@@ -1,11 +1,14 @@
 package dev.eoslint.api;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.eoslint.analyzer.model.Internal;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -79,6 +82,7 @@ final class ApiSignatures {
     }
     visible(type.getDeclaredFields()).map(Field::toGenericString).sorted().forEach(facts::add);
     visible(type.getDeclaredConstructors())
+        .filter(constructor -> !takesInternalComponent(constructor))
         .map(Constructor::toGenericString)
         .sorted()
         .forEach(facts::add);
@@ -95,12 +99,27 @@ final class ApiSignatures {
         .toList();
   }
 
-  private static <M extends Member> Stream<M> visible(M[] members) {
+  private static <M extends Member & AnnotatedElement> Stream<M> visible(M[] members) {
     return Stream.of(members)
         .filter(
             member ->
                 !member.isSynthetic()
+                    && !isInternal(member)
                     && (member.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0);
+  }
+
+  private static boolean isInternal(AnnotatedElement element) {
+    return element.isAnnotationPresent(Internal.class);
+  }
+
+  private static boolean takesInternalComponent(Constructor<?> constructor) {
+    RecordComponent[] components = constructor.getDeclaringClass().getRecordComponents();
+    return components != null
+        && Stream.of(components).anyMatch(ApiSignatures::isInternal)
+        && Stream.of(components)
+            .map(RecordComponent::getType)
+            .toList()
+            .equals(List.of(constructor.getParameterTypes()));
   }
 
   private static boolean overridesObject(String method) {
@@ -112,6 +131,7 @@ final class ApiSignatures {
     Class<?> outer = type.getEnclosingClass();
     return Modifier.isPublic(type.getModifiers())
         && !type.isSynthetic()
+        && !isInternal(type)
         && (outer == null || isPublic(outer));
   }
 }
