@@ -24,7 +24,7 @@ class ChatModerator extends Thread {
     private final Map<String, Object> consumerConfig = new HashMap<String, Object>() {{
         put("bootstrap.servers", "chat-kafka:9092");
         put("group.id", "chat-moderator");
-        put("enable.auto.commit", "true"); // expect: auto-commit-in-transactional-loop
+        put("enable.auto.commit", "true"); // expect: auto-commit-in-transactional-loop (error)
         put("isolation.level", "read_committed");
         put("key.deserializer", "org.apache.kafka.common.serialization.StringDeserializer");
         put("value.deserializer", "org.apache.kafka.common.serialization.StringDeserializer");

@@ -28,7 +28,7 @@ public final class ParcelSortRelay {
     in.setProperty(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, "hub-broker-1:9092,hub-broker-2:9092");
     in.setProperty(ConsumerConfig.GROUP_ID_CONFIG, "parcel-sort");
     in.setProperty(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-    in.setProperty(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "true"); // expect: auto-commit-in-transactional-loop
+    in.setProperty(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "true"); // expect: auto-commit-in-transactional-loop (error)
     in.setProperty(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
     in.setProperty(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, StringDeserializer.class.getName());
     in.setProperty(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, StringDeserializer.class.getName());

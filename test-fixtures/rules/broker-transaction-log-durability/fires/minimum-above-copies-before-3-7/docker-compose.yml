@@ -14,7 +14,7 @@ services:
       KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INTERNAL:PLAINTEXT
       KAFKA_INTER_BROKER_LISTENER_NAME: INTERNAL
       KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 2
-      KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: 3  # expect: broker-transaction-log-durability
+      KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: 3  # expect: broker-transaction-log-durability (error)
   kafka2:
     image: wurstmeister/kafka:2.13-2.8.1
     depends_on:

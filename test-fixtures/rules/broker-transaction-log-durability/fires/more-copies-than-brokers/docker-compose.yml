@@ -14,7 +14,7 @@ services:
       KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INTERNAL:PLAINTEXT
       KAFKA_INTER_BROKER_LISTENER_NAME: INTERNAL
       KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 2
-      KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 3  # expect: broker-transaction-log-durability
+      KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 3  # expect: broker-transaction-log-durability (error)
       KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: 2
   tram-kafka-2:
     image: confluentinc/cp-kafka:7.5.0

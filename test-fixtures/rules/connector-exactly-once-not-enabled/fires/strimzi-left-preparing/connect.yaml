@@ -17,4 +17,4 @@ metadata:
 spec:
   class: io.debezium.connector.postgresql.PostgresConnector
   config:
-    exactly.once.support: required # expect: connector-exactly-once-not-enabled
+    exactly.once.support: required # expect: connector-exactly-once-not-enabled (error)

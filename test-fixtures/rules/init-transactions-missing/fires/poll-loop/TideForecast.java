@@ -36,7 +36,7 @@ class TideForecast {
                 if (batch.isEmpty()) {
                     continue;
                 }
-                forecasts.beginTransaction(); // expect: init-transactions-missing
+                forecasts.beginTransaction(); // expect: init-transactions-missing (error)
                 for (ConsumerRecord<String, String> level : batch) {
                     forecasts.send(new ProducerRecord<>("tide-forecasts", level.key(), level.value().strip()));
                 }

@@ -14,7 +14,7 @@ class ShipmentSplit {
                      new KafkaProducer<>(props, new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
             shipments.forEach(shipment -> {
-                producer.initTransactions(); // expect: init-transactions-repeated
+                producer.initTransactions(); // expect: init-transactions-repeated (error)
                 producer.beginTransaction();
                 for (String crate : shipment) {
                     producer.send(new ProducerRecord<>("crates", crate));

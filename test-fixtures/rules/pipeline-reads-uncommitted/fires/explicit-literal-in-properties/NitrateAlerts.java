@@ -22,7 +22,7 @@ class NitrateAlerts {
         consumerProps.put("bootstrap.servers", "aqua-kafka:9092");
         consumerProps.put("group.id", "nitrate-alerts");
         consumerProps.put("enable.auto.commit", "false");
-        consumerProps.put("isolation.level", "read_uncommitted"); // expect: pipeline-reads-uncommitted
+        consumerProps.put("isolation.level", "read_uncommitted"); // expect: pipeline-reads-uncommitted (error)
         consumerProps.put("key.deserializer", "org.apache.kafka.common.serialization.StringDeserializer");
         consumerProps.put("value.deserializer", "org.apache.kafka.common.serialization.DoubleDeserializer");
 

@@ -20,7 +20,7 @@ public final class WillImport {
   public void importAll(String file) {
     try {
       List<String> wills = reader.readDeeds(file);
-      // expect: transaction-not-completed
+      // expect: transaction-not-completed (error)
       producer.beginTransaction();
       try {
         for (String will : wills) {

@@ -24,7 +24,7 @@ public class LoadGenerator {
             Thread thread = new Thread(() -> { // expect: unchecked-send (info)
                 try {
                     for (int n = 0; n < 1_000; n++) {
-                        producer.beginTransaction(); // expect: transactional-producer-shared-across-threads
+                        producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
                         producer.send(new ProducerRecord<>("load", "thread-" + number, "record " + n));
                         producer.commitTransaction();
                     }

@@ -9,7 +9,7 @@ spring:
       isolation-level: read_committed
     producer:
       acks: all
-      transaction-id-prefix: payments- # expect: fixed-transactional-id-with-replicas
+      transaction-id-prefix: payments- # expect: fixed-transactional-id-with-replicas (error)
 
 payment:
   url: https://payments.example.com

@@ -6,4 +6,4 @@ kafka:
     servers: ${KAFKA_SERVERS}
   consumers:
     pricing:
-      enable.auto.commit: true # expect: auto-commit-in-transactional-loop
+      enable.auto.commit: true # expect: auto-commit-in-transactional-loop (error)

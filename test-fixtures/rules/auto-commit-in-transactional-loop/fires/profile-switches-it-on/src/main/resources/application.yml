@@ -11,4 +11,4 @@ spring:
   config.activate.on-profile: production
   kafka:
     consumer:
-      enable-auto-commit: true # expect: auto-commit-in-transactional-loop
+      enable-auto-commit: true # expect: auto-commit-in-transactional-loop (error)

@@ -6,7 +6,7 @@ spring:
     consumer:
       group-id: pricing
       isolation-level: read_committed
-      enable-auto-commit: true # expect: auto-commit-in-transactional-loop
+      enable-auto-commit: true # expect: auto-commit-in-transactional-loop (error)
       auto-offset-reset: earliest
     producer:
       transaction-id-prefix: pricing-${HOSTNAME}-

@@ -16,7 +16,7 @@ spring:
           level: read_committed
         enable:
           auto:
-            commit: true # expect: auto-commit-in-transactional-loop
+            commit: true # expect: auto-commit-in-transactional-loop (error)
         max:
           poll:
             records: 50

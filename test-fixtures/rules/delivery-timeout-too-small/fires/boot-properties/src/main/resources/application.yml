@@ -4,4 +4,4 @@ spring:
     producer:
       acks: all
       properties:
-        delivery.timeout.ms: 15000 # expect: delivery-timeout-too-small
+        delivery.timeout.ms: 15000 # expect: delivery-timeout-too-small (error)

@@ -4,7 +4,7 @@ spring:
   kafka:
     bootstrap-servers: ${KAFKA_BOOTSTRAP}
     producer:
-      transaction-id-prefix: invoice-posting- # expect: fixed-transactional-id-with-replicas
+      transaction-id-prefix: invoice-posting- # expect: fixed-transactional-id-with-replicas (error)
     consumer:
       group-id: invoice-posting
       enable-auto-commit: false

@@ -3,5 +3,5 @@ spring:
     producer:
       properties:
         transactional:
-          id: claim-triage # expect: fixed-transactional-id-with-replicas
+          id: claim-triage # expect: fixed-transactional-id-with-replicas (error)
         max.block.ms: 20000

@@ -1,4 +1,4 @@
 spring:
   kafka:
     producer:
-      transaction-id-prefix: parcel-scan- # expect: fixed-transactional-id-with-replicas
+      transaction-id-prefix: parcel-scan- # expect: fixed-transactional-id-with-replicas (error)

@@ -1,4 +1,4 @@
 harvest:
   field-topic: fields.harvested
   silo-topic: silos.filled
-  transactional-id: harvest-booking # expect: fixed-transactional-id-with-replicas
+  transactional-id: harvest-booking # expect: fixed-transactional-id-with-replicas (error)

@@ -6,4 +6,4 @@ spring:
       properties:
         processing.guarantee: at_least_once
         enable.idempotence: true
-        producer.retries: 0 # expect: idempotence-config-conflict
+        producer.retries: 0 # expect: idempotence-config-conflict (error)

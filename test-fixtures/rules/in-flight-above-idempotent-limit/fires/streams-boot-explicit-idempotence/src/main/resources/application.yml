@@ -6,4 +6,4 @@ spring:
       properties:
         processing.guarantee: at_least_once
         producer.enable.idempotence: true
-        producer.max.in.flight.requests.per.connection: 20 # expect: in-flight-above-idempotent-limit
+        producer.max.in.flight.requests.per.connection: 20 # expect: in-flight-above-idempotent-limit (error)

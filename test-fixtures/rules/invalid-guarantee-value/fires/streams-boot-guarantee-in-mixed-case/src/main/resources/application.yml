@@ -4,4 +4,4 @@ spring:
     streams:
       application-id: chalet-nights
       properties:
-        "[processing.guarantee]": Exactly_Once # expect: invalid-guarantee-value
+        "[processing.guarantee]": Exactly_Once # expect: invalid-guarantee-value (error)

@@ -1,2 +1,2 @@
 kafka:
-  isolation.level: read_uncommitted # expect: pipeline-reads-uncommitted
+  isolation.level: read_uncommitted # expect: pipeline-reads-uncommitted (error)

@@ -9,6 +9,6 @@ class Weigh extends Stage {
 
   @Override
   void publish() {
-    producer.send(new ProducerRecord<>("parcels", "Weigh")); // expect: send-outside-transaction, unchecked-send (info)
+    producer.send(new ProducerRecord<>("parcels", "Weigh")); // expect: send-outside-transaction (error), unchecked-send (info)
   }
 }

@@ -3,4 +3,4 @@ spring:
     bootstrap-servers: kafka:9092
     consumer:
       properties:
-        group.instance.id: harvests-view # expect: static-member-id-shared
+        group.instance.id: harvests-view # expect: static-member-id-shared (error)

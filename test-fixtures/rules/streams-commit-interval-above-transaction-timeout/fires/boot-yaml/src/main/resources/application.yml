@@ -5,4 +5,4 @@ spring:
       application-id: claims
       properties:
         processing.guarantee: exactly_once_v2
-        commit.interval.ms: 30000 # expect: streams-commit-interval-above-transaction-timeout
+        commit.interval.ms: 30000 # expect: streams-commit-interval-above-transaction-timeout (error)

@@ -6,4 +6,4 @@ spring:
         processing.guarantee: exactly_once_v2
         main:
           consumer:
-            isolation.level: read_uncommitted # expect: streams-eos-isolation-bypassed
+            isolation.level: read_uncommitted # expect: streams-eos-isolation-bypassed (error)

@@ -5,4 +5,4 @@ spring:
       properties:
         processing.guarantee: exactly_once_v2
         producer:
-          acks: 1 # expect: streams-eos-producer-weakened
+          acks: 1 # expect: streams-eos-producer-weakened (error)

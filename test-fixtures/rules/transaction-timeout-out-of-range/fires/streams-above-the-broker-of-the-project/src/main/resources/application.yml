@@ -5,4 +5,4 @@ spring:
       application-id: cheese-wheels
       properties:
         processing.guarantee: exactly_once_v2
-        producer.transaction.timeout.ms: 120000 # expect: transaction-timeout-out-of-range
+        producer.transaction.timeout.ms: 120000 # expect: transaction-timeout-out-of-range (error)

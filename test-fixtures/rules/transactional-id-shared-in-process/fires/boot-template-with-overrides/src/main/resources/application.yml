@@ -4,4 +4,4 @@ spring:
   kafka:
     bootstrap-servers: ${KAFKA_BOOTSTRAP}
     producer:
-      transaction-id-prefix: exam-results- # expect: transactional-id-shared-in-process
+      transaction-id-prefix: exam-results- # expect: transactional-id-shared-in-process (error)

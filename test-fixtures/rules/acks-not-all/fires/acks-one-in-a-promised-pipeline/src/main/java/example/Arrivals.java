@@ -13,7 +13,7 @@ public class Arrivals {
   }
 
   // eoslint:guarantee[at-least-once]
-  @KafkaListener(topics = "arrivals", groupId = "ferries") // expect: unmet-guarantee
+  @KafkaListener(topics = "arrivals", groupId = "ferries") // expect: unmet-guarantee (error)
   public void on(String ferry) throws Exception {
     kafka.send("dues", ferry).get();
   }

@@ -13,7 +13,7 @@ public class Factories {
     return new GrainConsumers(
         Map.of(
             "isolation.level", "read_committed",
-            "enable.auto.commit", true)); // expect: auto-commit-in-transactional-loop
+            "enable.auto.commit", true)); // expect: auto-commit-in-transactional-loop (error)
   }
 
   static class GrainConsumers extends DefaultKafkaConsumerFactory<String, String> {

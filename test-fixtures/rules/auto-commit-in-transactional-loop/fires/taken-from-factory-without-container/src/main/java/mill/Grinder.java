@@ -25,7 +25,7 @@ public class Grinder implements Runnable {
 
   @Override
   public void run() {
-    try (Consumer<String, String> consumer = consumers.createConsumer("mill", null); // expect: auto-commit-in-transactional-loop
+    try (Consumer<String, String> consumer = consumers.createConsumer("mill", null); // expect: auto-commit-in-transactional-loop (error)
         Producer<String, String> producer = producers.createProducer()) {
       consumer.subscribe(List.of("grain"));
       while (true) {

@@ -11,6 +11,6 @@ public class Sorter {
       writer.send(new ProducerRecord<>("crates", pick.value()));
     }
     writer.commitTransaction();
-    reader.commitSync(); // expect: consumer-commit-in-transactional-loop
+    reader.commitSync(); // expect: consumer-commit-in-transactional-loop (error)
   }
 }

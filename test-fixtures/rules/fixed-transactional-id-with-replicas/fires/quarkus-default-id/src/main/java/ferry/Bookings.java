@@ -9,7 +9,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 
 @ApplicationScoped
 public class Bookings {
-  @Channel("tickets") // expect: fixed-transactional-id-with-replicas
+  @Channel("tickets") // expect: fixed-transactional-id-with-replicas (error)
   KafkaTransactions<String> tickets;
 
   @Incoming("bookings")

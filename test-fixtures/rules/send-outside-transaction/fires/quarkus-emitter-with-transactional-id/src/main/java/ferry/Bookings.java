@@ -11,6 +11,6 @@ public class Bookings {
   Emitter<String> tickets;
 
   public CompletionStage<Void> issue(String booking) {
-    return tickets.send(booking); // expect: send-outside-transaction
+    return tickets.send(booking); // expect: send-outside-transaction (error)
   }
 }

@@ -14,7 +14,7 @@ public class Tickets {
 
   @POST
   public Uni<Void> issue(List<String> bookings) {
-    return tickets.withTransaction( // expect: transactional-producer-shared-across-threads
+    return tickets.withTransaction( // expect: transactional-producer-shared-across-threads (error)
         emitter -> {
           bookings.forEach(emitter::send);
           return Uni.createFrom().voidItem();

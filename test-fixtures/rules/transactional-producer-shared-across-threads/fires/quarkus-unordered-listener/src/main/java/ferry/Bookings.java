@@ -16,7 +16,7 @@ public class Bookings {
   @Incoming("bookings")
   @Blocking(ordered = false)
   public Uni<Void> issue(Message<String> booking) {
-    return tickets.withTransactionAndAck( // expect: transactional-producer-shared-across-threads
+    return tickets.withTransactionAndAck( // expect: transactional-producer-shared-across-threads (error)
         booking,
         emitter -> {
           emitter.send(booking.getPayload().strip());

@@ -31,7 +31,7 @@ final class KafkaClaimSource implements ClaimSource {
 
   @Override
   public void acknowledge(ClaimBatch batch) {
-    consumer.commitSync(((KafkaClaimBatch) batch).nextOffsets()); // expect: consumer-commit-in-transactional-loop
+    consumer.commitSync(((KafkaClaimBatch) batch).nextOffsets()); // expect: consumer-commit-in-transactional-loop (error)
   }
 
   @Override

@@ -28,7 +28,7 @@ public final class BordereauPublisher {
   public void publish(YearMonth month, Producer<String, String> producer) throws IOException {
     try (producer) {
       Bordereau bordereau = Bordereau.read(folder, month);
-      producer.beginTransaction(); // expect: init-transactions-missing
+      producer.beginTransaction(); // expect: init-transactions-missing (error)
       int number = 0;
       for (String line : bordereau.lines()) {
         number++;

@@ -26,7 +26,7 @@ public final class ReserveTransactions implements AutoCloseable {
   /** Writes a reserve for each referral and returns whether they were written. */
   boolean reserve(ConsumerRecords<String, String> referrals) {
     try {
-      producer.beginTransaction(); // expect: offsets-not-in-transaction
+      producer.beginTransaction(); // expect: offsets-not-in-transaction (error)
       for (ConsumerRecord<String, String> referral : referrals) {
         producer.send(new ProducerRecord<>(reserves, referral.key(), "open"));
       }

@@ -81,7 +81,7 @@ public final class ManifestWorker extends Thread {
   /** Aborts and makes the producer ready for the next transaction. */
   private void recover() {
     producer.abortTransaction();
-    producer.initTransactions(); // expect: init-transactions-repeated
+    producer.initTransactions(); // expect: init-transactions-repeated (error)
   }
 
   private void returnTo(ConsumerRecords<String, String> closed) {

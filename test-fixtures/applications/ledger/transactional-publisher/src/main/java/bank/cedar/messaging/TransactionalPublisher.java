@@ -64,7 +64,7 @@ public final class TransactionalPublisher implements AutoCloseable {
       work.publishWith(this);
       producer.commitTransaction();
     } catch (TimeoutException late) {
-      producer.abortTransaction(); // expect: commit-timeout-then-abort
+      producer.abortTransaction(); // expect: commit-timeout-then-abort (error)
       throw new TransactionAbortedException("The commit took too long.", late);
     } catch (ProducerFencedException
         | InvalidProducerEpochException
@@ -95,7 +95,7 @@ public final class TransactionalPublisher implements AutoCloseable {
 
   /** Publishes a single record without the cost of a transaction. */
   public void announce(String topic, String key, String value) {
-    producer.send(new ProducerRecord<>(topic, key, value)); // expect: send-outside-transaction
+    producer.send(new ProducerRecord<>(topic, key, value)); // expect: send-outside-transaction (error)
   }
 
   /** Moves a consumer group forward with the transaction that is open. */

@@ -15,7 +15,7 @@ public final class TariffProducerSettings extends ProducerSettings {
   @Override
   protected void addTo(Properties properties) {
     super.addTo(properties);
-    properties.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "tariff-publisher"); // expect: fixed-transactional-id-with-replicas
+    properties.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "tariff-publisher"); // expect: fixed-transactional-id-with-replicas (error)
     properties.put(ProducerConfig.LINGER_MS_CONFIG, 50);
     properties.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, LARGEST_REQUEST);
   }

@@ -99,7 +99,7 @@ public final class BatchRunner implements Runnable {
     } catch (KafkaException failure) {
       failures++;
       LOG.warn("Batch of {} records of {} failed, failure {}", batch.count(), topic, failures, failure);
-      producer.abortTransaction(); // expect: abort-without-rewind
+      producer.abortTransaction(); // expect: abort-without-rewind (error)
       if (failures == FAILURES_IN_A_ROW) {
         throw new RunnerStoppedException("The runner of " + topic + " fails again and again.", failure);
       }
@@ -112,7 +112,7 @@ public final class BatchRunner implements Runnable {
     for (TopicPartition partition : batch.partitions()) {
       List<ConsumerRecord<String, String>> records = batch.records(partition);
       ConsumerRecord<String, String> last = records.get(records.size() - 1);
-      next.put(partition, new OffsetAndMetadata(last.offset(), last.leaderEpoch(), "")); // expect: offset-not-incremented
+      next.put(partition, new OffsetAndMetadata(last.offset(), last.leaderEpoch(), "")); // expect: offset-not-incremented (error)
     }
     return next;
   }

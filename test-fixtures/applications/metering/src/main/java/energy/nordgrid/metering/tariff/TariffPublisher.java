@@ -39,7 +39,7 @@ public final class TariffPublisher implements AutoCloseable {
     LocalDate today = LocalDate.now(clock);
     List<Price> prices = folder.pricesOf(today);
     try {
-      producer.beginTransaction(); // expect: transaction-not-completed
+      producer.beginTransaction(); // expect: transaction-not-completed (error)
       if (prices.isEmpty()) {
         LOG.info("There is no price list for {}", today);
         return;

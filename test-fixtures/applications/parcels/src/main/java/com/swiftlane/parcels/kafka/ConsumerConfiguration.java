@@ -34,8 +34,8 @@ public class ConsumerConfiguration {
     ConsumerFactory<String, String> scanConsumers() {
         Map<String, Object> settings = common();
         settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 100);
-        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, true); // expect: auto-commit-in-transactional-loop
-        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_uncommitted"); // expect: pipeline-reads-uncommitted
+        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, true); // expect: auto-commit-in-transactional-loop (error)
+        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_uncommitted"); // expect: pipeline-reads-uncommitted (error)
         return new DefaultKafkaConsumerFactory<>(settings);
     }
 

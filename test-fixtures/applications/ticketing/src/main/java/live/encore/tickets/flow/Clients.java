@@ -24,7 +24,7 @@ public final class Clients {
                         entry(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv("KAFKA")),
                         entry(ConsumerConfig.GROUP_ID_CONFIG, group),
                         entry(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false"),
-                        // expect: pipeline-reads-uncommitted
+                        // expect: pipeline-reads-uncommitted (error)
                         entry(ConsumerConfig.ISOLATION_LEVEL_CONFIG, level(IsolationLevel.READ_UNCOMMITTED)),
                         entry(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest")),
                 new StringDeserializer(),

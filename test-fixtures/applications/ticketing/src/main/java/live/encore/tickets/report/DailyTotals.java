@@ -36,7 +36,7 @@ public final class DailyTotals {
                     producer.send(new ProducerRecord<>(Topics.DAILY_TOTALS, hall, count.toString())));
             producer.commitTransaction();
         } finally {
-            producer.abortTransaction(); // expect: transaction-call-out-of-order
+            producer.abortTransaction(); // expect: transaction-call-out-of-order (error)
         }
     }
 }

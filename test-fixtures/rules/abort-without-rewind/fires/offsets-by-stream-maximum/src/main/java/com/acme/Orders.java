@@ -50,7 +50,7 @@ public class Orders {
         } catch (ProducerFencedException e) {
           throw e;
         } catch (KafkaException e) {
-          // expect: abort-without-rewind
+          // expect: abort-without-rewind (error)
           producer.abortTransaction();
         }
       }

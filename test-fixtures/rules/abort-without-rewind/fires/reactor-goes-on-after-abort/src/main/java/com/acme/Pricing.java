@@ -40,7 +40,7 @@ class Pricing {
                 sender
                     .send(poll.map(order -> priced(order, order.key())))
                     .concatWith(transactions.commit())
-                    .onErrorResume(error -> transactions.abort()) // expect: abort-without-rewind
+                    .onErrorResume(error -> transactions.abort()) // expect: abort-without-rewind (error)
     )
         .retryWhen(Retry.backoff(10, Duration.ofSeconds(1)))
         .blockLast();

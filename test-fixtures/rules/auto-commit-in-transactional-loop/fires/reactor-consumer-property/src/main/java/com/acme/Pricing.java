@@ -29,7 +29,7 @@ class Pricing {
     producer.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "pricing-" + System.getenv("HOSTNAME"));
 
     ReceiverOptions<String, String> options =
-        // expect: auto-commit-in-transactional-loop
+        // expect: auto-commit-in-transactional-loop (error)
         ReceiverOptions.<String, String>create(consumer)
             .consumerProperty(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, true)
             .subscription(List.of("orders"));

@@ -31,7 +31,7 @@ public class Clients {
 
     Settings complete() {
       values.put("isolation.level", "read_committed");
-      values.put("enable.auto.commit", "true"); // expect: auto-commit-in-transactional-loop
+      values.put("enable.auto.commit", "true"); // expect: auto-commit-in-transactional-loop (error)
       return this;
     }
   }

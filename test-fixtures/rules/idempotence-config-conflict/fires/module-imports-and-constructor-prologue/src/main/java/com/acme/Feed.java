@@ -10,7 +10,7 @@ public final class Feed {
     Map<String, Object> config = new HashMap<>();
     config.put("bootstrap.servers", "kafka:9092");
     config.put("enable.idempotence", "true");
-    config.put(ProducerConfig.ACKS_CONFIG, "1"); // expect: idempotence-config-conflict
+    config.put(ProducerConfig.ACKS_CONFIG, "1"); // expect: idempotence-config-conflict (error)
     this(config);
   }
 

@@ -13,7 +13,7 @@ public class Gondolas {
         this.template = template;
     }
 
-    @KafkaListener(topics = "gondola-positions") // expect: pipeline-spans-clusters
+    @KafkaListener(topics = "gondola-positions") // expect: pipeline-spans-clusters (error)
     public void moved(String position) {
         template.send("gondola-arrivals", position);
     }

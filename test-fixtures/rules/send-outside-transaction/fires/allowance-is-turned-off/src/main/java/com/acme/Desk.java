@@ -12,7 +12,7 @@ public class Desk {
 
   @PostMapping("/orders")
   public void place(@RequestBody String order) {
-    // expect: send-outside-transaction
+    // expect: send-outside-transaction (error)
     kafka.send("orders", order);
   }
 }

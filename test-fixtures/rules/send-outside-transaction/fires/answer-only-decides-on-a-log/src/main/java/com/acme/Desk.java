@@ -15,7 +15,7 @@ public class Desk {
     if (kafka.isTransactional()) {
       System.out.println("tx");
     }
-    // expect: send-outside-transaction
+    // expect: send-outside-transaction (error)
     kafka.send("orders", order);
   }
 }

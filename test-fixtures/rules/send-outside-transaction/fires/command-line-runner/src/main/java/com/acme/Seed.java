@@ -11,7 +11,7 @@ public class Seed implements CommandLineRunner {
 
   @Override
   public void run(String... args) {
-    // expect: send-outside-transaction
+    // expect: send-outside-transaction (error)
     kafka.send("orders", "a");
   }
 }

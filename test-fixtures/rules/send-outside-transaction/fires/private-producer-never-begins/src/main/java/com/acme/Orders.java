@@ -16,7 +16,7 @@ public class Orders {
   }
 
   public void publish(String order) {
-    // expect: send-outside-transaction
+    // expect: send-outside-transaction (error)
     producer.send(new ProducerRecord<>("orders", order));
   }
 }

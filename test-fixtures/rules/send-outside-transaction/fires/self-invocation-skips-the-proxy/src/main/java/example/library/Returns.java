@@ -20,7 +20,7 @@ public class Returns {
 
   @Transactional
   public void close(String id) {
-    // expect: send-outside-transaction
+    // expect: send-outside-transaction (error)
     kafka.send("loans-closed", id);
   }
 }

@@ -26,7 +26,7 @@ public class ReadingsJob {
             .setBootstrapServers("kafka:9092")
             .setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE)
             .setTransactionalIdPrefix("meter-readings")
-            .setProperty("transaction.timeout.ms", "60000") // expect: transaction-expires-before-checkpoint
+            .setProperty("transaction.timeout.ms", "60000") // expect: transaction-expires-before-checkpoint (error)
             .setRecordSerializer(
                 KafkaRecordSerializationSchema.builder()
                     .setTopic("readings")

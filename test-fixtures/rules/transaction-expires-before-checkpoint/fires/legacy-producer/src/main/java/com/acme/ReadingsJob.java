@@ -15,7 +15,7 @@ public class ReadingsJob {
     kafka.put("bootstrap.servers", "kafka:9092");
     kafka.put("group.id", "meters");
     kafka.put("isolation.level", "read_committed");
-    kafka.put("transaction.timeout.ms", 10 * 1000); // expect: transaction-expires-before-checkpoint
+    kafka.put("transaction.timeout.ms", 10 * 1000); // expect: transaction-expires-before-checkpoint (error)
     FlinkKafkaProducer<String> producer =
         new FlinkKafkaProducer<>("readings", new SimpleStringSchema(), kafka, null,
             FlinkKafkaProducer.Semantic.EXACTLY_ONCE, 5);

@@ -22,7 +22,7 @@ public class ReadingsJob {
             + "'properties.bootstrap.servers' = 'kafka:9092', "
             + "'sink.delivery-guarantee' = 'exactly-once', "
             + "'sink.transactional-id-prefix' = 'meter-readings', "
-            + "'properties.transaction.timeout.ms' = '900000', " // expect: transaction-expires-before-checkpoint
+            + "'properties.transaction.timeout.ms' = '900000', " // expect: transaction-expires-before-checkpoint (error)
             + "'format' = 'json')");
     tables.executeSql("INSERT INTO readings SELECT meter, kwh FROM raw_readings WHERE kwh > 0");
   }

@@ -24,7 +24,7 @@ public class ReadingsJob {
     KafkaSink<String> sink =
         KafkaSink.<String>builder()
             .setBootstrapServers("kafka:9092")
-            .setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE) // expect: transactional-api-without-id
+            .setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE) // expect: transactional-api-without-id (error)
             .setProperty("transaction.timeout.ms", "900000")
             .setRecordSerializer(
                 KafkaRecordSerializationSchema.builder()

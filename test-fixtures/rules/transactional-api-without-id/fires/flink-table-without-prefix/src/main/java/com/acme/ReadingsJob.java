@@ -20,7 +20,7 @@ public class ReadingsJob {
             + "'connector' = 'kafka', "
             + "'topic' = 'readings', "
             + "'properties.bootstrap.servers' = 'kafka:9092', "
-            + "'sink.delivery-guarantee' = 'exactly-once', " // expect: transactional-api-without-id
+            + "'sink.delivery-guarantee' = 'exactly-once', " // expect: transactional-api-without-id (error)
             + "'properties.transaction.timeout.ms' = '900000', "
             + "'format' = 'json')");
     tables.executeSql("INSERT INTO readings SELECT meter, kwh FROM raw_readings WHERE kwh > 0");

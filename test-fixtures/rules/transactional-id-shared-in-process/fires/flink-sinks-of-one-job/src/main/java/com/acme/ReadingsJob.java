@@ -37,7 +37,7 @@ public class ReadingsJob {
         KafkaSink.<String>builder()
             .setBootstrapServers("kafka:9092")
             .setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE)
-            .setTransactionalIdPrefix("meter-readings") // expect: transactional-id-shared-in-process
+            .setTransactionalIdPrefix("meter-readings") // expect: transactional-id-shared-in-process (error)
             .setProperty("transaction.timeout.ms", "900000")
             .setRecordSerializer(
                 KafkaRecordSerializationSchema.builder()

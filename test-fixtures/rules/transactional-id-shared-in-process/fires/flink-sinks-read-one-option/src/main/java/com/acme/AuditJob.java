@@ -47,7 +47,7 @@ public class AuditJob {
         KafkaSink.<String>builder()
             .setBootstrapServers("kafka:9092")
             .setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE)
-            .setTransactionalIdPrefix(config.get(AUDIT_PREFIX)) // expect: transactional-id-shared-in-process
+            .setTransactionalIdPrefix(config.get(AUDIT_PREFIX)) // expect: transactional-id-shared-in-process (error)
             .setProperty("transaction.timeout.ms", "900000")
             .setRecordSerializer(
                 KafkaRecordSerializationSchema.builder()

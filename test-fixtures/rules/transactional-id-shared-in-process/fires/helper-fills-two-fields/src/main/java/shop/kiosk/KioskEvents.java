@@ -39,7 +39,7 @@ public final class KioskEvents {
   private static KafkaProducer<String, Long> newProducer(String brokers) {
     Map<String, Object> config = new LinkedHashMap<>();
     config.put(BOOTSTRAP_SERVERS_CONFIG, brokers);
-    config.put(TRANSACTIONAL_ID_CONFIG, "kiosk-events"); // expect: transactional-id-shared-in-process
+    config.put(TRANSACTIONAL_ID_CONFIG, "kiosk-events"); // expect: transactional-id-shared-in-process (error)
     KafkaProducer<String, Long> producer =
         new KafkaProducer<>(config, new StringSerializer(), new LongSerializer());
     producer.initTransactions();

@@ -4,7 +4,7 @@ import io.micronaut.configuration.kafka.annotation.KafkaClient;
 import io.micronaut.configuration.kafka.annotation.KafkaKey;
 import io.micronaut.configuration.kafka.annotation.Topic;
 
-// expect: transactional-id-shared-in-process
+// expect: transactional-id-shared-in-process (error)
 @KafkaClient(id = "invoices", transactionalId = "invoices-${HOSTNAME}")
 interface InvoiceClient {
 

@@ -13,7 +13,7 @@ public class RefundsConfig {
   ProducerFactory<String, String> refundsFactory() {
     Map<String, Object> props = new HashMap<>();
     props.put("bootstrap.servers", "kafka:9092");
-    // expect: transactional-id-shared-in-process
+    // expect: transactional-id-shared-in-process (error)
     props.put("transactional.id", "orders-");
     DefaultKafkaProducerFactory<String, String> factory = new DefaultKafkaProducerFactory<>(props);
     return factory;

@@ -14,7 +14,7 @@ public class ReturnsConfig {
     Map<String, Object> props = new HashMap<>();
     props.put("bootstrap.servers", "kafka:9092");
     DefaultKafkaProducerFactory<String, String> factory = new DefaultKafkaProducerFactory<>(props);
-    // expect: transactional-id-shared-in-process
+    // expect: transactional-id-shared-in-process (error)
     factory.setTransactionIdPrefix("orders-");
     return factory;
   }

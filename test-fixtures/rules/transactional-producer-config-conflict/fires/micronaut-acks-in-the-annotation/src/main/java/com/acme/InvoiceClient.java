@@ -6,7 +6,7 @@ import io.micronaut.configuration.kafka.annotation.Topic;
 
 @KafkaClient(
     transactionalId = "invoices-${HOSTNAME}",
-    // expect: transactional-producer-config-conflict
+    // expect: transactional-producer-config-conflict (error)
     acks = KafkaClient.Acknowledge.ONE)
 interface InvoiceClient {
 

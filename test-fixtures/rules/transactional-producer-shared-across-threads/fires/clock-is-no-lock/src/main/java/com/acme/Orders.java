@@ -29,7 +29,7 @@ public class Orders {
   @PostMapping("/a")
   public void publish(String order) {
     java.time.Clock c = clock();
-    // expect: transactional-producer-shared-across-threads
+    // expect: transactional-producer-shared-across-threads (error)
     producer.beginTransaction();
     producer.send(new ProducerRecord<>("orders", order));
     producer.commitTransaction();

@@ -15,6 +15,6 @@ class InvoiceController {
 
   @Post("/{id}")
   void submit(String id, @Body String invoice) {
-    invoices.send(id, invoice); // expect: transactional-producer-shared-across-threads
+    invoices.send(id, invoice); // expect: transactional-producer-shared-across-threads (error)
   }
 }

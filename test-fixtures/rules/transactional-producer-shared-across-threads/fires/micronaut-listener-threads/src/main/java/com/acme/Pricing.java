@@ -18,7 +18,7 @@ import org.apache.kafka.common.IsolationLevel;
     isolation = IsolationLevel.READ_COMMITTED,
     errorStrategy = @ErrorStrategy(value = ErrorStrategyValue.RETRY_ON_ERROR, retryCount = Integer.MAX_VALUE),
     properties = @Property(name = ConsumerConfig.MAX_POLL_RECORDS_CONFIG, value = "1"),
-    // expect: transactional-producer-shared-across-threads
+    // expect: transactional-producer-shared-across-threads (error)
     threads = 4)
 class Pricing {
 

@@ -21,7 +21,7 @@ class OrderController {
   Mono<Void> place(@RequestBody String order) {
     Mono<SenderRecord<String, String, String>> record =
         Mono.just(SenderRecord.create(new ProducerRecord<>("orders", order), order));
-    // expect: transactional-producer-shared-across-threads
+    // expect: transactional-producer-shared-across-threads (error)
     return sender.sendTransactionally(Mono.just(record)).then();
   }
 }

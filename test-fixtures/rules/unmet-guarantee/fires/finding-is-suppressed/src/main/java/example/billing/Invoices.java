@@ -13,7 +13,7 @@ public class Invoices {
   }
 
   // eoslint:guarantee[at-least-once]
-  @KafkaListener(topics = "orders", groupId = "billing") // expect: unmet-guarantee
+  @KafkaListener(topics = "orders", groupId = "billing") // expect: unmet-guarantee (error)
   public void onOrder(String order) {
     // eoslint:ignore[unchecked-send] the broker is never down
     template.send("invoices", order);

@@ -13,7 +13,7 @@ public class Invoices {
   }
 
   // eoslint:guarantee[exactly-once]
-  @KafkaListener(topics = "orders", groupId = "billing") // expect: unmet-guarantee
+  @KafkaListener(topics = "orders", groupId = "billing") // expect: unmet-guarantee (error)
   public void onOrder(String order) {
     template.send("invoices", order).join();
   }

@@ -20,7 +20,7 @@ public final class OrderLog {
       consumer.subscribe(List.of("orders"));
       // eoslint:guarantee[at-least-once]
       while (true) {
-        ConsumerRecords<String, String> orders = consumer.poll(Duration.ofSeconds(1)); // expect: unmet-guarantee
+        ConsumerRecords<String, String> orders = consumer.poll(Duration.ofSeconds(1)); // expect: unmet-guarantee (error)
         consumer.commitSync(); // expect: commit-before-processing (info)
         for (ConsumerRecord<String, String> order : orders) {
           System.out.println(order.value());

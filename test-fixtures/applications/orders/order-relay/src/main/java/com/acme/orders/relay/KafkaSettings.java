@@ -17,7 +17,7 @@ final class KafkaSettings {
   static final String AUDIT_TRAIL = "orders.audit";
   static final String CAPTURED_PAYMENTS = "payments.captured";
 
-  static final String RELAY_TRANSACTIONAL_ID = "order-relay"; // expect: transactional-id-shared-in-process
+  static final String RELAY_TRANSACTIONAL_ID = "order-relay"; // expect: transactional-id-shared-in-process (error)
 
   private KafkaSettings() {}
 

@@ -40,7 +40,7 @@ public final class SailTelemetry {
         } catch (KafkaException e) {
           log.error("Frame is lost", e);
           try {
-            producer.abortTransaction(); // expect: abort-on-fatal-error
+            producer.abortTransaction(); // expect: abort-on-fatal-error (error)
           } catch (KafkaException again) {
             log.error("Abort failed as well", again);
           }

@@ -33,7 +33,7 @@ public final class ClearingLoop {
         cleared.send(new ProducerRecord<>("cleared-bookings", booking.key(), booking.value()));
       }
       if (sum != 0) {
-        cleared.abortTransaction(); // expect: abort-without-rewind
+        cleared.abortTransaction(); // expect: abort-without-rewind (error)
         continue;
       }
       cleared.sendOffsetsToTransaction(batch.nextOffsets(), bookings.groupMetadata());

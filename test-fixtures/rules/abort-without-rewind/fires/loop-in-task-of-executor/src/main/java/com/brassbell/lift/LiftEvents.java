@@ -62,7 +62,7 @@ public final class LiftEvents implements AutoCloseable {
     } catch (ProducerFencedException | OutOfOrderSequenceException | AuthorizationException e) {
       open.set(false);
     } catch (KafkaException e) {
-      producer.abortTransaction(); // expect: abort-without-rewind
+      producer.abortTransaction(); // expect: abort-without-rewind (error)
     }
   }
 

@@ -58,7 +58,7 @@ public final class SpratNets {
       catches.close();
       throw fatal;
     } catch (KafkaException failure) {
-      catches.abortTransaction(); // expect: abort-without-rewind
+      catches.abortTransaction(); // expect: abort-without-rewind (error)
       return Outcome.FAILED;
     }
   }

@@ -60,7 +60,7 @@ public final class MoistureRelay {
         | InvalidTxnStateException fatal) {
       return Outcome.BROKEN;
     } catch (KafkaException failure) {
-      moistures.abortTransaction(); // expect: abort-without-rewind
+      moistures.abortTransaction(); // expect: abort-without-rewind (error)
       return Outcome.FAILED;
     }
   }

@@ -46,7 +46,7 @@ public class BuoyPipeline {
         producer.close();
         throw e;
       } catch (KafkaException e) {
-        producer.abortTransaction(); // expect: abort-without-rewind
+        producer.abortTransaction(); // expect: abort-without-rewind (error)
         // Give the brokers some time, then go on.
         consumer.pause(consumer.assignment());
         Thread.sleep(BACKOFF.toMillis());

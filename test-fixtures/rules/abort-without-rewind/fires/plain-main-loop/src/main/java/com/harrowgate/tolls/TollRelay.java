@@ -53,7 +53,7 @@ public final class TollRelay {
           throw e;
         } catch (KafkaException e) {
           System.err.println("Transaction failed: " + e.getMessage());
-          producer.abortTransaction(); // expect: abort-without-rewind
+          producer.abortTransaction(); // expect: abort-without-rewind (error)
         }
       }
     }

@@ -61,7 +61,7 @@ public class GaugeNormalizer implements Runnable {
 
     private void rollback(KafkaException cause) {
         log.warn("Rolling back {}", cause.toString());
-        normalized.abortTransaction(); // expect: abort-without-rewind
+        normalized.abortTransaction(); // expect: abort-without-rewind (error)
     }
 
     public void shutdown() {

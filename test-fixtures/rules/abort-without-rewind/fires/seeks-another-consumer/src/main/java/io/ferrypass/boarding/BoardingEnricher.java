@@ -53,7 +53,7 @@ public final class BoardingEnricher {
         boardings.close();
         throw e;
       } catch (KafkaException e) {
-        boardings.abortTransaction(); // expect: abort-without-rewind
+        boardings.abortTransaction(); // expect: abort-without-rewind (error)
         names.clear();
         passengers.seekToBeginning(List.of(names0));
       }

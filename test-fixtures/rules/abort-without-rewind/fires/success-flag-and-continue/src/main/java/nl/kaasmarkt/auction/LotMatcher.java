@@ -56,7 +56,7 @@ class LotMatcher {
     } catch (ApplicationRecoverableException | InvalidConfigurationException e) {
       throw e;
     } catch (KafkaException e) {
-      matches.abortTransaction(); // expect: abort-without-rewind
+      matches.abortTransaction(); // expect: abort-without-rewind (error)
       return false;
     }
   }

@@ -29,7 +29,7 @@ final class Transactions {
       throw fatal;
     } catch (RuntimeException e) {
       log.warn("Transaction is rolled back", e);
-      producer.abortTransaction(); // expect: abort-without-rewind
+      producer.abortTransaction(); // expect: abort-without-rewind (error)
     }
   }
 }

@@ -14,7 +14,7 @@ final class KayakTours {
   KayakTours(String servers) {
     Properties settings = new Properties();
     settings.put("bootstrap.servers", servers);
-    settings.put("acks", "0"); // expect: acks-not-all
+    settings.put("acks", "0"); // expect: acks-not-all (error)
     producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
   }
 

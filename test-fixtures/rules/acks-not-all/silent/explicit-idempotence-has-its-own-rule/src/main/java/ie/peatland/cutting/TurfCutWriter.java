@@ -20,7 +20,7 @@ class TurfCutWriter {
     settings.setProperty(
         "value.serializer", "org.apache.kafka.common.serialization.StringSerializer");
     settings.setProperty("enable.idempotence", "true");
-    settings.setProperty("acks", "1"); // expect: idempotence-config-conflict
+    settings.setProperty("acks", "1"); // expect: idempotence-config-conflict (error)
     return settings;
   }
 

@@ -34,7 +34,7 @@ public class MeterReadingNormalizer implements AutoCloseable {
     private volatile boolean running = true;
 
     public MeterReadingNormalizer(String brokers) {
-        Map<String, Object> consumerConfig = new HashMap<>(); // expect: auto-commit-in-transactional-loop
+        Map<String, Object> consumerConfig = new HashMap<>(); // expect: auto-commit-in-transactional-loop (error)
         consumerConfig.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
         consumerConfig.put(ConsumerConfig.GROUP_ID_CONFIG, System.getenv("METER_GROUP"));
         consumerConfig.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");

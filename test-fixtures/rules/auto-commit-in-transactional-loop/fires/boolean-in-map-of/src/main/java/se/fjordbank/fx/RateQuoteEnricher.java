@@ -25,7 +25,7 @@ final class RateQuoteEnricher implements Runnable {
               "group.id", "fx-margin",
               "security.protocol", "SSL",
               "isolation.level", "read_committed",
-              "enable.auto.commit", true, // expect: auto-commit-in-transactional-loop
+              "enable.auto.commit", true, // expect: auto-commit-in-transactional-loop (error)
               "auto.offset.reset", "latest"), // expect: offset-reset-skips-records (info)
           new StringDeserializer(),
           new ByteArrayDeserializer());

@@ -24,7 +24,7 @@ public final class GrainBatchMerger {
           ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, "mill-kafka:29092",
           ConsumerConfig.GROUP_ID_CONFIG, "grain-merger",
           ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed",
-          ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "true", // expect: auto-commit-in-transactional-loop
+          ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "true", // expect: auto-commit-in-transactional-loop (error)
           ConsumerConfig.CLIENT_ID_CONFIG, "grain-merger");
 
   private final KafkaConsumer<Integer, String> deliveries;

@@ -29,7 +29,7 @@ public class LabResultRouter {
     }
 
     public void route() {
-        Properties consumerProps = new Properties(); // expect: auto-commit-in-transactional-loop
+        Properties consumerProps = new Properties(); // expect: auto-commit-in-transactional-loop (error)
         connection(consumerProps);
         readResults(consumerProps);
         Properties producerProps = new Properties();

@@ -38,7 +38,7 @@ public class GateEventPairing {
     }
 
     private static Consumer<String, String> createConsumer() {
-        Properties p = new Properties(); // expect: auto-commit-in-transactional-loop, pipeline-reads-uncommitted
+        Properties p = new Properties(); // expect: auto-commit-in-transactional-loop (error), pipeline-reads-uncommitted
         p.put("bootstrap.servers", "transit-kafka:9092");
         p.put(GROUP_ID_CONFIG, "trip-pairing");
         p.put(MAX_POLL_RECORDS_CONFIG, "1000");

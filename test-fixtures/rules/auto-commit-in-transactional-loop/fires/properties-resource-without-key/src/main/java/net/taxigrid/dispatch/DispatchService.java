@@ -50,7 +50,7 @@ public final class DispatchService {
   }
 
   private static Properties resource(String path) {
-    Properties properties = new Properties(); // expect: auto-commit-in-transactional-loop
+    Properties properties = new Properties(); // expect: auto-commit-in-transactional-loop (error)
     try (InputStream in = DispatchService.class.getResourceAsStream(path)) {
       properties.load(in);
     } catch (IOException e) {

@@ -23,7 +23,7 @@ public class PenSensorListener {
       idIsGroup = false,
       properties = {
         "max.poll.records=200",
-        "enable.auto.commit=true", // expect: auto-commit-in-transactional-loop
+        "enable.auto.commit=true", // expect: auto-commit-in-transactional-loop (error)
         "fetch.max.wait.ms=250"
       })
   public void oxygenReadings(@Payload List<PenOxygen> readings) {

@@ -16,7 +16,7 @@ public final class SeedLotPublisher implements AutoCloseable {
   public SeedLotPublisher(String servers) {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
-    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "  "); // expect: blank-transactional-id
+    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "  "); // expect: blank-transactional-id (error)
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();
   }

@@ -17,7 +17,7 @@ public class StoneGradeFeed {
         new KafkaProducer<>(
             Map.of(
                 ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers,
-                ProducerConfig.TRANSACTIONAL_ID_CONFIG, ""), // expect: blank-transactional-id
+                ProducerConfig.TRANSACTIONAL_ID_CONFIG, ""), // expect: blank-transactional-id (error)
             new StringSerializer(),
             new StringSerializer());
     producer.initTransactions();

@@ -14,7 +14,7 @@ final class HarvestSender extends KafkaSender {
 
   @Override
   protected void configure(Properties config) {
-    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, ""); // expect: blank-transactional-id
+    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, ""); // expect: blank-transactional-id (error)
   }
 
   void report(String field, String state) {

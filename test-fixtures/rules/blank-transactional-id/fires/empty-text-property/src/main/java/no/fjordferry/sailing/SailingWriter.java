@@ -21,7 +21,7 @@ class SailingWriter {
         "key.serializer", "org.apache.kafka.common.serialization.StringSerializer");
     settings.setProperty(
         "value.serializer", "org.apache.kafka.common.serialization.StringSerializer");
-    settings.setProperty("transactional.id", ""); // expect: blank-transactional-id
+    settings.setProperty("transactional.id", ""); // expect: blank-transactional-id (error)
     return settings;
   }
 

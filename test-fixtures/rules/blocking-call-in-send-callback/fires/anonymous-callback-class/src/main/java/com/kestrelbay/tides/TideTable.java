@@ -24,10 +24,10 @@ public class TideTable {
             @Override
             public void onCompletion(RecordMetadata metadata, Exception failure) {
                 if (failure == null) {
-                    producer.commitTransaction(); // expect: blocking-call-in-send-callback
+                    producer.commitTransaction(); // expect: blocking-call-in-send-callback (error)
                 } else {
                     log.error("Tides of {} were not written", harbour, failure);
-                    producer.abortTransaction(); // expect: blocking-call-in-send-callback
+                    producer.abortTransaction(); // expect: blocking-call-in-send-callback (error)
                 }
             }
         });

@@ -15,7 +15,7 @@ final class AbortOnFailure implements Callback {
     @Override
     public void onCompletion(RecordMetadata metadata, Exception exception) {
         if (exception != null) {
-            producer.abortTransaction(); // expect: blocking-call-in-send-callback
+            producer.abortTransaction(); // expect: blocking-call-in-send-callback (error)
         }
     }
 }

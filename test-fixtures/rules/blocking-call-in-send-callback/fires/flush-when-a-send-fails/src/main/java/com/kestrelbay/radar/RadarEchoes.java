@@ -24,7 +24,7 @@ public final class RadarEchoes {
         new ProducerRecord<>("echoes", ship, picture),
         (metadata, failure) -> {
           if (failure != null) {
-            producer.flush(); // expect: blocking-call-in-send-callback
+            producer.flush(); // expect: blocking-call-in-send-callback (error)
           }
         });
   }

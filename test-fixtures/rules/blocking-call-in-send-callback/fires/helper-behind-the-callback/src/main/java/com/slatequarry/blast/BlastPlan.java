@@ -44,6 +44,6 @@ public final class BlastPlan {
     }
 
     private void undo() {
-        producer.abortTransaction(); // expect: blocking-call-in-send-callback
+        producer.abortTransaction(); // expect: blocking-call-in-send-callback (error)
     }
 }

@@ -19,7 +19,7 @@ public class GravelOrders {
         new ProducerRecord<>("gravel", customer, tons),
         (metadata, failure) -> {
           if (failure instanceof InvalidProducerEpochException) {
-            producer.initTransactions(); // expect: blocking-call-in-send-callback
+            producer.initTransactions(); // expect: blocking-call-in-send-callback (error)
           }
         });
   }

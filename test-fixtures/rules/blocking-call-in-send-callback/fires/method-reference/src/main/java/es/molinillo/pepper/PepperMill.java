@@ -31,7 +31,7 @@ public class PepperMill {
 
   private void onWritten(RecordMetadata metadata, Exception failure) {
     if (failure == null && written.incrementAndGet() % 100 == 0) {
-      producer.flush(); // expect: blocking-call-in-send-callback
+      producer.flush(); // expect: blocking-call-in-send-callback (error)
     }
   }
 

@@ -31,7 +31,7 @@ public final class Weighbridge {
 
     private static void retry(KafkaProducer<String, String> producer, ProducerRecord<String, String> weight) {
         try {
-            producer.send(weight).get(); // expect: blocking-call-in-send-callback, application-level-resend (info), unchecked-send (info)
+            producer.send(weight).get(); // expect: blocking-call-in-send-callback (error), application-level-resend (info), unchecked-send (info)
         } catch (ExecutionException e) {
             LOG.error("The weight is lost", e);
         } catch (InterruptedException e) {

@@ -17,7 +17,7 @@ abstract class AtomicWriter implements AutoCloseable {
 
   protected void rollback(Exception cause) {
     LoggerFactory.getLogger(getClass()).warn("Rolling back", cause);
-    producer.abortTransaction(); // expect: commit-timeout-then-abort
+    producer.abortTransaction(); // expect: commit-timeout-then-abort (error)
   }
 
   @Override

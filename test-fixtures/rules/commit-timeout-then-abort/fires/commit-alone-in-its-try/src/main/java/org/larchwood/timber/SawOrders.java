@@ -40,7 +40,7 @@ public final class SawOrders {
         try {
           cuts.commitTransaction();
         } catch (TimeoutException e) {
-          cuts.abortTransaction(); // expect: commit-timeout-then-abort
+          cuts.abortTransaction(); // expect: commit-timeout-then-abort (error)
           batch.partitions().forEach(p -> logs.seek(p, batch.records(p).get(0).offset()));
         }
       }

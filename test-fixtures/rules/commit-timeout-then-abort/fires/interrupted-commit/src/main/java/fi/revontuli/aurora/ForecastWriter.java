@@ -32,7 +32,7 @@ public class ForecastWriter implements Runnable {
                 producer.commitTransaction();
             }
         } catch (InterruptException e) {
-            producer.abortTransaction(); // expect: commit-timeout-then-abort
+            producer.abortTransaction(); // expect: commit-timeout-then-abort (error)
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

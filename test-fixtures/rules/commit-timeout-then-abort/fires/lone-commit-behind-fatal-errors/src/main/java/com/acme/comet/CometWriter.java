@@ -38,7 +38,7 @@ public final class CometWriter {
       producer.close();
       throw e;
     } catch (KafkaException e) {
-      producer.abortTransaction(); // expect: commit-timeout-then-abort
+      producer.abortTransaction(); // expect: commit-timeout-then-abort (error)
       throw e;
     }
   }

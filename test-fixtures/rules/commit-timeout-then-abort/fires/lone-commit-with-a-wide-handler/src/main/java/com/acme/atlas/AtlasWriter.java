@@ -32,7 +32,7 @@ public final class AtlasWriter {
     try {
       producer.commitTransaction();
     } catch (KafkaException e) {
-      producer.abortTransaction(); // expect: commit-timeout-then-abort, abort-on-fatal-error
+      producer.abortTransaction(); // expect: commit-timeout-then-abort (error), abort-on-fatal-error
       throw e;
     }
   }

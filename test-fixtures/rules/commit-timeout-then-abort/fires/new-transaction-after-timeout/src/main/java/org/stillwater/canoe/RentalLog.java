@@ -22,7 +22,7 @@ public class RentalLog implements AutoCloseable {
     try {
       producer.commitTransaction();
     } catch (TimeoutException e) {
-      producer.beginTransaction(); // expect: commit-timeout-then-abort
+      producer.beginTransaction(); // expect: commit-timeout-then-abort (error)
       write(canoe, guest);
       producer.commitTransaction();
     }

@@ -26,7 +26,7 @@ public class HarvestBookings {
       producer.commitTransaction();
       return true;
     } catch (RetriableException e) {
-      producer.abortTransaction(); // expect: commit-timeout-then-abort
+      producer.abortTransaction(); // expect: commit-timeout-then-abort (error)
       return false;
     } catch (KafkaException e) {
       producer.close();

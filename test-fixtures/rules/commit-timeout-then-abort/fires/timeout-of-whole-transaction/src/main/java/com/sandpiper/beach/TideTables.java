@@ -33,7 +33,7 @@ public class TideTables {
       throw e;
     } catch (TimeoutException e) {
       log.warn("The brokers do not answer, rolling back", e);
-      producer.abortTransaction(); // expect: commit-timeout-then-abort
+      producer.abortTransaction(); // expect: commit-timeout-then-abort (error)
       throw e;
     }
   }

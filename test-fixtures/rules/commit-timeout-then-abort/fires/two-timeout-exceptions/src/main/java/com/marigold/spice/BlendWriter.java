@@ -35,7 +35,7 @@ public class BlendWriter {
       producer.abortTransaction();
       throw e;
     } catch (org.apache.kafka.common.errors.TimeoutException e) {
-      producer.abortTransaction(); // expect: commit-timeout-then-abort
+      producer.abortTransaction(); // expect: commit-timeout-then-abort (error)
       throw e;
     } catch (ExecutionException e) {
       producer.abortTransaction();

@@ -42,7 +42,7 @@ public class FreightManifest {
                 }
                 producer.sendOffsetsToTransaction(pallets.nextOffsets(), consumer.groupMetadata());
                 producer.commitTransaction();
-                consumer.commitSync(); // expect: consumer-commit-in-transactional-loop
+                consumer.commitSync(); // expect: consumer-commit-in-transactional-loop (error)
             }
         }
     }

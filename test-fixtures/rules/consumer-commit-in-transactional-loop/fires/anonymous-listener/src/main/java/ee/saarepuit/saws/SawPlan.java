@@ -47,7 +47,7 @@ final class SawPlan {
   }
 
   private void keepProgress() {
-    consumer.commitSync(Duration.ofSeconds(5)); // expect: consumer-commit-in-transactional-loop
+    consumer.commitSync(Duration.ofSeconds(5)); // expect: consumer-commit-in-transactional-loop (error)
   }
 
   private void plan(ConsumerRecords<String, String> logs) {

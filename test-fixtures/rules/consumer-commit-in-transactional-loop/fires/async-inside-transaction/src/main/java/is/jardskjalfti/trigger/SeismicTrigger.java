@@ -67,7 +67,7 @@ public final class SeismicTrigger implements Runnable {
               new OffsetAndMetadata(amplitude.offset() + 1));
         }
         alarms.sendOffsetsToTransaction(next, amplitudes.groupMetadata());
-        amplitudes.commitAsync(next, this::logFailure); // expect: consumer-commit-in-transactional-loop
+        amplitudes.commitAsync(next, this::logFailure); // expect: consumer-commit-in-transactional-loop (error)
         alarms.commitTransaction();
       }
     } finally {

@@ -26,7 +26,7 @@ public class AllergenTagger {
         while (!Thread.currentThread().isInterrupted()) {
             ConsumerRecords<String, String> changed = recipes.poll(Duration.ofSeconds(2));
             if (!changed.isEmpty()) {
-                recipes.commitSync(Duration.ofSeconds(5)); // expect: consumer-commit-in-transactional-loop
+                recipes.commitSync(Duration.ofSeconds(5)); // expect: consumer-commit-in-transactional-loop (error)
                 publish(changed);
             }
         }

@@ -49,7 +49,7 @@ final class StillRuns implements Runnable {
         }
       }
     } finally {
-      consumer.commitSync(); // expect: consumer-commit-in-transactional-loop
+      consumer.commitSync(); // expect: consumer-commit-in-transactional-loop (error)
       consumer.close();
       producer.close();
     }

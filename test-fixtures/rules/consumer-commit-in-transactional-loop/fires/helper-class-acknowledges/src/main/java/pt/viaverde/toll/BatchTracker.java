@@ -13,7 +13,7 @@ final class BatchTracker {
 
     void done(int records) {
         handled += records;
-        consumer.commitAsync(); // expect: consumer-commit-in-transactional-loop
+        consumer.commitAsync(); // expect: consumer-commit-in-transactional-loop (error)
     }
 
     long handled() {

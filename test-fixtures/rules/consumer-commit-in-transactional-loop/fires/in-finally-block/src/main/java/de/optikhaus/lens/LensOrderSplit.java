@@ -44,7 +44,7 @@ final class LensOrderSplit {
         try {
           split(polled, lenses, orders);
         } finally {
-          orders.commitSync(); // expect: consumer-commit-in-transactional-loop
+          orders.commitSync(); // expect: consumer-commit-in-transactional-loop (error)
         }
       }
     }

@@ -44,12 +44,12 @@ public class SubtitleMerger {
                 if (cues.isEmpty()) {
                     continue;
                 }
-                producer.beginTransaction(); // expect: offsets-not-in-transaction
+                producer.beginTransaction(); // expect: offsets-not-in-transaction (error)
                 for (ConsumerRecord<String, String> cue : cues) {
                     producer.send(new ProducerRecord<>(OUTPUT, cue.key(), cue.value().strip()));
                 }
                 producer.commitTransaction();
-                consumer.commitSync(); // expect: consumer-commit-in-transactional-loop
+                consumer.commitSync(); // expect: consumer-commit-in-transactional-loop (error)
             }
         } finally {
             producer.close();

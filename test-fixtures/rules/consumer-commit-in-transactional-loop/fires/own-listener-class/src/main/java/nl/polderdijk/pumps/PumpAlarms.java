@@ -48,7 +48,7 @@ final class PumpAlarms {
     @Override
     public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
       System.out.println("Giving up " + partitions);
-      consumer.commitSync(); // expect: consumer-commit-in-transactional-loop
+      consumer.commitSync(); // expect: consumer-commit-in-transactional-loop (error)
     }
 
     @Override

@@ -59,7 +59,7 @@ public class CropYield {
         sums.forEach((field, sum) -> totals.send(new ProducerRecord<>("field-totals", field, sum)));
         totals.sendOffsetsToTransaction(done, harvest.groupMetadata());
         totals.commitTransaction();
-        harvest.commitSync(done); // expect: consumer-commit-in-transactional-loop
+        harvest.commitSync(done); // expect: consumer-commit-in-transactional-loop (error)
     }
 
     public static void main(String[] args) {

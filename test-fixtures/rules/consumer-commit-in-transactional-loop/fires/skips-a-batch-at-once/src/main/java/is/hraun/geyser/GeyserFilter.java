@@ -42,7 +42,7 @@ public final class GeyserFilter {
         producer.close();
         throw e;
       } catch (KafkaException e) {
-        // expect: abort-without-rewind
+        // expect: abort-without-rewind (error)
         producer.abortTransaction();
         skip();
       }
@@ -51,7 +51,7 @@ public final class GeyserFilter {
 
   private void skip() {
     System.err.println("A batch of eruptions is left out.");
-    // expect: consumer-commit-in-transactional-loop
+    // expect: consumer-commit-in-transactional-loop (error)
     consumer.commitSync();
   }
 

@@ -17,7 +17,7 @@ public final class PassageImport {
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, args[0]);
     config.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class.getName());
     config.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class.getName());
-    config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 10_000); // expect: delivery-timeout-too-small
+    config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 10_000); // expect: delivery-timeout-too-small (error)
     try (KafkaProducer<String, String> producer = new KafkaProducer<>(config)) {
       for (String line : Files.readAllLines(Path.of(args[1]))) {
         producer.send(new ProducerRecord<>("passages", line)).get();

@@ -21,7 +21,7 @@ class BakeOrderWriter {
         "value.serializer", "org.apache.kafka.common.serialization.StringSerializer");
     settings.setProperty("linger.ms", "500");
     settings.setProperty("request.timeout.ms", "15000");
-    settings.setProperty("delivery.timeout.ms", "15000"); // expect: delivery-timeout-too-small
+    settings.setProperty("delivery.timeout.ms", "15000"); // expect: delivery-timeout-too-small (error)
     return settings;
   }
 

@@ -15,7 +15,7 @@ public final class SeedLotPublisher implements AutoCloseable {
   public SeedLotPublisher(String servers) {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
-    config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 30_000); // expect: delivery-timeout-too-small
+    config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 30_000); // expect: delivery-timeout-too-small (error)
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
   }
 

@@ -18,7 +18,7 @@ public final class WaterLevelPublisher implements AutoCloseable {
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ProducerConfig.ACKS_CONFIG, "all");
     config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-    config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, (int) Duration.ofSeconds(20).toMillis()); // expect: delivery-timeout-too-small
+    config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, (int) Duration.ofSeconds(20).toMillis()); // expect: delivery-timeout-too-small (error)
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
   }
 

@@ -17,7 +17,7 @@ public class StoneGradeFeed {
             Map.of(
                 ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers,
                 ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, 180_000,
-                ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 120_000), // expect: delivery-timeout-too-small
+                ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 120_000), // expect: delivery-timeout-too-small (error)
             new StringSerializer(),
             new StringSerializer());
   }

@@ -15,7 +15,7 @@ final class HarvestSender extends KafkaSender {
   @Override
   protected void configure(Properties config) {
     config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "harvests-" + System.getenv("POD_NAME"));
-    config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 5_000); // expect: delivery-timeout-too-small
+    config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 5_000); // expect: delivery-timeout-too-small (error)
   }
 
   void report(String field, String state) {

@@ -14,7 +14,7 @@ public class AssignmentWriter {
           ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv("KAFKA_BOOTSTRAP"),
           ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class,
           ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class,
-          ProducerConfig.TRANSACTIONAL_ID_CONFIG, "courier-assignment"); // expect: fixed-transactional-id-with-replicas
+          ProducerConfig.TRANSACTIONAL_ID_CONFIG, "courier-assignment"); // expect: fixed-transactional-id-with-replicas (error)
 
   private final Producer<String, String> producer = new KafkaProducer<>(CONFIG);
 

@@ -32,7 +32,7 @@ final class QualityGate {
   QualityGate(String brokers) {
     Map<String, Object> producing = new HashMap<>();
     producing.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
-    producing.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, APPLICATION + "-tx"); // expect: fixed-transactional-id-with-replicas
+    producing.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, APPLICATION + "-tx"); // expect: fixed-transactional-id-with-replicas (error)
     producer = new KafkaProducer<>(producing, new StringSerializer(), new DoubleSerializer());
     Map<String, Object> consuming = new HashMap<>();
     consuming.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);

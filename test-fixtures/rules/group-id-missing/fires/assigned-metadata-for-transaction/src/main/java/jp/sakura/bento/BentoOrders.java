@@ -31,7 +31,7 @@ public final class BentoOrders {
         out.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, "kafka:9092");
         out.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "bento-" + partition);
         try (Consumer<String, String> orders =
-                        new KafkaConsumer<>(in, new StringDeserializer(), new StringDeserializer()); // expect: group-id-missing
+                        new KafkaConsumer<>(in, new StringDeserializer(), new StringDeserializer()); // expect: group-id-missing (error)
                 Producer<String, String> kitchen =
                         new KafkaProducer<>(out, new StringSerializer(), new StringSerializer())) {
             kitchen.initTransactions();

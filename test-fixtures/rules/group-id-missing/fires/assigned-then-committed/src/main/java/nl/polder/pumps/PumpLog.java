@@ -17,7 +17,7 @@ public final class PumpLog {
         in.put("bootstrap.servers", "kafka:9092");
         in.put("enable.auto.commit", "false");
         try (KafkaConsumer<String, String> pumps =
-                new KafkaConsumer<>(in, new StringDeserializer(), new StringDeserializer())) { // expect: group-id-missing
+                new KafkaConsumer<>(in, new StringDeserializer(), new StringDeserializer())) { // expect: group-id-missing (error)
             pumps.assign(List.of(new TopicPartition("pumps", 0)));
             while (true) {
                 pumps.poll(Duration.ofSeconds(1)).forEach(r -> System.out.println(r.value()));

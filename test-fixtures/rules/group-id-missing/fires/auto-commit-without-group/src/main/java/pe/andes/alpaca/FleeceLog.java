@@ -15,7 +15,7 @@ public final class FleeceLog {
     public static void main(String[] args) {
         Properties in = new Properties();
         in.put("bootstrap.servers", "kafka:9092");
-        in.put("enable.auto.commit", "true"); // expect: group-id-missing
+        in.put("enable.auto.commit", "true"); // expect: group-id-missing (error)
         try (KafkaConsumer<String, String> fleeces =
                 new KafkaConsumer<>(in, new StringDeserializer(), new StringDeserializer())) {
             fleeces.assign(List.of(new TopicPartition("fleeces", 0)));

@@ -15,7 +15,7 @@ public final class JarLog {
     public static void main(String[] args) {
         Properties in = new Properties();
         in.put("bootstrap.servers", "kafka:9092");
-        in.put("group.id", ""); // expect: group-id-missing
+        in.put("group.id", ""); // expect: group-id-missing (error)
         try (KafkaConsumer<String, String> jars =
                 new KafkaConsumer<>(in, new StringDeserializer(), new StringDeserializer())) {
             jars.assign(List.of(new TopicPartition("jars", 0)));

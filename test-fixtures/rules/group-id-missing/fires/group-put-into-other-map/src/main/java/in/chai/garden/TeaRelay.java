@@ -26,7 +26,7 @@ public final class TeaRelay {
         out.put("group.id", "tea-relay");
         out.put("transactional.id", "tea-relay-" + System.getenv("POD_NAME"));
         try (KafkaConsumer<String, String> leaves =
-                        new KafkaConsumer<>(in, new StringDeserializer(), new StringDeserializer()); // expect: group-id-missing
+                        new KafkaConsumer<>(in, new StringDeserializer(), new StringDeserializer()); // expect: group-id-missing (error)
                 KafkaProducer<String, String> tea =
                         new KafkaProducer<>(out, new StringSerializer(), new StringSerializer())) {
             tea.initTransactions();

@@ -11,7 +11,7 @@ public class PressMonitor implements Runnable {
     private final KafkaConsumer<String, String> presses;
 
     public PressMonitor() {
-        presses = new KafkaConsumer<>( // expect: group-id-missing
+        presses = new KafkaConsumer<>( // expect: group-id-missing (error)
                 PressSettings.consumer(), new StringDeserializer(), new StringDeserializer());
     }
 

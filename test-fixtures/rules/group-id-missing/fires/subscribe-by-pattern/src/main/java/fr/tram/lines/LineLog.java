@@ -17,7 +17,7 @@ public final class LineLog {
         in.put("bootstrap.servers", "kafka:9092");
         in.put(ConsumerConfig.CLIENT_ID_CONFIG, "line-log");
         try (KafkaConsumer<String, String> lines =
-                new KafkaConsumer<>(in, new StringDeserializer(), new StringDeserializer())) { // expect: group-id-missing
+                new KafkaConsumer<>(in, new StringDeserializer(), new StringDeserializer())) { // expect: group-id-missing (error)
             lines.subscribe(Pattern.compile("line-.*"));
             while (true) {
                 lines.poll(Duration.ofSeconds(1)).forEach(r -> System.out.println(r.value()));

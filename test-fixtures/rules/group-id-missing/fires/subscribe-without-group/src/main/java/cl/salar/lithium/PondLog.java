@@ -16,7 +16,7 @@ public final class PondLog {
         in.put("bootstrap.servers", "kafka:9092");
         in.put("auto.offset.reset", "earliest");
         try (KafkaConsumer<String, String> ponds =
-                new KafkaConsumer<>(in, new StringDeserializer(), new StringDeserializer())) { // expect: group-id-missing
+                new KafkaConsumer<>(in, new StringDeserializer(), new StringDeserializer())) { // expect: group-id-missing (error)
             ponds.subscribe(List.of("ponds"));
             while (true) {
                 ponds.poll(Duration.ofSeconds(1)).forEach(r -> System.out.println(r.value()));

@@ -18,7 +18,7 @@ public final class PassageImport {
     config.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class.getName());
     config.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class.getName());
     config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-    config.put(ProducerConfig.ACKS_CONFIG, "1"); // expect: idempotence-config-conflict
+    config.put(ProducerConfig.ACKS_CONFIG, "1"); // expect: idempotence-config-conflict (error)
     try (KafkaProducer<String, String> producer = new KafkaProducer<>(config)) {
       for (String line : Files.readAllLines(Path.of(args[1]))) {
         producer.send(new ProducerRecord<>("passages", line)).get();

@@ -20,7 +20,7 @@ class SeedLotWriter {
         "key.serializer", "org.apache.kafka.common.serialization.StringSerializer");
     settings.setProperty(
         "value.serializer", "org.apache.kafka.common.serialization.StringSerializer");
-    settings.setProperty("acks", "0"); // expect: idempotence-config-conflict
+    settings.setProperty("acks", "0"); // expect: idempotence-config-conflict (error)
     settings.setProperty("enable.idempotence", "true");
     return settings;
   }

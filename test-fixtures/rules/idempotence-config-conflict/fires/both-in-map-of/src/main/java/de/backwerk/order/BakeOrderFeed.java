@@ -16,7 +16,7 @@ public class BakeOrderFeed {
         new KafkaProducer<>(
             Map.of(
                 ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers,
-                ProducerConfig.ACKS_CONFIG, "1", // expect: idempotence-config-conflict
+                ProducerConfig.ACKS_CONFIG, "1", // expect: idempotence-config-conflict (error)
                 ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true),
             new StringSerializer(),
             new StringSerializer());

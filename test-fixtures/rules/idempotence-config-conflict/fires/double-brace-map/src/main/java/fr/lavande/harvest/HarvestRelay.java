@@ -13,7 +13,7 @@ public class HarvestRelay {
       new HashMap<>() {
         {
           put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-          put(ProducerConfig.RETRIES_CONFIG, 0); // expect: idempotence-config-conflict
+          put(ProducerConfig.RETRIES_CONFIG, 0); // expect: idempotence-config-conflict (error)
         }
       };
 

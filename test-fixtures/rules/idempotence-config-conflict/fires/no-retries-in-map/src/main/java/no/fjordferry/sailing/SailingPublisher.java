@@ -16,7 +16,7 @@ public final class SailingPublisher implements AutoCloseable {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-    config.put(ProducerConfig.RETRIES_CONFIG, 0); // expect: idempotence-config-conflict
+    config.put(ProducerConfig.RETRIES_CONFIG, 0); // expect: idempotence-config-conflict (error)
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
   }
 

@@ -13,7 +13,7 @@ final class SortDecisionSender extends KafkaSender {
   @Override
   protected void configure(Properties config) {
     config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-    config.put(ProducerConfig.ACKS_CONFIG, "1"); // expect: idempotence-config-conflict
+    config.put(ProducerConfig.ACKS_CONFIG, "1"); // expect: idempotence-config-conflict (error)
   }
 
   void decide(String parcel, String state) {

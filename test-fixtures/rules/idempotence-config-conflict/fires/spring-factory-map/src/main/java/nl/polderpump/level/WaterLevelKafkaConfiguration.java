@@ -22,7 +22,7 @@ class WaterLevelKafkaConfiguration {
     config.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
     config.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
     config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-    config.put(ProducerConfig.ACKS_CONFIG, "1"); // expect: idempotence-config-conflict
+    config.put(ProducerConfig.ACKS_CONFIG, "1"); // expect: idempotence-config-conflict (error)
     return new DefaultKafkaProducerFactory<>(config);
   }
 

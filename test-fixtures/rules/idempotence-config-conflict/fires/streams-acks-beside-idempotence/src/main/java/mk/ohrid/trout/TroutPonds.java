@@ -15,7 +15,7 @@ public final class TroutPonds {
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "trout-ponds");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "kafka-1:9092");
     settings.put(StreamsConfig.producerPrefix(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG), true);
-    settings.put(StreamsConfig.producerPrefix(ProducerConfig.ACKS_CONFIG), "1"); // expect: idempotence-config-conflict
+    settings.put(StreamsConfig.producerPrefix(ProducerConfig.ACKS_CONFIG), "1"); // expect: idempotence-config-conflict (error)
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("ponds").mapValues(value -> value.strip()).to("trout-ponds");
     KafkaStreams streams = new KafkaStreams(builder.build(), settings);

@@ -15,7 +15,7 @@ public final class CarpWeights {
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "kafka-1:9092");
     settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
     settings.put("producer.enable.idempotence", "true");
-    settings.put("producer.acks", "1"); // expect: streams-eos-producer-weakened
+    settings.put("producer.acks", "1"); // expect: streams-eos-producer-weakened (error)
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("scales").mapValues(value -> value.strip()).to("carp-weights");
     KafkaStreams streams = new KafkaStreams(builder.build(), settings);

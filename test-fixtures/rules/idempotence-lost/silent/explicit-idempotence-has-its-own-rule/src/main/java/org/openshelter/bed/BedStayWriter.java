@@ -20,7 +20,7 @@ class BedStayWriter {
     settings.setProperty(
         "value.serializer", "org.apache.kafka.common.serialization.StringSerializer");
     settings.setProperty("enable.idempotence", "true");
-    settings.setProperty("retries", "0"); // expect: idempotence-config-conflict
+    settings.setProperty("retries", "0"); // expect: idempotence-config-conflict (error)
     return settings;
   }
 

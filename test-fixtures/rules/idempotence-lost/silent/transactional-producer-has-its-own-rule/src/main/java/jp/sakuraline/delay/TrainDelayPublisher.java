@@ -17,7 +17,7 @@ public final class TrainDelayPublisher implements AutoCloseable {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "train-delays-" + System.getenv("POD_NAME"));
-    config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false); // expect: transactional-producer-config-conflict
+    config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false); // expect: transactional-producer-config-conflict (error)
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();
   }

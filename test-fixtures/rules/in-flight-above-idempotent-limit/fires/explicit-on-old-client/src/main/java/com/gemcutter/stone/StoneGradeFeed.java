@@ -17,7 +17,7 @@ public class StoneGradeFeed {
             Map.of(
                 ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers,
                 ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true,
-                ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 10), // expect: in-flight-above-idempotent-limit
+                ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 10), // expect: in-flight-above-idempotent-limit (error)
             new StringSerializer(),
             new StringSerializer());
   }

@@ -14,7 +14,7 @@ public final class SailRaces {
     Properties settings = new Properties();
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "sail-races");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "kafka-1:9092");
-    settings.put(StreamsConfig.producerPrefix(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION), 10); // expect: in-flight-above-idempotent-limit
+    settings.put(StreamsConfig.producerPrefix(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION), 10); // expect: in-flight-above-idempotent-limit (error)
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("marks").mapValues(value -> value.strip()).to("sail-races");
     KafkaStreams streams = new KafkaStreams(builder.build(), settings);

@@ -16,7 +16,7 @@ public final class SeedLotPublisher implements AutoCloseable {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-    config.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 8); // expect: in-flight-above-idempotent-limit
+    config.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 8); // expect: in-flight-above-idempotent-limit (error)
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
   }
 

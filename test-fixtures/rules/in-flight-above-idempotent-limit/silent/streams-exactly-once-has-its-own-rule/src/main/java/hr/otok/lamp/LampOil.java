@@ -15,7 +15,7 @@ public final class LampOil {
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "lamp-oil");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "kafka-1:9092");
     settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
-    settings.put(StreamsConfig.producerPrefix(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION), 8); // expect: streams-eos-producer-weakened
+    settings.put(StreamsConfig.producerPrefix(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION), 8); // expect: streams-eos-producer-weakened (error)
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("lamps").mapValues(value -> value.strip()).to("lamp-oil");
     KafkaStreams streams = new KafkaStreams(builder.build(), settings);

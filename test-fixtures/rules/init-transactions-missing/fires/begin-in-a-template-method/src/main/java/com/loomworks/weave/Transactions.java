@@ -8,7 +8,7 @@ final class Transactions {
   private Transactions() {}
 
   static <K, V> void inTransaction(Producer<K, V> producer, Consumer<Producer<K, V>> work) {
-    producer.beginTransaction(); // expect: init-transactions-missing
+    producer.beginTransaction(); // expect: init-transactions-missing (error)
     try {
       work.accept(producer);
       producer.commitTransaction();

@@ -24,7 +24,7 @@ public final class BirdCounts {
   public synchronized void write(String place, List<String> birds) {
     KafkaProducer<String, String> producer = free.pop();
     try {
-      producer.beginTransaction(); // expect: init-transactions-missing
+      producer.beginTransaction(); // expect: init-transactions-missing (error)
       for (String bird : birds) {
         producer.send(new ProducerRecord<>("birds", place, bird));
         producer.send(new ProducerRecord<>("places", bird, place));

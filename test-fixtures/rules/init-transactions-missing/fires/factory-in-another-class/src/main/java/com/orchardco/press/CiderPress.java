@@ -10,7 +10,7 @@ public final class CiderPress {
 
   public void record(Map<String, Integer> litresPerBarrel) {
     try {
-      litres.beginTransaction(); // expect: init-transactions-missing
+      litres.beginTransaction(); // expect: init-transactions-missing (error)
       litresPerBarrel.forEach(
           (barrel, amount) -> litres.send(new ProducerRecord<>("cider.pressed", barrel, amount)));
       litres.commitTransaction();

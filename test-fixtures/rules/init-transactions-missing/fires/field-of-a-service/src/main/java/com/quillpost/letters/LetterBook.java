@@ -26,7 +26,7 @@ public class LetterBook implements AutoCloseable {
     }
 
     public void enter(String sender, List<String> receivers) {
-        producer.beginTransaction(); // expect: init-transactions-missing
+        producer.beginTransaction(); // expect: init-transactions-missing (error)
         try {
             for (String receiver : receivers) {
                 producer.send(new ProducerRecord<>("letters.sent", sender, receiver));

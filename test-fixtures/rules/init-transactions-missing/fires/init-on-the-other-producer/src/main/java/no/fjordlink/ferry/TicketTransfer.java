@@ -24,7 +24,7 @@ public final class TicketTransfer {
       sales.send(new ProducerRecord<>("seats.taken", args[1], args[0]));
       sales.commitTransaction();
 
-      refunds.beginTransaction(); // expect: init-transactions-missing
+      refunds.beginTransaction(); // expect: init-transactions-missing (error)
       refunds.send(new ProducerRecord<>("tickets.refunded", args[2], args[3]));
       refunds.send(new ProducerRecord<>("seats.released", args[3], args[2]));
       refunds.commitTransaction();

@@ -20,7 +20,7 @@ public final class HarvestImport {
     settings.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class.getName());
 
     try (KafkaProducer<String, String> producer = new KafkaProducer<>(settings)) {
-      producer.beginTransaction(); // expect: init-transactions-missing
+      producer.beginTransaction(); // expect: init-transactions-missing (error)
       for (String line : Files.readAllLines(Path.of(args[0]))) {
         String[] columns = line.split(";");
         producer.send(new ProducerRecord<>("salt.harvested", columns[0], columns[1]));

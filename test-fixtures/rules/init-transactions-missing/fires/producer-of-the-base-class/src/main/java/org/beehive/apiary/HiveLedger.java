@@ -15,7 +15,7 @@ public final class HiveLedger extends TransactionalWriter {
     }
 
     public void split(String hive, String swarm) {
-        producer.beginTransaction(); // expect: init-transactions-missing
+        producer.beginTransaction(); // expect: init-transactions-missing (error)
         try {
             producer.send(new ProducerRecord<>("hives", hive, "SPLIT"));
             producer.send(new ProducerRecord<>("hives", swarm, "SWARMED"));

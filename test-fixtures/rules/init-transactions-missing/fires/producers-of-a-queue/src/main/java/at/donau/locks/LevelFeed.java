@@ -25,7 +25,7 @@ public final class LevelFeed {
   public void write(String gauge, List<String> levels) throws InterruptedException {
     KafkaProducer<String, String> producer = idle.take();
     try {
-      producer.beginTransaction(); // expect: init-transactions-missing
+      producer.beginTransaction(); // expect: init-transactions-missing (error)
       for (String level : levels) {
         producer.send(new ProducerRecord<>("levels", gauge, level));
         producer.send(new ProducerRecord<>("last-level", gauge, level));

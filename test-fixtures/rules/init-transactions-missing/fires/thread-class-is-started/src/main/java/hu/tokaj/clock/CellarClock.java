@@ -27,7 +27,7 @@ public final class CellarClock extends Thread {
     public void run() {
         try (producer) {
             for (int tick = 0; !isInterrupted(); tick++) {
-                producer.beginTransaction(); // expect: init-transactions-missing
+                producer.beginTransaction(); // expect: init-transactions-missing (error)
                 producer.send(new ProducerRecord<>("ticks", Integer.toString(tick)));
                 producer.send(new ProducerRecord<>("ticks-log", Integer.toString(tick)));
                 producer.commitTransaction();

@@ -25,7 +25,7 @@ final class AssayWorker implements Runnable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 Assay assay = queue.take();
-                producer.beginTransaction(); // expect: init-transactions-missing
+                producer.beginTransaction(); // expect: init-transactions-missing (error)
                 producer.send(new ProducerRecord<>("assay.results", assay.sample(), assay.result()));
                 producer.send(new ProducerRecord<>("assay.invoices", assay.customer(), assay.sample()));
                 producer.commitTransaction();

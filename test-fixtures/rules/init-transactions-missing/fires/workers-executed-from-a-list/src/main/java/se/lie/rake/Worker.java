@@ -25,7 +25,7 @@ final class Worker implements Runnable {
         try (producer) {
             while (true) {
                 String task = tasks.take();
-                producer.beginTransaction(); // expect: init-transactions-missing
+                producer.beginTransaction(); // expect: init-transactions-missing (error)
                 producer.send(new ProducerRecord<>("rows", task));
                 producer.send(new ProducerRecord<>("rows-log", task));
                 producer.commitTransaction();

@@ -14,7 +14,7 @@ public final class TileBatches {
   public static void main(String[] args) {
     Properties config = new Properties();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, args[0]);
-    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, TXN_ID); // expect: blank-transactional-id
+    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, TXN_ID); // expect: blank-transactional-id (error)
     try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
       producer.beginTransaction();
       producer.send(new ProducerRecord<>("tiles", args[1], "FIRED"));

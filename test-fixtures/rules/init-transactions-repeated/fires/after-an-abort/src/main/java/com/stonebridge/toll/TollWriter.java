@@ -40,7 +40,7 @@ public class TollWriter {
             throw e;
         } catch (KafkaException e) {
             producer.abortTransaction();
-            producer.initTransactions(); // expect: init-transactions-repeated
+            producer.initTransactions(); // expect: init-transactions-repeated (error)
             throw e;
         }
     }

@@ -7,7 +7,7 @@ public final class VasePublisher extends Publisher {
 
     public VasePublisher() {
         super("vases-");
-        producer.initTransactions(); // expect: init-transactions-repeated
+        producer.initTransactions(); // expect: init-transactions-repeated (error)
     }
 
     public void blown(String vase, String colour) {

@@ -23,7 +23,7 @@ public class PlantEvents {
   }
 
   public synchronized void repotted(String plant, String oldPot, String newPot) {
-    producer.initTransactions(); // expect: init-transactions-repeated
+    producer.initTransactions(); // expect: init-transactions-repeated (error)
     producer.beginTransaction();
     try {
       producer.send(new ProducerRecord<>("pots", oldPot, "EMPTY"));

@@ -28,7 +28,7 @@ public final class TileUpload {
   }
 
   private static void upload(KafkaProducer<String, String> producer, Path file) throws IOException {
-    producer.initTransactions(); // expect: init-transactions-repeated
+    producer.initTransactions(); // expect: init-transactions-repeated (error)
     producer.beginTransaction();
     for (String tile : Files.readAllLines(file)) {
       producer.send(new ProducerRecord<>("tiles", file.toString(), tile));

@@ -23,7 +23,7 @@ public final class SeedSorter {
         if (seeds.isEmpty()) {
           continue;
         }
-        producer.initTransactions(); // expect: init-transactions-repeated
+        producer.initTransactions(); // expect: init-transactions-repeated (error)
         producer.beginTransaction();
         seeds.forEach(s -> producer.send(new ProducerRecord<>("seeds.sorted", s.key(), s.value())));
         producer.sendOffsetsToTransaction(seeds.nextOffsets(), consumer.groupMetadata());

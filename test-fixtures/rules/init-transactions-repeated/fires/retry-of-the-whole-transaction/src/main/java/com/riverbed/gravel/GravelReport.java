@@ -26,7 +26,7 @@ public final class GravelReport {
     private static void report(KafkaProducer<String, String> producer, String[] sites) {
         int attempt = 0;
         while (attempt < ATTEMPTS) {
-            producer.initTransactions(); // expect: init-transactions-repeated
+            producer.initTransactions(); // expect: init-transactions-repeated (error)
             producer.beginTransaction();
             try {
                 for (String site : sites) {

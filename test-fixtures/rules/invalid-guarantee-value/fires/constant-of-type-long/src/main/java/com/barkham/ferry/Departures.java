@@ -15,7 +15,7 @@ final class Departures {
     Properties config = new Properties();
     config.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ConsumerConfig.GROUP_ID_CONFIG, "departures");
-    config.put(ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG, POLL_INTERVAL); // expect: invalid-guarantee-value
+    config.put(ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG, POLL_INTERVAL); // expect: invalid-guarantee-value (error)
     consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
   }
 

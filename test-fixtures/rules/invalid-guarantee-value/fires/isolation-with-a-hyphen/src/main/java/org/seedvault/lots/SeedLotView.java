@@ -25,7 +25,7 @@ public class SeedLotView {
         "value.deserializer", "org.apache.kafka.common.serialization.StringDeserializer");
     settings.setProperty("group.id", "seed-lots-ledger");
     settings.setProperty("enable.auto.commit", "false");
-    settings.setProperty("isolation.level", "read-committed"); // expect: invalid-guarantee-value
+    settings.setProperty("isolation.level", "read-committed"); // expect: invalid-guarantee-value (error)
     return settings;
   }
 

@@ -12,7 +12,7 @@ class SapYieldListener {
   private final Map<String, String> latest = new HashMap<>();
 
   @KafkaListener(topics = "sap-yields", groupId = "sap-yields-view",
-      properties = "isolation.level:READ_COMMITTED") // expect: invalid-guarantee-value
+      properties = "isolation.level:READ_COMMITTED") // expect: invalid-guarantee-value (error)
   void on(ConsumerRecord<String, String> record) {
     latest.put(record.key(), record.value());
   }

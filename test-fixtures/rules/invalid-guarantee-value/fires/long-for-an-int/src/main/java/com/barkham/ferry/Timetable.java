@@ -15,7 +15,7 @@ public final class Timetable {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "timetable-" + System.getenv("HOSTNAME"));
-    config.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 60_000L); // expect: invalid-guarantee-value
+    config.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 60_000L); // expect: invalid-guarantee-value (error)
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
   }
 

@@ -17,7 +17,7 @@ public final class Arrivals {
   public Arrivals(String servers) {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
-    config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, PATIENCE.toMillis()); // expect: invalid-guarantee-value
+    config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, PATIENCE.toMillis()); // expect: invalid-guarantee-value (error)
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
   }
 

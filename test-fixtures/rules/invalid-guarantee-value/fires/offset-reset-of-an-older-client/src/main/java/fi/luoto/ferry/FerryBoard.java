@@ -16,7 +16,7 @@ final class FerryBoard {
     config.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ConsumerConfig.GROUP_ID_CONFIG, "ferry-board");
     config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
-    config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "by_duration:PT30M"); // expect: invalid-guarantee-value
+    config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "by_duration:PT30M"); // expect: invalid-guarantee-value (error)
     consumer =
         new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
     consumer.subscribe(List.of("ferries"));

@@ -14,7 +14,7 @@ public final class BearSightings {
     Properties settings = new Properties();
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "bear-sightings");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "kafka-1:9092");
-    settings.put(StreamsConfig.producerPrefix(ProducerConfig.ACKS_CONFIG), "ALL"); // expect: invalid-guarantee-value
+    settings.put(StreamsConfig.producerPrefix(ProducerConfig.ACKS_CONFIG), "ALL"); // expect: invalid-guarantee-value (error)
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("cameras").mapValues(value -> value.strip()).to("bear-sightings");
     KafkaStreams streams = new KafkaStreams(builder.build(), settings);

@@ -13,7 +13,7 @@ public final class TrailCounts {
     Properties settings = new Properties();
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "trail-counts");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "kafka-1:9092");
-    settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, "EXACTLY_ONCE_V2"); // expect: invalid-guarantee-value
+    settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, "EXACTLY_ONCE_V2"); // expect: invalid-guarantee-value (error)
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("steps").mapValues(value -> value.strip()).to("trail-counts");
     KafkaStreams streams = new KafkaStreams(builder.build(), settings);

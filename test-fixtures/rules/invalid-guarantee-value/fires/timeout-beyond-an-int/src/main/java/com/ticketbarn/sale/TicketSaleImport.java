@@ -17,7 +17,7 @@ public final class TicketSaleImport {
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, args[0]);
     config.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class.getName());
     config.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class.getName());
-    config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, "3000000000"); // expect: invalid-guarantee-value
+    config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, "3000000000"); // expect: invalid-guarantee-value (error)
     try (KafkaProducer<String, String> producer = new KafkaProducer<>(config)) {
       for (String line : Files.readAllLines(Path.of(args[1]))) {
         producer.send(new ProducerRecord<>("ticket-sales", line)).get();

@@ -18,7 +18,7 @@ public class WaterLevelFeed {
             Map.of(
                 ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers,
                 ProducerConfig.TRANSACTIONAL_ID_CONFIG, "water-levels-" + System.getenv("POD_NAME"),
-                ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, "30s"), // expect: invalid-guarantee-value
+                ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, "30s"), // expect: invalid-guarantee-value (error)
             new StringSerializer(),
             new StringSerializer());
     producer.initTransactions();

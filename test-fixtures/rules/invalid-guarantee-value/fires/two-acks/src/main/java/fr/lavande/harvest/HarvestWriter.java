@@ -19,7 +19,7 @@ class HarvestWriter {
         "key.serializer", "org.apache.kafka.common.serialization.StringSerializer");
     settings.setProperty(
         "value.serializer", "org.apache.kafka.common.serialization.StringSerializer");
-    settings.setProperty("acks", "2"); // expect: invalid-guarantee-value
+    settings.setProperty("acks", "2"); // expect: invalid-guarantee-value (error)
     return settings;
   }
 

@@ -15,7 +15,7 @@ public final class StoneGradePublisher implements AutoCloseable {
   public StoneGradePublisher(String servers) {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
-    config.put(ProducerConfig.ACKS_CONFIG, "ALL"); // expect: invalid-guarantee-value
+    config.put(ProducerConfig.ACKS_CONFIG, "ALL"); // expect: invalid-guarantee-value (error)
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
   }
 

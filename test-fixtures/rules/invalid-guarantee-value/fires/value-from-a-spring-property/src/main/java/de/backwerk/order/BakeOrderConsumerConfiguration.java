@@ -18,7 +18,7 @@ class BakeOrderConsumerConfiguration {
     Map<String, Object> config = new HashMap<>();
     config.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ConsumerConfig.GROUP_ID_CONFIG, "bake-orders-ledger");
-    config.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "COMMITTED"); // expect: invalid-guarantee-value
+    config.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "COMMITTED"); // expect: invalid-guarantee-value (error)
     config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
     return new DefaultKafkaConsumerFactory<>(
         config, new StringDeserializer(), new StringDeserializer());

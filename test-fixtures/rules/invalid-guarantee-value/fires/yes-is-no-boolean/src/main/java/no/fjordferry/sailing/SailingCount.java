@@ -18,7 +18,7 @@ public final class SailingCount {
     config.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, StringDeserializer.class.getName());
     config.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, StringDeserializer.class.getName());
     config.put(ConsumerConfig.GROUP_ID_CONFIG, "sailings-ledger");
-    config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "no"); // expect: invalid-guarantee-value
+    config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "no"); // expect: invalid-guarantee-value (error)
     try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(config)) {
       consumer.subscribe(List.of("sailings"));
       long count = 0;

@@ -13,7 +13,7 @@ public final class MineShafts {
     Properties settings = new Properties();
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "mine-shafts");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "kafka-1:9092");
-    settings.put("processing.guarantee", "exactly_once_beta"); // expect: streams-guarantee-value-removed
+    settings.put("processing.guarantee", "exactly_once_beta"); // expect: streams-guarantee-value-removed (error)
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("shafts").mapValues(value -> value.strip()).to("mine-shafts");
     KafkaStreams streams = new KafkaStreams(builder.build(), settings);

@@ -52,6 +52,6 @@ public final class GrapePress {
 
     private static OffsetAndMetadata end(List<ConsumerRecord<String, String>> records) {
         ConsumerRecord<String, String> last = records.get(records.size() - 1);
-        return new OffsetAndMetadata(last.offset()); // expect: offset-not-incremented
+        return new OffsetAndMetadata(last.offset()); // expect: offset-not-incremented (error)
     }
 }

@@ -52,7 +52,7 @@ public final class CaskRoom {
         return all.stream()
                 .collect(Collectors.toMap(
                         record -> new TopicPartition(record.topic(), record.partition()),
-                        record -> new OffsetAndMetadata(record.offset()), // expect: offset-not-incremented
+                        record -> new OffsetAndMetadata(record.offset()), // expect: offset-not-incremented (error)
                         (left, right) -> left.offset() > right.offset() ? left : right));
     }
 }

@@ -45,7 +45,7 @@ public class HopBlends {
                     producer.send(new ProducerRecord<>("hop-blends", delivery.key(), delivery.value()));
                     offsets.put(
                             new TopicPartition(delivery.topic(), delivery.partition()),
-                            new OffsetAndMetadata(delivery.offset())); // expect: offset-not-incremented
+                            new OffsetAndMetadata(delivery.offset())); // expect: offset-not-incremented (error)
                 }
                 producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
                 producer.commitTransaction();

@@ -41,7 +41,7 @@ public class StampAlbum {
     }
 
     private void commit() {
-        OffsetAndMetadata reached = new OffsetAndMetadata(lastOffset); // expect: offset-not-incremented
+        OffsetAndMetadata reached = new OffsetAndMetadata(lastOffset); // expect: offset-not-incremented (error)
         consumer.commitAsync(Map.of(STAMPS, reached), null); // expect: async-commit-without-final-sync (info)
     }
 

@@ -37,7 +37,7 @@ public class CandleOrders {
     }
 
     private static void acknowledge(KafkaConsumer<?, ?> consumer, String topic, int partition, long offset) {
-        OffsetAndMetadata position = new OffsetAndMetadata(offset); // expect: offset-not-incremented
+        OffsetAndMetadata position = new OffsetAndMetadata(offset); // expect: offset-not-incremented (error)
         consumer.commitSync(Map.of(new TopicPartition(topic, partition), position), Duration.ofSeconds(10));
     }
 }

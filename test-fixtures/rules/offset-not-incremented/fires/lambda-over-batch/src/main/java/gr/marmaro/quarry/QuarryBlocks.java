@@ -51,7 +51,7 @@ public class QuarryBlocks implements AutoCloseable {
             blocks.send(new ProducerRecord<>("blocks", scan.key(), scan.value()));
             read.put(
                     new TopicPartition(scan.topic(), scan.partition()),
-                    new OffsetAndMetadata(scan.offset())); // expect: offset-not-incremented
+                    new OffsetAndMetadata(scan.offset())); // expect: offset-not-incremented (error)
         });
         blocks.sendOffsetsToTransaction(read, scans.groupMetadata());
         blocks.commitTransaction();

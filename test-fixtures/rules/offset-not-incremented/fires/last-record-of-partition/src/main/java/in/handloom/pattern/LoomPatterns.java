@@ -46,7 +46,7 @@ public class LoomPatterns {
         for (TopicPartition partition : batch.partitions()) {
             List<ConsumerRecord<String, String>> records = batch.records(partition);
             ConsumerRecord<String, String> last = records.get(records.size() - 1);
-            ends.put(partition, new OffsetAndMetadata(last.offset(), "batch end")); // expect: offset-not-incremented
+            ends.put(partition, new OffsetAndMetadata(last.offset(), "batch end")); // expect: offset-not-incremented (error)
         }
         return ends;
     }

@@ -32,7 +32,7 @@ public class ExhibitVisits {
                     consumer.commitSync(
                             Collections.singletonMap(
                                     partition,
-                                    new OffsetAndMetadata(offset))); // expect: offset-not-incremented
+                                    new OffsetAndMetadata(offset))); // expect: offset-not-incremented (error)
                 }
             }
         }

@@ -67,6 +67,6 @@ public final class CraneRelay {
   }
 
   private static OffsetAndMetadata metadata(ConsumerRecord<String, String> lift) {
-    return new OffsetAndMetadata(lift.offset()); // expect: offset-not-incremented
+    return new OffsetAndMetadata(lift.offset()); // expect: offset-not-incremented (error)
   }
 }

@@ -59,7 +59,7 @@ public final class QuayRelay {
         crate ->
             offsets.merge(
                 new TopicPartition(crate.topic(), crate.partition()),
-                new OffsetAndMetadata(crate.offset()), // expect: offset-not-incremented
+                new OffsetAndMetadata(crate.offset()), // expect: offset-not-incremented (error)
                 (first, second) -> second));
     return offsets;
   }

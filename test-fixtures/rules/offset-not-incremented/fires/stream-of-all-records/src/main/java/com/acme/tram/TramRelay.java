@@ -60,7 +60,7 @@ public final class TramRelay {
         .collect(
             Collectors.toMap(
                 ride -> new TopicPartition(ride.topic(), ride.partition()),
-                ride -> new OffsetAndMetadata(ride.offset()), // expect: offset-not-incremented
+                ride -> new OffsetAndMetadata(ride.offset()), // expect: offset-not-incremented (error)
                 (first, second) -> second));
   }
 }

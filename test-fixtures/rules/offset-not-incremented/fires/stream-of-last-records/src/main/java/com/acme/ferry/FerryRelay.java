@@ -62,6 +62,6 @@ public final class FerryRelay {
   private static OffsetAndMetadata last(
       ConsumerRecords<String, String> trips, TopicPartition partition) {
     List<ConsumerRecord<String, String>> records = trips.records(partition);
-    return new OffsetAndMetadata(records.get(records.size() - 1).offset()); // expect: offset-not-incremented
+    return new OffsetAndMetadata(records.get(records.size() - 1).offset()); // expect: offset-not-incremented (error)
   }
 }

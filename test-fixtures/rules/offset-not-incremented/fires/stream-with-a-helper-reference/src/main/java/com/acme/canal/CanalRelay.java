@@ -69,6 +69,6 @@ public final class CanalRelay {
   }
 
   private static OffsetAndMetadata metadata(ConsumerRecord<String, String> barge) {
-    return new OffsetAndMetadata(barge.offset()); // expect: offset-not-incremented
+    return new OffsetAndMetadata(barge.offset()); // expect: offset-not-incremented (error)
   }
 }

@@ -13,7 +13,7 @@ final class ProgressTracker {
 
   void handled(ConsumerRecord<?, ?> record) {
     var partition = new TopicPartition(record.topic(), record.partition());
-    progress.put(partition, new OffsetAndMetadata(record.offset(), record.leaderEpoch(), "")); // expect: offset-not-incremented
+    progress.put(partition, new OffsetAndMetadata(record.offset(), record.leaderEpoch(), "")); // expect: offset-not-incremented (error)
   }
 
   Map<TopicPartition, OffsetAndMetadata> progress() {

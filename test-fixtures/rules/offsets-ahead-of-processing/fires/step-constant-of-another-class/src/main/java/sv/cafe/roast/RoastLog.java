@@ -47,7 +47,7 @@ public final class RoastLog {
                     long following = item.offset() + Steps.NEXT;
                     next.put(
                             new TopicPartition(item.topic(), item.partition()),
-                            new OffsetAndMetadata(following)); // expect: offsets-ahead-of-processing
+                            new OffsetAndMetadata(following)); // expect: offsets-ahead-of-processing (error)
                 }
                 roasts.sendOffsetsToTransaction(next, beans.groupMetadata());
                 roasts.commitTransaction();

@@ -47,7 +47,7 @@ public final class LeafBook {
                     book.send(new ProducerRecord<>("leaf-book", item.key(), item.value()));
                     next.put(
                             new TopicPartition(item.topic(), item.partition()),
-                            new OffsetAndMetadata(item.offset() + 2)); // expect: offsets-ahead-of-processing
+                            new OffsetAndMetadata(item.offset() + 2)); // expect: offsets-ahead-of-processing (error)
                 }
                 book.sendOffsetsToTransaction(next, leaves.groupMetadata());
                 book.commitTransaction();

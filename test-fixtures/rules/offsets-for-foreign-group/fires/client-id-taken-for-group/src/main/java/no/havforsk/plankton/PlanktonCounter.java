@@ -48,7 +48,7 @@ public class PlanktonCounter {
         batch.forEach(s -> totals.send(new ProducerRecord<>("plankton-totals", s.key(), s.value())));
         Map<TopicPartition, OffsetAndMetadata> positions = new HashMap<>();
         batch.partitions().forEach(p -> positions.put(p, new OffsetAndMetadata(samples.position(p))));
-        // expect: offsets-for-foreign-group, send-offsets-overload-removed
+        // expect: offsets-for-foreign-group (error), send-offsets-overload-removed
         totals.sendOffsetsToTransaction(positions, input.getProperty(ConsumerConfig.CLIENT_ID_CONFIG));
         totals.commitTransaction();
     }

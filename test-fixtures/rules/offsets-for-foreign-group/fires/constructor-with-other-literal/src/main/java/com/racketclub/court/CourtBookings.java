@@ -38,7 +38,7 @@ public class CourtBookings {
                 producer.beginTransaction();
                 requests.forEach(r -> producer.send(new ProducerRecord<>("bookings", r.key(), r.value())));
                 var group = new ConsumerGroupMetadata("court-booking"); // expect: bare-consumer-group-metadata
-                producer.sendOffsetsToTransaction(requests.nextOffsets(), group); // expect: offsets-for-foreign-group
+                producer.sendOffsetsToTransaction(requests.nextOffsets(), group); // expect: offsets-for-foreign-group (error)
                 producer.commitTransaction();
             }
         }

@@ -17,7 +17,7 @@ final class StageWriter {
     void write(ConsumerRecords<String, String> cues, Consumer<String, String> source) {
         producer.beginTransaction();
         cues.forEach(c -> producer.send(new ProducerRecord<>("stage-actions", c.key(), c.value())));
-        producer.sendOffsetsToTransaction(cues.nextOffsets(), source.groupMetadata()); // expect: offsets-for-foreign-group
+        producer.sendOffsetsToTransaction(cues.nextOffsets(), source.groupMetadata()); // expect: offsets-for-foreign-group (error)
         producer.commitTransaction();
     }
 }

@@ -24,7 +24,7 @@ public class SewingService {
                 if (!batch.isEmpty()) {
                     garments.beginTransaction();
                     batch.forEach(p -> garments.send(new ProducerRecord<>("garments", p.key(), p.value())));
-                    garments.sendOffsetsToTransaction( // expect: offsets-for-foreign-group
+                    garments.sendOffsetsToTransaction( // expect: offsets-for-foreign-group (error)
                             batch.nextOffsets(),
                             new ConsumerGroupMetadata(CuttingService.GROUP)); // expect: bare-consumer-group-metadata
                     garments.commitTransaction();

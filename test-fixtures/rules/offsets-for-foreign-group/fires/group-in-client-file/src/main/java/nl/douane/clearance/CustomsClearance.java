@@ -36,7 +36,7 @@ public class CustomsClearance {
                 if (!batch.isEmpty()) {
                     cleared.beginTransaction();
                     batch.forEach(g -> cleared.send(new ProducerRecord<>("cleared", g.key(), g.value())));
-                    cleared.sendOffsetsToTransaction(batch.nextOffsets(), METADATA); // expect: offsets-for-foreign-group
+                    cleared.sendOffsetsToTransaction(batch.nextOffsets(), METADATA); // expect: offsets-for-foreign-group (error)
                     cleared.commitTransaction();
                 }
             }

@@ -48,7 +48,7 @@ public final class CurrencyRouter {
           String topic = rateByCurrency.containsKey(transfer.key()) ? "convertible" : "inconvertible";
           routed.send(new ProducerRecord<>(topic, transfer.key(), transfer.value()));
         }
-        routed.sendOffsetsToTransaction(batch.nextOffsets(), rates.groupMetadata()); // expect: offsets-for-foreign-group
+        routed.sendOffsetsToTransaction(batch.nextOffsets(), rates.groupMetadata()); // expect: offsets-for-foreign-group (error)
         routed.commitTransaction();
       }
     }

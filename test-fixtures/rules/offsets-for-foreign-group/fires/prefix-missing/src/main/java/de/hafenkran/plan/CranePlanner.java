@@ -43,7 +43,7 @@ public final class CranePlanner {
         if (!next.isEmpty()) {
           plans.beginTransaction();
           batch.forEach(s -> plans.send(new ProducerRecord<>("crane-plans", s.key(), s.value())));
-          // expect: offsets-for-foreign-group, send-offsets-overload-removed
+          // expect: offsets-for-foreign-group (error), send-offsets-overload-removed
           plans.sendOffsetsToTransaction(next, NAME);
           plans.commitTransaction();
         }

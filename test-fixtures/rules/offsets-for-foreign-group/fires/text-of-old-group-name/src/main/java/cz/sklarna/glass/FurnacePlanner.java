@@ -52,7 +52,7 @@ public class FurnacePlanner {
                     offsets.put(
                             new TopicPartition(order.topic(), order.partition()), new OffsetAndMetadata(order.offset() + 1));
                 }
-                // expect: offsets-for-foreign-group, send-offsets-overload-removed
+                // expect: offsets-for-foreign-group (error), send-offsets-overload-removed
                 plans.sendOffsetsToTransaction(offsets, GROUP_ID);
                 plans.commitTransaction();
             }

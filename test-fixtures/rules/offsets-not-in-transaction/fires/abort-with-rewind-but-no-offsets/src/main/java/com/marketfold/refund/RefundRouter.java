@@ -48,7 +48,7 @@ public class RefundRouter {
     }
 
     private void route(ConsumerRecords<String, String> batch) {
-        routed.beginTransaction(); // expect: offsets-not-in-transaction
+        routed.beginTransaction(); // expect: offsets-not-in-transaction (error)
         try {
             for (ConsumerRecord<String, String> refund : batch) {
                 String target = amount(refund) > 500 ? "refunds-manual" : "refunds-automatic";

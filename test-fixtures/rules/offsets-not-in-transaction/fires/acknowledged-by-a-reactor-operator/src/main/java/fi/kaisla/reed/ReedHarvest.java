@@ -30,7 +30,7 @@ public class ReedHarvest {
                         .flatMap(scale::weigh)
                         .doOnNext(weight -> operations.send("bundle-weights", bundle, weight))
                         .doOnSuccess(
-                                weight -> acknowledgment.acknowledge()) // expect: offsets-not-in-transaction
+                                weight -> acknowledgment.acknowledge()) // expect: offsets-not-in-transaction (error)
                         .block();
     }
 }

@@ -41,7 +41,7 @@ public final class LedgerShard {
         if (batch.isEmpty()) {
           continue;
         }
-        entries.beginTransaction(); // expect: offsets-not-in-transaction
+        entries.beginTransaction(); // expect: offsets-not-in-transaction (error)
         batch.forEach(
             t -> {
               entries.send(new ProducerRecord<>("ledger-debit", shard, t.key(), t.value()));

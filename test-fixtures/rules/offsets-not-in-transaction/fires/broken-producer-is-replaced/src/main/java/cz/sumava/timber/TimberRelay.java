@@ -50,7 +50,7 @@ public final class TimberRelay implements Runnable {
 
   private void pass(ConsumerRecords<String, String> records) {
     try {
-      producer.beginTransaction(); // expect: offsets-not-in-transaction
+      producer.beginTransaction(); // expect: offsets-not-in-transaction (error)
       for (ConsumerRecord<String, String> record : records) {
         producer.send(new ProducerRecord<>("timber", record.key(), record.value()));
       }

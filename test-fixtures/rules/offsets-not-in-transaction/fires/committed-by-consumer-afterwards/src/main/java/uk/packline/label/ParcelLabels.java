@@ -30,10 +30,10 @@ public class ParcelLabels {
         while (true) {
             ConsumerRecords<String, String> batch = parcels.poll(Duration.ofSeconds(1));
             if (!batch.isEmpty()) {
-                labels.beginTransaction(); // expect: offsets-not-in-transaction
+                labels.beginTransaction(); // expect: offsets-not-in-transaction (error)
                 batch.forEach(this::printLabel);
                 labels.commitTransaction();
-                parcels.commitSync(); // expect: consumer-commit-in-transactional-loop
+                parcels.commitSync(); // expect: consumer-commit-in-transactional-loop (error)
             }
         }
     }

@@ -57,7 +57,7 @@ public class MenuTranslation {
 
     private static void publish(
             KafkaProducer<String, String> translated, List<ProducerRecord<String, String>> records) {
-        translated.beginTransaction(); // expect: offsets-not-in-transaction
+        translated.beginTransaction(); // expect: offsets-not-in-transaction (error)
         records.forEach(translated::send);
         translated.commitTransaction();
     }

@@ -38,7 +38,7 @@ final class BidClock implements ConsumerRebalanceListener {
       if (polled.isEmpty()) {
         continue;
       }
-      sales.beginTransaction(); // expect: offsets-not-in-transaction
+      sales.beginTransaction(); // expect: offsets-not-in-transaction (error)
       for (ConsumerRecord<String, Integer> bid : polled) {
         sales.send(new ProducerRecord<>(bid.topic().replace("bids-", "sales-"), bid.key(), bid.value()));
       }

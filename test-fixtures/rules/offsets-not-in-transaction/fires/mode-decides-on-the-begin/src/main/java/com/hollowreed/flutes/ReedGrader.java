@@ -40,7 +40,7 @@ public final class ReedGrader {
 
   private void process(ConsumerRecords<String, String> batch) {
     if (exactlyOnce) {
-      producer.beginTransaction(); // expect: offsets-not-in-transaction
+      producer.beginTransaction(); // expect: offsets-not-in-transaction (error)
     }
     for (ConsumerRecord<String, String> reed : batch) {
       producer.send(new ProducerRecord<>("reeds.graded", reed.key(), "A " + reed.value()));

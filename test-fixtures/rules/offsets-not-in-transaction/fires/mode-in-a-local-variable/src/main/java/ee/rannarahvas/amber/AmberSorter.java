@@ -41,7 +41,7 @@ public final class AmberSorter {
   private void process(ConsumerRecords<String, String> batch) {
     boolean atomic = exactlyOnce && !batch.isEmpty();
     if (atomic) {
-      producer.beginTransaction(); // expect: offsets-not-in-transaction
+      producer.beginTransaction(); // expect: offsets-not-in-transaction (error)
     }
     batch.forEach(this::sort);
     if (atomic) {

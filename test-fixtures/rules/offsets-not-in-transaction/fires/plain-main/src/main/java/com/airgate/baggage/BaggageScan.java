@@ -39,7 +39,7 @@ public class BaggageScan {
                 if (scans.isEmpty()) {
                     continue;
                 }
-                producer.beginTransaction(); // expect: offsets-not-in-transaction
+                producer.beginTransaction(); // expect: offsets-not-in-transaction (error)
                 for (ConsumerRecord<String, String> scan : scans) {
                     producer.send(new ProducerRecord<>("bag-positions", scan.key(), scan.value().toUpperCase()));
                     producer.send(new ProducerRecord<>("bag-audit", scan.key(), scan.value()));

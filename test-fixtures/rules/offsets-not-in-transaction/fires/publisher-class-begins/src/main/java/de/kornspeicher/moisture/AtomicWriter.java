@@ -15,7 +15,7 @@ final class AtomicWriter {
   }
 
   void write(List<ProducerRecord<String, String>> records) {
-    producer.beginTransaction(); // expect: offsets-not-in-transaction
+    producer.beginTransaction(); // expect: offsets-not-in-transaction (error)
     for (ProducerRecord<String, String> record : records) {
       producer.send(record);
     }

@@ -45,7 +45,7 @@ public final class WineRoutes {
 
     private void forward(ConsumerRecords<String, String> records) {
         try {
-            producer.beginTransaction(); // expect: offsets-not-in-transaction
+            producer.beginTransaction(); // expect: offsets-not-in-transaction (error)
             String region = Regions.current();
             for (ConsumerRecord<String, String> record : records) {
                 producer.send(new ProducerRecord<>("wine-" + region, record.key(), record.value()));

@@ -24,7 +24,7 @@ public class GatePasses {
             KafkaOperations<String, String> operations, String pass, Acknowledgment acknowledgment) {
         operations.send("rides", pass);
         operations.send("queue-lengths", pass.substring(0, 4));
-        acknowledgment.acknowledge(); // expect: offsets-not-in-transaction
+        acknowledgment.acknowledge(); // expect: offsets-not-in-transaction (error)
         return true;
     }
 }

@@ -30,7 +30,7 @@ public final class SpeedAverages extends TopicTask {
             return;
         }
         Map<String, Long> fastest = new HashMap<>();
-        producer.beginTransaction(); // expect: offsets-not-in-transaction
+        producer.beginTransaction(); // expect: offsets-not-in-transaction (error)
         for (ConsumerRecord<String, Long> speed : speeds) {
             fastest.merge(speed.key(), speed.value(), Math::max);
             producer.send(new ProducerRecord<>("speeds-checked", speed.key(), speed.value()));

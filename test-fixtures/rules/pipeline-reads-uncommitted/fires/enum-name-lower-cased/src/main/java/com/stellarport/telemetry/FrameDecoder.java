@@ -29,7 +29,7 @@ final class FrameDecoder {
             Map.entry(BOOTSTRAP_SERVERS_CONFIG, "ground-kafka:9092"),
             Map.entry(GROUP_ID_CONFIG, "frame-decoder"),
             Map.entry(ENABLE_AUTO_COMMIT_CONFIG, Boolean.FALSE.toString()),
-            Map.entry(ISOLATION_LEVEL_CONFIG, IsolationLevel.READ_UNCOMMITTED.toString().toLowerCase(Locale.ROOT)), // expect: pipeline-reads-uncommitted
+            Map.entry(ISOLATION_LEVEL_CONFIG, IsolationLevel.READ_UNCOMMITTED.toString().toLowerCase(Locale.ROOT)), // expect: pipeline-reads-uncommitted (error)
             Map.entry(FETCH_MAX_BYTES_CONFIG, 8 * 1024 * 1024));
     Map<String, Object> decoded =
         Map.of(

@@ -13,7 +13,7 @@ public class SoilMoisture {
     @Autowired
     private ValveCommands valves;
 
-    @KafkaListener(topics = "soil-moisture", properties = "isolation.level=read_uncommitted") // expect: pipeline-reads-uncommitted
+    @KafkaListener(topics = "soil-moisture", properties = "isolation.level=read_uncommitted") // expect: pipeline-reads-uncommitted (error)
     public void measured(@Header(KafkaHeaders.RECEIVED_KEY) String field, String percent) {
         if (Integer.parseInt(percent) < 18) {
             valves.open(field);

@@ -36,7 +36,7 @@ public final class OilBridge {
                 if (!batch.isEmpty()) {
                     bottles.beginTransaction();
                     batch.forEach(r -> bottles.send(new ProducerRecord<>("bottles", r.key(), r.value())));
-                    bottles.sendOffsetsToTransaction( // expect: pipeline-spans-clusters
+                    bottles.sendOffsetsToTransaction( // expect: pipeline-spans-clusters (error)
                             batch.nextOffsets(),
                             new ConsumerGroupMetadata("oil-bridge")); // expect: bare-consumer-group-metadata
                     bottles.commitTransaction();

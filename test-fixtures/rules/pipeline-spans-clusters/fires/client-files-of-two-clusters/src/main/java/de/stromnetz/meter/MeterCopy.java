@@ -29,7 +29,7 @@ public final class MeterCopy {
                 }
                 billing.beginTransaction();
                 batch.forEach(r -> billing.send(new ProducerRecord<>("billable", r.key(), r.value())));
-                billing.sendOffsetsToTransaction(batch.nextOffsets(), readings.groupMetadata()); // expect: pipeline-spans-clusters
+                billing.sendOffsetsToTransaction(batch.nextOffsets(), readings.groupMetadata()); // expect: pipeline-spans-clusters (error)
                 billing.commitTransaction();
             }
         }

@@ -42,7 +42,7 @@ public class GrainBooks {
         for (ConsumerRecord<String, String> delivery : batch) {
             books.send(new ProducerRecord<>("grain-books", delivery.key(), delivery.value()));
         }
-        books.sendOffsetsToTransaction(batch.nextOffsets(), deliveries.groupMetadata()); // expect: pipeline-spans-clusters
+        books.sendOffsetsToTransaction(batch.nextOffsets(), deliveries.groupMetadata()); // expect: pipeline-spans-clusters (error)
         books.commitTransaction();
     }
 

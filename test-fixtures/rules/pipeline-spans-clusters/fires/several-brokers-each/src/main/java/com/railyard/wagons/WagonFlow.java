@@ -37,7 +37,7 @@ public final class WagonFlow {
                 }
                 loads.beginTransaction();
                 batch.forEach(r -> loads.send(new ProducerRecord<>("loads", r.key(), r.value())));
-                loads.sendOffsetsToTransaction(batch.nextOffsets(), wagons.groupMetadata()); // expect: pipeline-spans-clusters
+                loads.sendOffsetsToTransaction(batch.nextOffsets(), wagons.groupMetadata()); // expect: pipeline-spans-clusters (error)
                 loads.commitTransaction();
             }
         }

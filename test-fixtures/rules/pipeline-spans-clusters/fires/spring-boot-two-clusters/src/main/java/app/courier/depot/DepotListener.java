@@ -14,7 +14,7 @@ public class DepotListener {
         this.template = template;
     }
 
-    @KafkaListener(topics = "arrivals", groupId = "depot") // expect: pipeline-spans-clusters
+    @KafkaListener(topics = "arrivals", groupId = "depot") // expect: pipeline-spans-clusters (error)
     public void arrived(ConsumerRecord<String, String> parcel) {
         template.send("shelves", parcel.key(), parcel.value());
     }

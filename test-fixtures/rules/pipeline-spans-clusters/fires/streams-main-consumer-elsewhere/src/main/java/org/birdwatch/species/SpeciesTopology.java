@@ -17,7 +17,7 @@ public final class SpeciesTopology {
         config.put(StreamsConfig.APPLICATION_ID_CONFIG, "species");
         config.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "atlas-kafka.birdwatch.example:9092");
         config.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
-        config.put("main.consumer.bootstrap.servers", "field-kafka.birdwatch.example:9092"); // expect: pipeline-spans-clusters
+        config.put("main.consumer.bootstrap.servers", "field-kafka.birdwatch.example:9092"); // expect: pipeline-spans-clusters (error)
         new KafkaStreams(builder.build(), config).start();
     }
 }

@@ -18,7 +18,7 @@ public final class CorkGrades {
         config.put("application.id", "cork-grades");
         config.put("bootstrap.servers", "kafka.factory.rolha.example:9092");
         config.put("processing.guarantee", "exactly_once_v2");
-        config.put( // expect: pipeline-spans-clusters
+        config.put( // expect: pipeline-spans-clusters (error)
                 StreamsConfig.mainConsumerPrefix(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG),
                 "kafka.forest.rolha.example:9092");
         new KafkaStreams(builder.build(), config).start();

@@ -38,7 +38,7 @@ public final class CatchCopy {
                 }
                 ledger.beginTransaction();
                 batch.forEach(r -> ledger.send(new ProducerRecord<>("catch-ledger", r.key(), r.value())));
-                ledger.sendOffsetsToTransaction(batch.nextOffsets(), catches.groupMetadata()); // expect: pipeline-spans-clusters
+                ledger.sendOffsetsToTransaction(batch.nextOffsets(), catches.groupMetadata()); // expect: pipeline-spans-clusters (error)
                 ledger.commitTransaction();
             }
         }

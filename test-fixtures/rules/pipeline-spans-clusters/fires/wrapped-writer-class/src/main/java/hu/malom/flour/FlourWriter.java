@@ -29,7 +29,7 @@ final class FlourWriter implements AutoCloseable {
         for (ConsumerRecord<String, String> grain : batch) {
             producer.send(new ProducerRecord<>("flour", grain.key(), grain.value()));
         }
-        producer.sendOffsetsToTransaction(batch.nextOffsets(), group); // expect: pipeline-spans-clusters
+        producer.sendOffsetsToTransaction(batch.nextOffsets(), group); // expect: pipeline-spans-clusters (error)
         producer.commitTransaction();
     }
 

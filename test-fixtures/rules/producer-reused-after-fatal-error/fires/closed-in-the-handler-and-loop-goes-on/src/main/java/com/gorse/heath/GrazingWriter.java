@@ -23,7 +23,7 @@ public final class GrazingWriter {
     while (!Thread.currentThread().isInterrupted()) {
       List<String> batch = counts.take();
       try {
-        producer.beginTransaction(); // expect: producer-reused-after-fatal-error
+        producer.beginTransaction(); // expect: producer-reused-after-fatal-error (error)
         batch.forEach(count -> producer.send(new ProducerRecord<>("grazing", count)));
         producer.commitTransaction();
       } catch (ProducerFencedException e) {

@@ -20,7 +20,7 @@ final class SalinityUpload {
       producer.initTransactions();
       for (Map<String, Double> sample : samples) {
         try {
-          producer.beginTransaction(); // expect: producer-reused-after-fatal-error
+          producer.beginTransaction(); // expect: producer-reused-after-fatal-error (error)
           for (Map.Entry<String, Double> value : sample.entrySet()) {
             producer.send(new ProducerRecord<>("salinity", value.getKey(), value.getValue()));
           }

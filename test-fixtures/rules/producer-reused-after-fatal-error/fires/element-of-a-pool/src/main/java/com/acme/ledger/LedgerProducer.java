@@ -14,7 +14,7 @@ final class LedgerProducer {
   }
 
   void publish(List<String> changes) {
-    producer.beginTransaction(); // expect: producer-reused-after-fatal-error
+    producer.beginTransaction(); // expect: producer-reused-after-fatal-error (error)
     changes.forEach(change -> producer.send(new ProducerRecord<>("ledger", change)));
     producer.commitTransaction();
   }

@@ -32,7 +32,7 @@ public class TrackWriter implements Runnable {
             while (true) {
                 Map<String, String> scan = tracks.take();
                 try {
-                    producer.beginTransaction(); // expect: producer-reused-after-fatal-error
+                    producer.beginTransaction(); // expect: producer-reused-after-fatal-error (error)
                     scan.forEach((id, position) -> producer.send(new ProducerRecord<>("tracks", id, position)));
                     producer.commitTransaction();
                 } catch (ProducerFencedException e) {

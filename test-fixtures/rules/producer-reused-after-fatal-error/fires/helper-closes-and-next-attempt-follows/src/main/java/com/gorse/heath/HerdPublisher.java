@@ -28,7 +28,7 @@ public class HerdPublisher {
   public boolean publish(List<String> herds) { // expect: unchecked-send (info)
     for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
       try {
-        producer.beginTransaction(); // expect: producer-reused-after-fatal-error
+        producer.beginTransaction(); // expect: producer-reused-after-fatal-error (error)
         for (String herd : herds) {
           producer.send(new ProducerRecord<>("herds", herd));
         }

@@ -42,7 +42,7 @@ public class FlockMoves {
 
   private boolean book(ConsumerRecords<String, String> batch) {
     try {
-      pastures.beginTransaction(); // expect: producer-reused-after-fatal-error
+      pastures.beginTransaction(); // expect: producer-reused-after-fatal-error (error)
       for (ConsumerRecord<String, String> move : batch) {
         pastures.send(new ProducerRecord<>("pastures", move.key(), move.value()));
       }

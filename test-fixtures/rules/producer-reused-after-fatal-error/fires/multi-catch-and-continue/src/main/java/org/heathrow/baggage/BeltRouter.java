@@ -38,7 +38,7 @@ public final class BeltRouter {
           continue;
         }
         try {
-          producer.beginTransaction(); // expect: producer-reused-after-fatal-error
+          producer.beginTransaction(); // expect: producer-reused-after-fatal-error (error)
           bags.forEach(b -> producer.send(new ProducerRecord<>("belts", b.key(), b.value())));
           producer.sendOffsetsToTransaction(bags.nextOffsets(), consumer.groupMetadata());
           producer.commitTransaction();

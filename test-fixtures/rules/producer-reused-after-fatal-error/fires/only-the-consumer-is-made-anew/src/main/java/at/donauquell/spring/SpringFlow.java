@@ -43,7 +43,7 @@ public final class SpringFlow {
                 continue;
             }
             try {
-                flows.beginTransaction(); // expect: producer-reused-after-fatal-error
+                flows.beginTransaction(); // expect: producer-reused-after-fatal-error (error)
                 batch.forEach(m -> flows.send(new ProducerRecord<>("spring-flows", m.key(), m.value() * 60)));
                 flows.sendOffsetsToTransaction(batch.nextOffsets(), meters.groupMetadata());
                 flows.commitTransaction();

@@ -23,7 +23,7 @@ public class RoofOffers {
     ProducerFencedException last = null;
     for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
       try {
-        producer.beginTransaction(); // expect: producer-reused-after-fatal-error
+        producer.beginTransaction(); // expect: producer-reused-after-fatal-error (error)
         positions.forEach(p -> producer.send(new ProducerRecord<>("roof-offers", customer, p)));
         producer.commitTransaction();
         return;

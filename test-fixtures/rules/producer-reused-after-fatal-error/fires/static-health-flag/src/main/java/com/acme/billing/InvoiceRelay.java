@@ -26,7 +26,7 @@ public final class InvoiceRelay {
     while (!closed) {
       List<String> batch = invoices.take();
       try {
-        producer.beginTransaction(); // expect: producer-reused-after-fatal-error
+        producer.beginTransaction(); // expect: producer-reused-after-fatal-error (error)
         batch.forEach(text -> producer.send(new ProducerRecord<>("invoices-booked", text)));
         producer.commitTransaction();
       } catch (ProducerFencedException e) {

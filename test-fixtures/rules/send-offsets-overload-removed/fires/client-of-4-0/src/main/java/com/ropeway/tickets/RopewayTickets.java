@@ -43,7 +43,7 @@ public final class RopewayTickets {
       offsets.put(
           new TopicPartition(passage.topic(), passage.partition()), new OffsetAndMetadata(passage.offset() + 1L));
     }
-    tickets.sendOffsetsToTransaction(offsets, this.groupId); // expect: send-offsets-overload-removed
+    tickets.sendOffsetsToTransaction(offsets, this.groupId); // expect: send-offsets-overload-removed (error)
     tickets.commitTransaction();
   }
 }

@@ -33,6 +33,6 @@ public class BasketSales {
             producer.close();
             throw e;
         }
-        producer.send(new ProducerRecord<>("audit", customer, "SOLD " + baskets.size())); // expect: send-outside-transaction
+        producer.send(new ProducerRecord<>("audit", customer, "SOLD " + baskets.size())); // expect: send-outside-transaction (error)
     }
 }

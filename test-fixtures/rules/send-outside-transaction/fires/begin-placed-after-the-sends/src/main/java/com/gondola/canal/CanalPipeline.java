@@ -32,7 +32,7 @@ public final class CanalPipeline implements Runnable {
       while (!Thread.currentThread().isInterrupted()) {
         ConsumerRecords<String, String> gondolas = consumer.poll(Duration.ofMillis(400));
         for (ConsumerRecord<String, String> gondola : gondolas) {
-          producer.send(new ProducerRecord<>("canals", gondola.value(), gondola.key())); // expect: send-outside-transaction
+          producer.send(new ProducerRecord<>("canals", gondola.value(), gondola.key())); // expect: send-outside-transaction (error)
         }
         producer.beginTransaction();
         producer.sendOffsetsToTransaction(gondolas.nextOffsets(), consumer.groupMetadata());

@@ -37,7 +37,7 @@ public final class ShoreWriter {
       throw e;
     } catch (KafkaException e) {
       producer.abortTransaction();
-      producer.send(new ProducerRecord<>("pieces.failed", beach, e.getMessage())); // expect: send-outside-transaction
+      producer.send(new ProducerRecord<>("pieces.failed", beach, e.getMessage())); // expect: send-outside-transaction (error)
     }
   }
 }

@@ -16,7 +16,7 @@ public final class NightlyExport {
     config.put("transactional.id", "nightly-export-" + System.getenv("HOSTNAME"));
     try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
       producer.initTransactions();
-      producer.send(new ProducerRecord<>("shoes", "header", args[0])); // expect: send-outside-transaction
+      producer.send(new ProducerRecord<>("shoes", "header", args[0])); // expect: send-outside-transaction (error)
       producer.beginTransaction();
       for (String line : Files.readAllLines(Path.of(args[0]))) {
         producer.send(new ProducerRecord<>("shoes", line));

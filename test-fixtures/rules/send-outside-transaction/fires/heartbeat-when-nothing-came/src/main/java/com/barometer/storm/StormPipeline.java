@@ -30,7 +30,7 @@ public final class StormPipeline {
             while (true) {
                 ConsumerRecords<String, String> batch = pressures.poll(Duration.ofSeconds(5));
                 if (batch.isEmpty()) {
-                    storms.send(new ProducerRecord<>("heartbeats", "storms", "ALIVE")); // expect: send-outside-transaction
+                    storms.send(new ProducerRecord<>("heartbeats", "storms", "ALIVE")); // expect: send-outside-transaction (error)
                     continue;
                 }
                 storms.beginTransaction();

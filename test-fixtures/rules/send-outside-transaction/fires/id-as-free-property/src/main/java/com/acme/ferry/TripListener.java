@@ -11,6 +11,6 @@ class TripListener {
 
   @KafkaListener(topics = "trips")
   public void onTrip(String trip) {
-    kafka.send("tickets", trip); // expect: send-outside-transaction
+    kafka.send("tickets", trip); // expect: send-outside-transaction (error)
   }
 }

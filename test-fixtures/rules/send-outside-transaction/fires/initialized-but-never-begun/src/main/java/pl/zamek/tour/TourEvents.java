@@ -17,7 +17,7 @@ public final class TourEvents {
         KafkaProducer<String, String> producer = new KafkaProducer<>(config);
         producer.initTransactions();
         try {
-            producer.send(new ProducerRecord<>("tours", args[1], "STARTED")); // expect: send-outside-transaction
+            producer.send(new ProducerRecord<>("tours", args[1], "STARTED")); // expect: send-outside-transaction (error)
         } finally {
             producer.close();
         }

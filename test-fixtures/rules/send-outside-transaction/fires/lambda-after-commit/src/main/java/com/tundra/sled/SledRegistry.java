@@ -25,7 +25,7 @@ public class SledRegistry {
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("sleds", sled, "REGISTERED"));
             producer.commitTransaction();
-            dogs.forEach(dog -> producer.send(new ProducerRecord<>("dogs", dog, sled))); // expect: send-outside-transaction
+            dogs.forEach(dog -> producer.send(new ProducerRecord<>("dogs", dog, sled))); // expect: send-outside-transaction (error)
         } catch (KafkaException e) {
             producer.close();
             throw e;

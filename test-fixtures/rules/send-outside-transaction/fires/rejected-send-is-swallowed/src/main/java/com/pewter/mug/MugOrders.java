@@ -28,7 +28,7 @@ public final class MugOrders {
 
   private static void announce(KafkaProducer<String, String> producer, int count) {
     try {
-      producer.send(new ProducerRecord<>("announcements", "mugs", count + " to come")); // expect: send-outside-transaction
+      producer.send(new ProducerRecord<>("announcements", "mugs", count + " to come")); // expect: send-outside-transaction (error)
     } catch (IllegalStateException e) {
       System.err.println("An announcement was not sent.");
     }

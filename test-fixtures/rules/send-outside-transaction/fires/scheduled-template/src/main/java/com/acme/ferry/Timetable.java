@@ -11,6 +11,6 @@ class Timetable {
 
   @Scheduled(fixedRate = 60_000)
   public void publish() {
-    kafka.send("departures", "next").join(); // expect: send-outside-transaction
+    kafka.send("departures", "next").join(); // expect: send-outside-transaction (error)
   }
 }

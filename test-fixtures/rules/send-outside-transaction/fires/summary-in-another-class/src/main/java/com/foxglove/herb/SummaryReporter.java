@@ -8,6 +8,6 @@ final class SummaryReporter {
   private SummaryReporter() {}
 
   static void report(Producer<String, String> producer, int count) {
-    producer.send(new ProducerRecord<>("imports", "herbs", Integer.toString(count))); // expect: send-outside-transaction
+    producer.send(new ProducerRecord<>("imports", "herbs", Integer.toString(count))); // expect: send-outside-transaction (error)
   }
 }

@@ -33,7 +33,7 @@ public final class ReceiptQueue {
             receipts.initTransactions();
             sales.subscribe(List.of("sales"));
             while (true) {
-                ConsumerRecords<String, String> batch = sales.poll(Duration.ofMillis(300)); // expect: share-consumer-in-transaction
+                ConsumerRecords<String, String> batch = sales.poll(Duration.ofMillis(300)); // expect: share-consumer-in-transaction (error)
                 for (ConsumerRecord<String, String> sale : batch) {
                     receipts.beginTransaction();
                     receipts.send(new ProducerRecord<>("receipts", sale.key(), sale.value()));

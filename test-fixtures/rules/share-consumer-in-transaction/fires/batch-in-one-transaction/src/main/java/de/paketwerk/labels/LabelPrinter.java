@@ -29,7 +29,7 @@ public final class LabelPrinter {
             labels.initTransactions();
             jobs.subscribe(List.of("print-jobs"));
             while (true) {
-                ConsumerRecords<String, String> batch = jobs.poll(Duration.ofSeconds(1)); // expect: share-consumer-in-transaction
+                ConsumerRecords<String, String> batch = jobs.poll(Duration.ofSeconds(1)); // expect: share-consumer-in-transaction (error)
                 if (batch.isEmpty()) {
                     continue;
                 }

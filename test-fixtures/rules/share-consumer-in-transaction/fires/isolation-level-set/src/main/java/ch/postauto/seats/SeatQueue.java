@@ -20,7 +20,7 @@ public final class SeatQueue {
         Properties in = new Properties();
         in.put("bootstrap.servers", "kafka:9092");
         in.put("group.id", "seat-requests");
-        in.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed"); // expect: share-consumer-in-transaction
+        in.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed"); // expect: share-consumer-in-transaction (error)
         Properties out = new Properties();
         out.put("bootstrap.servers", "kafka:9092");
         try (KafkaShareConsumer<String, String> requests =

@@ -19,8 +19,8 @@ public final class BaleScale {
         Map<String, Object> config = new HashMap<>();
         config.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv("KAFKA"));
         config.put(ConsumerConfig.GROUP_ID_CONFIG, "bale-scale");
-        config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false); // expect: share-consumer-in-transaction
-        config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest"); // expect: share-consumer-in-transaction
+        config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false); // expect: share-consumer-in-transaction (error)
+        config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest"); // expect: share-consumer-in-transaction (error)
         config.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, StringDeserializer.class);
         config.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, StringDeserializer.class);
         try (ShareConsumer<String, String> bales = new KafkaShareConsumer<>(config)) {

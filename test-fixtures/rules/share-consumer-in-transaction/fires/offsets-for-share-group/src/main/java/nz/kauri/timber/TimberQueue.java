@@ -35,7 +35,7 @@ public final class TimberQueue {
             cuts.initTransactions();
             orders.subscribe(List.of("timber-orders"));
             while (true) {
-                ConsumerRecords<String, String> batch = orders.poll(Duration.ofSeconds(1)); // expect: share-consumer-in-transaction
+                ConsumerRecords<String, String> batch = orders.poll(Duration.ofSeconds(1)); // expect: share-consumer-in-transaction (error)
                 Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
                 cuts.beginTransaction();
                 for (ConsumerRecord<String, String> order : batch) {

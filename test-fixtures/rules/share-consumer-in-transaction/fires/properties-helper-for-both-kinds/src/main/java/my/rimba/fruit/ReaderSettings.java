@@ -12,7 +12,7 @@ final class ReaderSettings {
         Properties settings = new Properties();
         settings.setProperty("bootstrap.servers", "kafka:9092");
         settings.setProperty("group.id", group);
-        settings.setProperty("auto.offset.reset", "earliest"); // expect: share-consumer-in-transaction
+        settings.setProperty("auto.offset.reset", "earliest"); // expect: share-consumer-in-transaction (error)
         return settings;
     }
 }

@@ -31,7 +31,7 @@ public final class IceReports {
             reports.subscribe(List.of("ice-reports"));
             while (true) {
                 List<ProducerRecord<String, String>> results = new ArrayList<>();
-                for (ConsumerRecord<String, String> report : reports.poll(Duration.ofSeconds(1))) { // expect: share-consumer-in-transaction
+                for (ConsumerRecord<String, String> report : reports.poll(Duration.ofSeconds(1))) { // expect: share-consumer-in-transaction (error)
                     results.add(new ProducerRecord<>("warnings", report.key(), report.value()));
                 }
                 if (!results.isEmpty()) {

@@ -23,7 +23,7 @@ public final class TriageWorker implements Runnable {
     public void run() {
         calls.subscribe(List.of("calls"));
         while (!Thread.currentThread().isInterrupted()) {
-            ConsumerRecords<String, String> waiting = calls.poll(Duration.ofMillis(500)); // expect: share-consumer-in-transaction
+            ConsumerRecords<String, String> waiting = calls.poll(Duration.ofMillis(500)); // expect: share-consumer-in-transaction (error)
             if (waiting.count() > 0) {
                 handle(waiting);
             }

@@ -19,7 +19,7 @@ public final class SailingCount {
     config.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, StringDeserializer.class.getName());
     config.put(ConsumerConfig.GROUP_ID_CONFIG, "sailings-ledger");
     config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-    config.put(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG, "view-member"); // expect: static-member-id-shared
+    config.put(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG, "view-member"); // expect: static-member-id-shared (error)
     try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(config)) {
       consumer.subscribe(List.of("sailings"));
       long count = 0;

@@ -20,7 +20,7 @@ final class PassageReader implements Runnable {
     config.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ConsumerConfig.GROUP_ID_CONFIG, "passages-ledger");
     config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-    config.put(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG, "reader-1"); // expect: static-member-id-shared
+    config.put(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG, "reader-1"); // expect: static-member-id-shared (error)
     consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
   }
 

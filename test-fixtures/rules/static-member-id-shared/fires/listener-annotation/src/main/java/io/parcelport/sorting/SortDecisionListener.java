@@ -13,7 +13,7 @@ class SortDecisionListener {
 
   @KafkaListener(topics = "sort-decisions", groupId = "sort-decisions-view",
       properties = {
-        "group.instance.id=view-member" // expect: static-member-id-shared
+        "group.instance.id=view-member" // expect: static-member-id-shared (error)
       })
   void on(ConsumerRecord<String, String> record) {
     latest.put(record.key(), record.value());

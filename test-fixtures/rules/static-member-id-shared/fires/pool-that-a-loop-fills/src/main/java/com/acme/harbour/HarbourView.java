@@ -35,7 +35,7 @@ public final class HarbourView {
     config.put("bootstrap.servers", servers);
     config.put("group.id", "harbour-view");
     config.put("enable.auto.commit", false);
-    config.put("group.instance.id", "harbour-view"); // expect: static-member-id-shared
+    config.put("group.instance.id", "harbour-view"); // expect: static-member-id-shared (error)
     return new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
   }
 

@@ -19,7 +19,7 @@ class StoneGradeConsumerConfiguration {
     config.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ConsumerConfig.GROUP_ID_CONFIG, "stone-grades-ledger");
     config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-    config.put(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG, "static-view"); // expect: static-member-id-shared
+    config.put(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG, "static-view"); // expect: static-member-id-shared (error)
     return new DefaultKafkaConsumerFactory<>(
         config, new StringDeserializer(), new StringDeserializer());
   }

@@ -25,7 +25,7 @@ public class SeedLotView {
         "value.deserializer", "org.apache.kafka.common.serialization.StringDeserializer");
     settings.setProperty("group.id", "seed-lots-ledger");
     settings.setProperty("enable.auto.commit", "false");
-    settings.setProperty("group.instance.id", "reader"); // expect: static-member-id-shared
+    settings.setProperty("group.instance.id", "reader"); // expect: static-member-id-shared (error)
     return settings;
   }
 

@@ -30,7 +30,7 @@ public final class GlacierView {
     config.put("bootstrap.servers", servers);
     config.put("group.id", "glacier-view");
     config.put("enable.auto.commit", false);
-    config.put("group.instance.id", "glacier-view-" + System.getenv("POD_NAME")); // expect: static-member-id-shared
+    config.put("group.instance.id", "glacier-view-" + System.getenv("POD_NAME")); // expect: static-member-id-shared (error)
     return new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
   }
 

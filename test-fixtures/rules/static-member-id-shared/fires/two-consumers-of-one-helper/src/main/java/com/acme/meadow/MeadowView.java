@@ -28,7 +28,7 @@ public final class MeadowView {
     config.put("bootstrap.servers", servers);
     config.put("group.id", "meadow-view");
     config.put("enable.auto.commit", false);
-    config.put("group.instance.id", "meadow-view"); // expect: static-member-id-shared
+    config.put("group.instance.id", "meadow-view"); // expect: static-member-id-shared (error)
     return new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
   }
 

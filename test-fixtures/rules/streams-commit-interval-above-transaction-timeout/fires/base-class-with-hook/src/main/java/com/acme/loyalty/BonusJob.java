@@ -26,6 +26,6 @@ public class BonusJob extends StreamsJob {
   @Override
   protected void customize(Map<String, Object> settings) {
     settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
-    settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, "15000"); // expect: streams-commit-interval-above-transaction-timeout
+    settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, "15000"); // expect: streams-commit-interval-above-transaction-timeout (error)
   }
 }

@@ -15,7 +15,7 @@ public final class OrderStreams {
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv("KAFKA_SERVERS"));
     settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, "exactly_once_beta");
     settings.put(StreamsConfig.REPLICATION_FACTOR_CONFIG, 3);
-    settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, 20_000L); // expect: streams-commit-interval-above-transaction-timeout
+    settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, 20_000L); // expect: streams-commit-interval-above-transaction-timeout (error)
 
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("orders").filter((key, value) -> value != null).to("priced-orders");

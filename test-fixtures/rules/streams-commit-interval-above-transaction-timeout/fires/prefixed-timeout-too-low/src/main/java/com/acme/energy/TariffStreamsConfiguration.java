@@ -24,7 +24,7 @@ public class TariffStreamsConfiguration {
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
     settings.put(StreamsConfig.producerPrefix(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG), 5000);
-    settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, 8000); // expect: streams-commit-interval-above-transaction-timeout
+    settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, 8000); // expect: streams-commit-interval-above-transaction-timeout (error)
     return new KafkaStreamsConfiguration(settings);
   }
 

@@ -15,7 +15,7 @@ public final class GeyserHeights {
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "geyser-heights");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "kafka-1:9092");
     settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
-    settings.put(StreamsConfig.producerPrefix(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG), 60); // expect: streams-commit-interval-above-transaction-timeout
+    settings.put(StreamsConfig.producerPrefix(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG), 60); // expect: streams-commit-interval-above-transaction-timeout (error)
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("geysers").mapValues(value -> value.strip()).to("geyser-heights");
     KafkaStreams streams = new KafkaStreams(builder.build(), settings);

@@ -36,7 +36,7 @@ final class BookingTopologyRunner implements AutoCloseable {
     settings.setProperty("bootstrap.servers", servers);
     settings.setProperty("processing.guarantee", "exactly_once_v2");
     settings.setProperty("transaction.timeout.ms", "60000");
-    settings.setProperty("commit.interval.ms", "30000"); // expect: streams-commit-interval-above-transaction-timeout
+    settings.setProperty("commit.interval.ms", "30000"); // expect: streams-commit-interval-above-transaction-timeout (error)
     return settings;
   }
 

@@ -17,7 +17,7 @@ public final class OrderStreams {
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "priced-orders");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv("KAFKA_SERVERS"));
     settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
-    // expect: streams-eos-isolation-bypassed
+    // expect: streams-eos-isolation-bypassed (error)
     settings.put(
         StreamsConfig.MAIN_CONSUMER_PREFIX + ConsumerConfig.ISOLATION_LEVEL_CONFIG,
         IsolationLevel.READ_UNCOMMITTED.name().toLowerCase(Locale.ROOT));

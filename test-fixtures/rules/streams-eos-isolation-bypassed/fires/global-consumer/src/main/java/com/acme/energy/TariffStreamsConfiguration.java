@@ -23,7 +23,7 @@ public class TariffStreamsConfiguration {
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "tariffs");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
-    settings.put(StreamsConfig.globalConsumerPrefix(ConsumerConfig.ISOLATION_LEVEL_CONFIG), "read_uncommitted"); // expect: streams-eos-isolation-bypassed
+    settings.put(StreamsConfig.globalConsumerPrefix(ConsumerConfig.ISOLATION_LEVEL_CONFIG), "read_uncommitted"); // expect: streams-eos-isolation-bypassed (error)
     return new KafkaStreamsConfiguration(settings);
   }
 

@@ -35,7 +35,7 @@ final class BookingTopologyRunner implements AutoCloseable {
     settings.setProperty("application.id", "bookings");
     settings.setProperty("bootstrap.servers", servers);
     settings.setProperty("processing.guarantee", "exactly_once_v2");
-    settings.setProperty("main.consumer.isolation.level", "read_uncommitted"); // expect: streams-eos-isolation-bypassed
+    settings.setProperty("main.consumer.isolation.level", "read_uncommitted"); // expect: streams-eos-isolation-bypassed (error)
     return settings;
   }
 

@@ -15,7 +15,7 @@ public final class ClickStreams {
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "sessions");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv("KAFKA_SERVERS"));
     settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
-    settings.put(StreamsConfig.mainConsumerPrefix(ConsumerConfig.ISOLATION_LEVEL_CONFIG), "read_uncommitted"); // expect: streams-eos-isolation-bypassed
+    settings.put(StreamsConfig.mainConsumerPrefix(ConsumerConfig.ISOLATION_LEVEL_CONFIG), "read_uncommitted"); // expect: streams-eos-isolation-bypassed (error)
 
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("clicks").filter((key, value) -> value != null).to("sessions");

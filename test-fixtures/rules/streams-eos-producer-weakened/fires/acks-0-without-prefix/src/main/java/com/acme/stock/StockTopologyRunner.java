@@ -35,7 +35,7 @@ final class StockTopologyRunner implements AutoCloseable {
     settings.setProperty("application.id", "stock-levels");
     settings.setProperty("bootstrap.servers", servers);
     settings.setProperty("processing.guarantee", "exactly_once_v2");
-    settings.setProperty("acks", "0"); // expect: streams-eos-producer-weakened
+    settings.setProperty("acks", "0"); // expect: streams-eos-producer-weakened (error)
     return settings;
   }
 

@@ -15,7 +15,7 @@ public final class InvoiceStreams {
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "invoices");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv("KAFKA_SERVERS"));
     settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
-    settings.put(StreamsConfig.producerPrefix(ProducerConfig.ACKS_CONFIG), "1"); // expect: streams-eos-producer-weakened
+    settings.put(StreamsConfig.producerPrefix(ProducerConfig.ACKS_CONFIG), "1"); // expect: streams-eos-producer-weakened (error)
 
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("deliveries").filter((key, value) -> value != null).to("invoices");

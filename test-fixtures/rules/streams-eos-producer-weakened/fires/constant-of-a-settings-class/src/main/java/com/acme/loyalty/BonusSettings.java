@@ -2,7 +2,7 @@ package com.acme.loyalty;
 
 final class BonusSettings {
 
-  static final String ACKS = "1"; // expect: streams-eos-producer-weakened
+  static final String ACKS = "1"; // expect: streams-eos-producer-weakened (error)
 
   private BonusSettings() {}
 }

@@ -22,7 +22,7 @@ public class TripStreamsConfiguration {
     Map<String, Object> settings = new HashMap<>();
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "trips");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
-    settings.put(StreamsConfig.producerPrefix(ProducerConfig.RETRIES_CONFIG), 0); // expect: streams-eos-producer-weakened
+    settings.put(StreamsConfig.producerPrefix(ProducerConfig.RETRIES_CONFIG), 0); // expect: streams-eos-producer-weakened (error)
     settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
     return new KafkaStreamsConfiguration(settings);
   }

@@ -13,7 +13,7 @@ public final class OrderStreams {
     Properties settings = new Properties();
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "priced-orders");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv("KAFKA_SERVERS"));
-    settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE); // expect: streams-guarantee-value-removed
+    settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE); // expect: streams-guarantee-value-removed (error)
 
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("orders").filter((key, value) -> value != null).to("priced-orders");

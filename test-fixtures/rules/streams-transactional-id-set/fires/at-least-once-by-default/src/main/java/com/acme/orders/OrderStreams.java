@@ -14,7 +14,7 @@ public final class OrderStreams {
     Properties settings = new Properties();
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "priced-orders");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv("KAFKA_SERVERS"));
-    settings.put(StreamsConfig.producerPrefix(ProducerConfig.TRANSACTIONAL_ID_CONFIG), "orders"); // expect: streams-transactional-id-set
+    settings.put(StreamsConfig.producerPrefix(ProducerConfig.TRANSACTIONAL_ID_CONFIG), "orders"); // expect: streams-transactional-id-set (error)
 
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("orders").filter((key, value) -> value != null).to("priced-orders");

@@ -24,6 +24,6 @@ public class MeterJob extends StreamsJob {
 
   @Override
   protected void customize(Map<String, Object> settings) {
-    settings.put("producer.transactional.id", "bookings"); // expect: streams-transactional-id-set
+    settings.put("producer.transactional.id", "bookings"); // expect: streams-transactional-id-set (error)
   }
 }

@@ -35,7 +35,7 @@ final class InvoiceTopologyRunner implements AutoCloseable {
     settings.setProperty("application.id", "invoices");
     settings.setProperty("bootstrap.servers", servers);
     settings.setProperty("processing.guarantee", "at_least_once");
-    settings.setProperty("transactional.id", "billing"); // expect: streams-transactional-id-set
+    settings.setProperty("transactional.id", "billing"); // expect: streams-transactional-id-set (error)
     return settings;
   }
 

@@ -22,7 +22,7 @@ public class TripStreamsConfiguration {
     Map<String, Object> settings = new HashMap<>();
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "trips");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
-    settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "claims-" + servers); // expect: streams-transactional-id-set
+    settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "claims-" + servers); // expect: streams-transactional-id-set (error)
     return new KafkaStreamsConfiguration(settings);
   }
 

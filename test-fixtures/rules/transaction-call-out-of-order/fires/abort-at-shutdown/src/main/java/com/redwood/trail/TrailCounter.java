@@ -39,7 +39,7 @@ public final class TrailCounter implements Runnable {
           producer.commitTransaction();
         }
       }
-      producer.abortTransaction(); // expect: transaction-call-out-of-order
+      producer.abortTransaction(); // expect: transaction-call-out-of-order (error)
     }
   }
 }

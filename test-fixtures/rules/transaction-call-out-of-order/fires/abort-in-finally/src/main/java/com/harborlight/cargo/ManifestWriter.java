@@ -29,7 +29,7 @@ public class ManifestWriter implements AutoCloseable {
             }
             producer.commitTransaction();
         } finally {
-            producer.abortTransaction(); // expect: transaction-call-out-of-order
+            producer.abortTransaction(); // expect: transaction-call-out-of-order (error)
         }
     }
 

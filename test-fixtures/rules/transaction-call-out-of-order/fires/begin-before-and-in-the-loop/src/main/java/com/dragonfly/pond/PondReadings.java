@@ -18,7 +18,7 @@ public final class PondReadings {
       producer.initTransactions();
       producer.beginTransaction();
       for (String pond : ponds) {
-        producer.beginTransaction(); // expect: transaction-call-out-of-order
+        producer.beginTransaction(); // expect: transaction-call-out-of-order (error)
         producer.send(new ProducerRecord<>("ponds.read", pond, "READ"));
         producer.send(new ProducerRecord<>("ponds.due", pond, "TOMORROW"));
         producer.commitTransaction();

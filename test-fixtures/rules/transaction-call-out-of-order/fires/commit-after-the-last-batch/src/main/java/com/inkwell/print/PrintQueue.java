@@ -27,7 +27,7 @@ public final class PrintQueue {
             }
             // So that nothing stays behind.
             producer.flush();
-            producer.commitTransaction(); // expect: transaction-call-out-of-order
+            producer.commitTransaction(); // expect: transaction-call-out-of-order (error)
         }
     }
 }

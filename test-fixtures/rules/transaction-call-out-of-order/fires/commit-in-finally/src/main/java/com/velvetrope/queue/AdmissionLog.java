@@ -32,7 +32,7 @@ public final class AdmissionLog {
       producer.abortTransaction();
       throw e;
     } finally {
-      producer.commitTransaction(); // expect: transaction-call-out-of-order
+      producer.commitTransaction(); // expect: transaction-call-out-of-order (error)
     }
   }
 }

@@ -21,7 +21,7 @@ public final class SiloTransfer {
     }
 
     private static void transfer(KafkaProducer<String, Integer> producer, String from, String to, int tons) {
-        producer.beginTransaction(); // expect: transaction-call-out-of-order
+        producer.beginTransaction(); // expect: transaction-call-out-of-order (error)
         producer.send(new ProducerRecord<>("silo-levels", from, -tons));
         producer.send(new ProducerRecord<>("silo-levels", to, tons));
     }

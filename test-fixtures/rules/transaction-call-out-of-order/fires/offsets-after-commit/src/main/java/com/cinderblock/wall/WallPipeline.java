@@ -59,7 +59,7 @@ public final class WallPipeline implements AutoCloseable {
   }
 
   private void acknowledge(ConsumerRecords<String, String> bricks) {
-    producer.sendOffsetsToTransaction(bricks.nextOffsets(), consumer.groupMetadata()); // expect: transaction-call-out-of-order
+    producer.sendOffsetsToTransaction(bricks.nextOffsets(), consumer.groupMetadata()); // expect: transaction-call-out-of-order (error)
   }
 
   @Override

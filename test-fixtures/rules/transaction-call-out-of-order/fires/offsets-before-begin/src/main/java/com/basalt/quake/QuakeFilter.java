@@ -35,7 +35,7 @@ public final class QuakeFilter {
                 if (batch.isEmpty()) {
                     continue;
                 }
-                quakes.sendOffsetsToTransaction(batch.nextOffsets(), shocks.groupMetadata()); // expect: transaction-call-out-of-order
+                quakes.sendOffsetsToTransaction(batch.nextOffsets(), shocks.groupMetadata()); // expect: transaction-call-out-of-order (error)
                 quakes.beginTransaction();
                 for (ConsumerRecord<String, Double> shock : batch) {
                     if (shock.value() > 2.5) {

@@ -17,7 +17,7 @@ public final class ScriptedLoad {
       producer.initTransactions();
       for (String step : steps) {
         switch (step) {
-          case "commit" -> producer.commitTransaction(); // expect: transaction-call-out-of-order
+          case "commit" -> producer.commitTransaction(); // expect: transaction-call-out-of-order (error)
           default -> System.out.println(step);
         }
       }

@@ -29,7 +29,7 @@ public final class ForgeJournal implements AutoCloseable {
     }
 
     private void noteAll(List<String> castings) {
-        begin(); // expect: transaction-call-out-of-order
+        begin(); // expect: transaction-call-out-of-order (error)
         for (String casting : castings) {
             note("casting", casting);
         }

@@ -23,7 +23,7 @@ public final class SandLoads {
     int loaded = 0;
     try {
       for (List<String> truck : trucks) {
-        producer.beginTransaction(); // expect: transaction-not-completed
+        producer.beginTransaction(); // expect: transaction-not-completed (error)
         if (truck.contains("LAST")) {
           break;
         }

@@ -34,7 +34,7 @@ final class SweepWorker implements Runnable {
                     Thread.onSpinWait();
                     continue;
                 }
-                producer.beginTransaction(); // expect: transaction-not-completed
+                producer.beginTransaction(); // expect: transaction-not-completed (error)
                 try {
                     producer.send(new ProducerRecord<>("chimneys", chimney, "SWEPT"));
                     producer.send(new ProducerRecord<>("invoices", chimney, "DUE"));

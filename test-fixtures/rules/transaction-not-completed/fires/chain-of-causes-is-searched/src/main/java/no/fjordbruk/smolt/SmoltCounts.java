@@ -20,7 +20,7 @@ public final class SmoltCounts {
       while (true) {
         ConsumerRecords<String, String> batch = consumer.poll(Duration.ofMillis(400));
         try {
-          producer.beginTransaction(); // expect: transaction-not-completed
+          producer.beginTransaction(); // expect: transaction-not-completed (error)
           for (ConsumerRecord<String, String> record : batch) {
             producer.send(new ProducerRecord<>("smolt.counted", record.key(), record.value()));
           }

@@ -26,7 +26,7 @@ public final class SaltWeights {
       while (true) {
         ConsumerRecords<String, String> batch = consumer.poll(Duration.ofMillis(400));
         try {
-          producer.beginTransaction(); // expect: transaction-not-completed
+          producer.beginTransaction(); // expect: transaction-not-completed (error)
           for (ConsumerRecord<String, String> record : batch) {
             producer.send(new ProducerRecord<>("salt.harvested", record.key(), record.value()));
           }

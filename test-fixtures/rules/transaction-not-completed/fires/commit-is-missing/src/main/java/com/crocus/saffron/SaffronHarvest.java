@@ -25,7 +25,7 @@ public final class SaffronHarvest {
     }
 
     public void picked(String field, List<String> baskets) {
-        producer.beginTransaction(); // expect: transaction-not-completed
+        producer.beginTransaction(); // expect: transaction-not-completed (error)
         try {
             for (String basket : baskets) {
                 producer.send(new ProducerRecord<>("saffron", field, basket));

@@ -22,7 +22,7 @@ public final class MillPipeline {
       grain.subscribe(List.of("grain"));
       while (true) {
         ConsumerRecords<String, String> batch = grain.poll(Duration.ofMillis(500));
-        flour.beginTransaction(); // expect: transaction-not-completed
+        flour.beginTransaction(); // expect: transaction-not-completed (error)
         if (batch.isEmpty()) {
           continue;
         }

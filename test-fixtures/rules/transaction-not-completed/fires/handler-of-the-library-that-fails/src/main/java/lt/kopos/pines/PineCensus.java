@@ -29,7 +29,7 @@ public final class PineCensus {
   public void count(List<Object> plots) {
     for (Object plot : plots) {
       try {
-        producer.beginTransaction(); // expect: transaction-not-completed
+        producer.beginTransaction(); // expect: transaction-not-completed (error)
         producer.send(new ProducerRecord<>("plots", mapper.writeValueAsString(plot)));
         producer.commitTransaction();
       } catch (JsonProcessingException unwritable) {

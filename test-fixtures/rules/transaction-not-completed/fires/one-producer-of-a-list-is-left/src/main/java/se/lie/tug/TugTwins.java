@@ -18,7 +18,7 @@ public final class TugTwins {
 
     public void tow(String ship) {
         for (KafkaProducer<String, String> tug : List.of(bow, stern)) {
-            tug.beginTransaction(); // expect: transaction-not-completed
+            tug.beginTransaction(); // expect: transaction-not-completed (error)
             tug.send(new ProducerRecord<>("tows", ship));
         }
         bow.commitTransaction();

@@ -48,7 +48,7 @@ public final class ClothWeaving {
 
   private Outcome weave(ConsumerRecords<String, String> batch) {
     try {
-      cloths.beginTransaction();  // expect: transaction-not-completed
+      cloths.beginTransaction();  // expect: transaction-not-completed (error)
       batch.forEach(
           each -> cloths.send(new ProducerRecord<>("cloths", each.key(), each.value())));
       cloths.sendOffsetsToTransaction(batch.nextOffsets(), looms.groupMetadata());

@@ -51,7 +51,7 @@ public final class MealBilling {
 
   private Outcome bill(ConsumerRecords<String, String> batch) {
     try {
-      bills.beginTransaction();  // expect: transaction-not-completed
+      bills.beginTransaction();  // expect: transaction-not-completed (error)
       batch.forEach(
           each -> bills.send(new ProducerRecord<>("bills", each.key(), each.value())));
       bills.sendOffsetsToTransaction(batch.nextOffsets(), meals.groupMetadata());

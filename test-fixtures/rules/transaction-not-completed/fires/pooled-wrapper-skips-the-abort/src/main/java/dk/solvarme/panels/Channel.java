@@ -17,7 +17,7 @@ final class Channel {
   }
 
   void write(List<String> readings) {
-    producer.beginTransaction(); // expect: transaction-not-completed
+    producer.beginTransaction(); // expect: transaction-not-completed (error)
     for (String reading : readings) {
       producer.send(new ProducerRecord<>("readings", reading));
       producer.send(new ProducerRecord<>("readings-by-day", reading));

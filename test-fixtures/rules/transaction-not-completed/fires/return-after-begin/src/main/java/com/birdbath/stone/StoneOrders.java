@@ -24,7 +24,7 @@ public class StoneOrders {
 
     public boolean order(String customer, List<String> stones) {
         try {
-            producer.beginTransaction(); // expect: transaction-not-completed
+            producer.beginTransaction(); // expect: transaction-not-completed (error)
             if (stones.isEmpty()) {
                 return false;
             }

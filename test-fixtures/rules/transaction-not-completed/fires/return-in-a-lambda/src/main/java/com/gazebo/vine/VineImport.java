@@ -15,7 +15,7 @@ public class VineImport {
         try (var producer = new KafkaProducer<>(props, new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
             rows.forEach(row -> {
-                producer.beginTransaction(); // expect: transaction-not-completed
+                producer.beginTransaction(); // expect: transaction-not-completed (error)
                 if (row.isEmpty()) {
                     return;
                 }

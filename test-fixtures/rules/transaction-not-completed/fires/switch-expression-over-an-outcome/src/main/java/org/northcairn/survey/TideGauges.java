@@ -53,7 +53,7 @@ public final class TideGauges {
 
   private Outcome gauge(ConsumerRecords<String, String> batch) {
     try {
-      gauges.beginTransaction();  // expect: transaction-not-completed
+      gauges.beginTransaction();  // expect: transaction-not-completed (error)
       batch.forEach(
           each -> gauges.send(new ProducerRecord<>("gauges", each.key(), each.value())));
       gauges.sendOffsetsToTransaction(batch.nextOffsets(), tides.groupMetadata());

@@ -24,7 +24,7 @@ public class LockPassage {
 
   private static void fill() {
     try {
-      TimeUnit.MINUTES.sleep(8);  // expect: transaction-outlives-timeout
+      TimeUnit.MINUTES.sleep(8);  // expect: transaction-outlives-timeout (error)
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

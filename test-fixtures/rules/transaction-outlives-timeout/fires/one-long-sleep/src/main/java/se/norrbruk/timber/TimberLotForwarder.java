@@ -42,7 +42,7 @@ public final class TimberLotForwarder {
           producer.send(new ProducerRecord<>("timber-market", record.key(), record.value()));
         }
         // The market answers a minute late.
-        Thread.sleep(Duration.ofSeconds(75).toMillis());  // expect: transaction-outlives-timeout
+        Thread.sleep(Duration.ofSeconds(75).toMillis());  // expect: transaction-outlives-timeout (error)
         producer.sendOffsetsToTransaction(next(records), consumer.groupMetadata());
         producer.commitTransaction();
       }

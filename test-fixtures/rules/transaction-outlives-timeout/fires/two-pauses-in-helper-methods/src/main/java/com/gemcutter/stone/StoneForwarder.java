@@ -51,7 +51,7 @@ public final class StoneForwarder {
   }
 
   private static void settle() throws InterruptedException {
-    TimeUnit.SECONDS.sleep(6);  // expect: transaction-outlives-timeout
+    TimeUnit.SECONDS.sleep(6);  // expect: transaction-outlives-timeout (error)
   }
 
   private static void cool() throws InterruptedException {

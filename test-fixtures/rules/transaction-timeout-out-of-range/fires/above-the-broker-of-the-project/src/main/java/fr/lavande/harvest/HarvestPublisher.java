@@ -17,7 +17,7 @@ public final class HarvestPublisher implements AutoCloseable {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "harvests-" + System.getenv("POD_NAME"));
-    config.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 600_000); // expect: transaction-timeout-out-of-range
+    config.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 600_000); // expect: transaction-timeout-out-of-range (error)
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();
   }

@@ -18,7 +18,7 @@ public class BakeOrderFeed {
             Map.of(
                 ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers,
                 ProducerConfig.TRANSACTIONAL_ID_CONFIG, "bake-orders-" + System.getenv("POD_NAME"),
-                ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, -1), // expect: transaction-timeout-out-of-range
+                ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, -1), // expect: transaction-timeout-out-of-range (error)
             new StringSerializer(),
             new StringSerializer());
     producer.initTransactions();

@@ -16,7 +16,7 @@ public final class WallStones {
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "kafka-1:9092");
     settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
     settings.put("commit.interval.ms", 1000);
-    settings.put(StreamsConfig.producerPrefix(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG), -1); // expect: transaction-timeout-out-of-range
+    settings.put(StreamsConfig.producerPrefix(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG), -1); // expect: transaction-timeout-out-of-range (error)
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("stones").mapValues(value -> value.strip()).to("wall-stones");
     KafkaStreams streams = new KafkaStreams(builder.build(), settings);

@@ -14,7 +14,7 @@ public final class ThymeFields {
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "thyme-fields");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "kafka-1:9092");
     settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
-    settings.put("transaction.timeout.ms", 0); // expect: transaction-timeout-out-of-range
+    settings.put("transaction.timeout.ms", 0); // expect: transaction-timeout-out-of-range (error)
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("fields").mapValues(value -> value.strip()).to("thyme-fields");
     KafkaStreams streams = new KafkaStreams(builder.build(), settings);

@@ -22,7 +22,7 @@ class SailingWriter {
     settings.setProperty(
         "value.serializer", "org.apache.kafka.common.serialization.StringSerializer");
     settings.setProperty("transactional.id", "sailings-" + System.getenv("POD_NAME"));
-    settings.setProperty("transaction.timeout.ms", "0"); // expect: transaction-timeout-out-of-range
+    settings.setProperty("transaction.timeout.ms", "0"); // expect: transaction-timeout-out-of-range (error)
     return settings;
   }
 

@@ -17,7 +17,7 @@ public final class BedStayPublisher implements AutoCloseable {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "bed-stays-" + System.getenv("POD_NAME"));
-    config.put("transaction.two.phase.commit.enable", true); // expect: two-phase-commit-flag-without-effect
+    config.put("transaction.two.phase.commit.enable", true); // expect: two-phase-commit-flag-without-effect (error)
     config.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 900_000);
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();

@@ -19,7 +19,7 @@ public final class SealSightings implements AutoCloseable {
     }
 
     public void report(String place, String first, String second) {
-        producer.beginTransaction(); // expect: transactional-api-without-id
+        producer.beginTransaction(); // expect: transactional-api-without-id (error)
         try {
             producer.send(new ProducerRecord<>("sightings", place, first));
             producer.send(new ProducerRecord<>("sightings", place, second));

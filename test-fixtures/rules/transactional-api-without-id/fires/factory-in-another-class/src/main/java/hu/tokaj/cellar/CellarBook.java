@@ -16,6 +16,6 @@ public final class CellarBook {
     }
 
     private static void start(KafkaProducer<String, String> producer) {
-        producer.initTransactions(); // expect: transactional-api-without-id
+        producer.initTransactions(); // expect: transactional-api-without-id (error)
     }
 }

@@ -18,7 +18,7 @@ public final class PenOrders implements AutoCloseable {
         config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
         config.put(ProducerConfig.CLIENT_ID_CONFIG, "pen-orders");
         producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
-        producer.initTransactions(); // expect: transactional-api-without-id
+        producer.initTransactions(); // expect: transactional-api-without-id (error)
     }
 
     public void accept(String order, List<String> pens) {

@@ -20,7 +20,7 @@ class Wiring {
 
   @Bean
   KafkaTransactionManager<String, String> manager(ProducerFactory<String, String> producers) {
-    var manager = new KafkaTransactionManager<>(producers); // expect: transactional-api-without-id
+    var manager = new KafkaTransactionManager<>(producers); // expect: transactional-api-without-id (error)
     return manager;
   }
 }

@@ -14,7 +14,7 @@ public final class LayeredSettings {
     layer1(settings);
     try (KafkaProducer<String, String> producer =
         new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-      producer.initTransactions(); // expect: transactional-api-without-id
+      producer.initTransactions(); // expect: transactional-api-without-id (error)
       producer.beginTransaction();
       producer.send(new ProducerRecord<>("blocks", block));
       producer.commitTransaction();

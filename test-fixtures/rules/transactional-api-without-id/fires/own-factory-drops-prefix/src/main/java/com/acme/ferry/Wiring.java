@@ -14,7 +14,7 @@ class Wiring {
   ProducerFactory<String, String> producers() {
     Map<String, Object> config = new HashMap<>();
     config.put("bootstrap.servers", "kafka:9092");
-    var factory = new DefaultKafkaProducerFactory<String, String>(config); // expect: transactional-api-without-id
+    var factory = new DefaultKafkaProducerFactory<String, String>(config); // expect: transactional-api-without-id (error)
     return factory;
   }
 

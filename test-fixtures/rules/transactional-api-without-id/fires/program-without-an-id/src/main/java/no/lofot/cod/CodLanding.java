@@ -16,7 +16,7 @@ public final class CodLanding {
         config.put("enable.idempotence", "true");
         try (KafkaProducer<String, String> producer =
                 new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
-            producer.initTransactions(); // expect: transactional-api-without-id
+            producer.initTransactions(); // expect: transactional-api-without-id (error)
             producer.beginTransaction();
             for (String catches : args) {
                 producer.send(new ProducerRecord<>("landings", catches));

@@ -19,7 +19,7 @@ public final class LensFeed implements AutoCloseable {
         config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "lens-feed-" + System.getenv("POD_NAME"));
         images = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
         images.initTransactions();
-        index.initTransactions(); // expect: transactional-api-without-id
+        index.initTransactions(); // expect: transactional-api-without-id (error)
     }
 
     public void taken(String lens, String image) {

@@ -14,7 +14,7 @@ public final class FerryTickets {
             config.load(in);
         }
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(config)) {
-            producer.initTransactions(); // expect: transactional-api-without-id
+            producer.initTransactions(); // expect: transactional-api-without-id (error)
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("tickets", args[0], "SOLD"));
             producer.send(new ProducerRecord<>("seats", args[0], "TAKEN"));

@@ -13,7 +13,7 @@ public class Producers {
   ProducerFactory<String, String> producerFactory() {
     DefaultKafkaProducerFactory<String, String> factory =
         new DefaultKafkaProducerFactory<>(Map.of("bootstrap.servers", "kafka:9092"));
-    factory.setTransactionIdPrefix("tx-"); // expect: transactional-id-reused-across-files
+    factory.setTransactionIdPrefix("tx-"); // expect: transactional-id-reused-across-files (error)
     return factory;
   }
 

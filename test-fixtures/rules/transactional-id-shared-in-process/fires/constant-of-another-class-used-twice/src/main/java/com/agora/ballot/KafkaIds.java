@@ -3,5 +3,5 @@ package com.agora.ballot;
 public interface KafkaIds {
 
   String GROUP = "ballot-box";
-  String TRANSACTION = GROUP + "-tx"; // expect: transactional-id-shared-in-process
+  String TRANSACTION = GROUP + "-tx"; // expect: transactional-id-shared-in-process (error)
 }

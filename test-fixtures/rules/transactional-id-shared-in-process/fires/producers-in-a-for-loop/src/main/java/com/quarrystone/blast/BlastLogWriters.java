@@ -20,7 +20,7 @@ public final class BlastLogWriters implements AutoCloseable {
     props.setProperty(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
     props.setProperty(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, STRING);
     props.setProperty(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, STRING);
-    props.setProperty(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "blast-log"); // expect: transactional-id-shared-in-process
+    props.setProperty(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "blast-log"); // expect: transactional-id-shared-in-process (error)
     for (int i = 0; i < count; i++) {
       Producer<String, String> writer = new KafkaProducer<>(props);
       writer.initTransactions();

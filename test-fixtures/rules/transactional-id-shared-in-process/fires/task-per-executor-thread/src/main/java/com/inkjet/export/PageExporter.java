@@ -17,7 +17,7 @@ final class PageExporter implements Runnable {
         Map.of(
             "bootstrap.servers", brokers,
             "delivery.timeout.ms", 40_000,
-            "transactional.id", "page-exporter"); // expect: transactional-id-shared-in-process
+            "transactional.id", "page-exporter"); // expect: transactional-id-shared-in-process (error)
   }
 
   @Override

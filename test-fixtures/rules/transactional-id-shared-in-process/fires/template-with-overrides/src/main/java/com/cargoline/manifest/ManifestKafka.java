@@ -22,7 +22,7 @@ public class ManifestKafka {
     config.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
     config.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
     DefaultKafkaProducerFactory<String, String> factory = new DefaultKafkaProducerFactory<>(config);
-    factory.setTransactionIdPrefix("manifest-" + System.getenv("POD_NAME") + "-"); // expect: transactional-id-shared-in-process
+    factory.setTransactionIdPrefix("manifest-" + System.getenv("POD_NAME") + "-"); // expect: transactional-id-shared-in-process (error)
     return factory;
   }
 

@@ -35,7 +35,7 @@ public class FuelCardJournal {
   private static Producer<String, String> connect(String brokers) {
     Properties config = new Properties();
     config.put("bootstrap.servers", brokers);
-    config.put("transactional.id", JOURNAL_ID); // expect: transactional-id-shared-in-process
+    config.put("transactional.id", JOURNAL_ID); // expect: transactional-id-shared-in-process (error)
     Producer<String, String> producer =
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();

@@ -41,7 +41,7 @@ public class VisitKafkaConfig {
                 "org.apache.kafka.common.serialization.ByteArraySerializer",
                 ProducerConfig.MAX_REQUEST_SIZE_CONFIG,
                 20_000_000));
-    factory.setTransactionIdPrefix("clinic-tx-"); // expect: transactional-id-shared-in-process
+    factory.setTransactionIdPrefix("clinic-tx-"); // expect: transactional-id-shared-in-process (error)
     return factory;
   }
 

@@ -18,7 +18,7 @@ public final class ProducerPool {
 
   public ProducerPool(Map<String, Object> connection, int size) {
     Map<String, Object> config = new HashMap<>(connection);
-    config.put("transactional.id", "sms-gateway"); // expect: transactional-id-shared-in-process
+    config.put("transactional.id", "sms-gateway"); // expect: transactional-id-shared-in-process (error)
     config.put("transaction.timeout.ms", (int) Duration.ofSeconds(10).toMillis());
     idle = new ArrayBlockingQueue<>(size);
     while (idle.remainingCapacity() > 0) {

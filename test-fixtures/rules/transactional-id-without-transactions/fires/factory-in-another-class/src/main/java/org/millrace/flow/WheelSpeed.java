@@ -13,7 +13,7 @@ public class WheelSpeed {
 
     public void measured(String wheel, long turns) {
         ProducerRecord<String, Long> speed = new ProducerRecord<>("wheel-speeds", wheel, turns);
-        speeds.send(speed, (metadata, failure) -> { // expect: transactional-id-without-transactions
+        speeds.send(speed, (metadata, failure) -> { // expect: transactional-id-without-transactions (error)
             if (failure != null) {
                 log.warn("Speed of {} is lost", wheel, failure);
             }

@@ -27,7 +27,7 @@ public final class CatchLog implements AutoCloseable {
 
   public void caught(String boat, List<String> fish) {
     for (String each : fish) {
-      producer.send(new ProducerRecord<>(TOPIC, boat, each)); // expect: transactional-id-without-transactions
+      producer.send(new ProducerRecord<>(TOPIC, boat, each)); // expect: transactional-id-without-transactions (error)
     }
   }
 

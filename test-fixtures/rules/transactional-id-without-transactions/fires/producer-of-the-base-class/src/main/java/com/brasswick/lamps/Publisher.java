@@ -22,7 +22,7 @@ abstract class Publisher implements AutoCloseable {
     }
 
     protected void publish(String key, String value) {
-        producer.send(new ProducerRecord<>(topic, key, value)); // expect: transactional-id-without-transactions
+        producer.send(new ProducerRecord<>(topic, key, value)); // expect: transactional-id-without-transactions (error)
     }
 
     @Override

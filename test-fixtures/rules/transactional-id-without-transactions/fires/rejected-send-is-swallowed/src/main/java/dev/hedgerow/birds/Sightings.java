@@ -23,7 +23,7 @@ public class Sightings {
 
   public void seen(String bird, String hedge) {
     try {
-      sightings.send(new ProducerRecord<>("sightings", bird, hedge)); // expect: transactional-id-without-transactions
+      sightings.send(new ProducerRecord<>("sightings", bird, hedge)); // expect: transactional-id-without-transactions (error)
     } catch (IllegalStateException e) {
       LOG.warn("{} was not reported", bird, e);
     }

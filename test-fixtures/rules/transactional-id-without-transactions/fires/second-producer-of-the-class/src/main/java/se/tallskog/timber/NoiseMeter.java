@@ -18,7 +18,7 @@ public final class NoiseMeter {
         Producer<String, String> levels = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
         try {
             for (int i = 1; i < args.length; i++) {
-                levels.send(new ProducerRecord<>("noise", "saw-" + i, args[i])).get(); // expect: transactional-id-without-transactions
+                levels.send(new ProducerRecord<>("noise", "saw-" + i, args[i])).get(); // expect: transactional-id-without-transactions (error)
             }
         } catch (ExecutionException e) {
             throw new IllegalStateException("The noise was not written", e.getCause());

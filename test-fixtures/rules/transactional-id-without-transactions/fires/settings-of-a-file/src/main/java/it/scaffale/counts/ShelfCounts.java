@@ -18,7 +18,7 @@ public final class ShelfCounts {
     settings.put("transactional.id", "shelf-counts-" + System.getenv("POD_NAME"));
     try (KafkaProducer<String, String> producer = new KafkaProducer<>(settings)) {
       for (String line : Files.readAllLines(Path.of(args[0]))) {
-        producer.send(new ProducerRecord<>("shelf-counts", line)); // expect: transactional-id-without-transactions
+        producer.send(new ProducerRecord<>("shelf-counts", line)); // expect: transactional-id-without-transactions (error)
       }
     }
   }

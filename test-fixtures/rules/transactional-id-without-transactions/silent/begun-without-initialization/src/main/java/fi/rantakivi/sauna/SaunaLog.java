@@ -21,7 +21,7 @@ public final class SaunaLog {
 
   public void heated(String sauna, String degrees) {
     try {
-      producer.beginTransaction(); // expect: init-transactions-missing
+      producer.beginTransaction(); // expect: init-transactions-missing (error)
       producer.send(new ProducerRecord<>("saunas", sauna, "HEATED"));
       producer.send(new ProducerRecord<>("degrees", sauna, degrees));
       producer.commitTransaction();

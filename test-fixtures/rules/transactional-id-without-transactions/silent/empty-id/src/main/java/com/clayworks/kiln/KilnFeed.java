@@ -12,7 +12,7 @@ public final class KilnFeed {
   public static void main(String[] args) {
     Properties config = new Properties();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, args[0]);
-    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, ""); // expect: blank-transactional-id
+    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, ""); // expect: blank-transactional-id (error)
     try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
       producer.send(new ProducerRecord<>("kilns", args[1], args[2]));
     }

@@ -17,6 +17,6 @@ public final class IceProbe {
     config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "ice-probe-" + System.getenv("POD_NAME"));
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();
-    producer.send(new ProducerRecord<>("ice", "probe", "STARTED")); // expect: send-outside-transaction
+    producer.send(new ProducerRecord<>("ice", "probe", "STARTED")); // expect: send-outside-transaction (error)
   }
 }

@@ -18,7 +18,7 @@ public final class PassageImport {
     config.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class.getName());
     config.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class.getName());
     config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "passages-" + System.getenv("POD_NAME"));
-    config.put(ProducerConfig.ACKS_CONFIG, "1"); // expect: transactional-producer-config-conflict
+    config.put(ProducerConfig.ACKS_CONFIG, "1"); // expect: transactional-producer-config-conflict (error)
     config.put(ProducerConfig.LINGER_MS_CONFIG, 20);
     try (KafkaProducer<String, String> producer = new KafkaProducer<>(config)) {
       producer.initTransactions();

@@ -18,7 +18,7 @@ public class BakeOrderFeed {
             Map.of(
                 ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers,
                 ProducerConfig.TRANSACTIONAL_ID_CONFIG, "bake-orders-" + System.getenv("POD_NAME"),
-                ProducerConfig.ACKS_CONFIG, "0"), // expect: transactional-producer-config-conflict
+                ProducerConfig.ACKS_CONFIG, "0"), // expect: transactional-producer-config-conflict (error)
             new StringSerializer(),
             new StringSerializer());
     producer.initTransactions();

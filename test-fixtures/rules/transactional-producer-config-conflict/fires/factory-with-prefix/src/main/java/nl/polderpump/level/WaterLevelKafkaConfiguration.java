@@ -21,7 +21,7 @@ class WaterLevelKafkaConfiguration {
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
     config.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
-    config.put(ProducerConfig.ACKS_CONFIG, "1"); // expect: transactional-producer-config-conflict
+    config.put(ProducerConfig.ACKS_CONFIG, "1"); // expect: transactional-producer-config-conflict (error)
     DefaultKafkaProducerFactory<String, String> factory = new DefaultKafkaProducerFactory<>(config);
     factory.setTransactionIdPrefix(System.getenv("POD_NAME") + "-water-levels-");
     return factory;

@@ -17,7 +17,7 @@ public final class SeedLotPublisher implements AutoCloseable {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "seed-lots-" + System.getenv("POD_NAME"));
-    config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false); // expect: transactional-producer-config-conflict
+    config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false); // expect: transactional-producer-config-conflict (error)
     config.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();

@@ -22,7 +22,7 @@ class SailingWriter {
     settings.setProperty(
         "value.serializer", "org.apache.kafka.common.serialization.StringSerializer");
     settings.setProperty("transactional.id", "sailings-" + System.getenv("POD_NAME"));
-    settings.setProperty("retries", "0"); // expect: transactional-producer-config-conflict
+    settings.setProperty("retries", "0"); // expect: transactional-producer-config-conflict (error)
     return settings;
   }
 

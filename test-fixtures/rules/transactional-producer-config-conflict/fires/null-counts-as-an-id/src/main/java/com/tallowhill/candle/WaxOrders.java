@@ -17,7 +17,7 @@ public final class WaxOrders {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
     config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, null);
-    config.put(ProducerConfig.ACKS_CONFIG, "1"); // expect: transactional-producer-config-conflict
+    config.put(ProducerConfig.ACKS_CONFIG, "1"); // expect: transactional-producer-config-conflict (error)
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
   }
 

@@ -15,7 +15,7 @@ final class HarvestSender extends KafkaSender {
   @Override
   protected void configure(Properties config) {
     config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "harvests-" + System.getenv("POD_NAME"));
-    config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false); // expect: transactional-producer-config-conflict
+    config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false); // expect: transactional-producer-config-conflict (error)
   }
 
   void report(String field, String state) {

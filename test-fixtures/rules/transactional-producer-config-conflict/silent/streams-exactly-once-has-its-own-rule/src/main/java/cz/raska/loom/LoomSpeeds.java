@@ -14,7 +14,7 @@ public final class LoomSpeeds {
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "loom-speeds");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "kafka-1:9092");
     settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
-    settings.put("producer.acks", "1"); // expect: streams-eos-producer-weakened
+    settings.put("producer.acks", "1"); // expect: streams-eos-producer-weakened (error)
     settings.put("producer.enable.idempotence", "false"); // expect: streams-override-ignored (info)
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream("looms").mapValues(value -> value.strip()).to("loom-speeds");

@@ -29,7 +29,7 @@ public class UnloadingService implements AutoCloseable {
     for (Map.Entry<String, List<String>> ship : containersByShip.entrySet()) {
       workers.submit( // expect: unchecked-send (info)
           () -> {
-            producer.beginTransaction(); // expect: transactional-producer-shared-across-threads
+            producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
             for (String container : ship.getValue()) {
               producer.send(new ProducerRecord<>("containers", ship.getKey(), container));
             }

@@ -22,7 +22,7 @@ public class ChapterUpload {
         List<Callable<Integer>> tasks = new ArrayList<>();
         for (List<String> pages : chapters) {
             tasks.add(() -> {
-                producer.beginTransaction(); // expect: transactional-producer-shared-across-threads
+                producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
                 for (String page : pages) {
                     producer.send(new ProducerRecord<>("pages", page));
                 }

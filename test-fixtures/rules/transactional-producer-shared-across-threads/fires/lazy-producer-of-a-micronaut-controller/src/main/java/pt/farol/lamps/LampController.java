@@ -17,7 +17,7 @@ public class LampController {
   @Post
   public void light(@Body String lamp) {
     KafkaProducer<String, String> open = producer();
-    open.beginTransaction(); // expect: transactional-producer-shared-across-threads
+    open.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
     open.send(new ProducerRecord<>("lamps", lamp));
     open.commitTransaction();
   }

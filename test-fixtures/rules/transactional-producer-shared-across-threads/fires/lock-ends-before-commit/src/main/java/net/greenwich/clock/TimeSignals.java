@@ -25,7 +25,7 @@ public class TimeSignals {
       pool.submit( // expect: unchecked-send (info)
           () -> {
             synchronized (lock) {
-              producer.beginTransaction(); // expect: transactional-producer-shared-across-threads
+              producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
             }
             producer.send(new ProducerRecord<>("time-signals", station, time));
             producer.send(new ProducerRecord<>("time-log", time, station));

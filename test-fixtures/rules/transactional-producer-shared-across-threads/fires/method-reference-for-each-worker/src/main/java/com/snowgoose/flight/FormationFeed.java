@@ -39,7 +39,7 @@ public class FormationFeed {
   }
 
   private void begin() {
-    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads
+    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
   }
 
   public void stop() {

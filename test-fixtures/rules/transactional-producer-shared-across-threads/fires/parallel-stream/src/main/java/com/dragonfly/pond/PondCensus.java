@@ -21,7 +21,7 @@ public final class PondCensus {
     ponds.parallelStream()
         .forEach(
             pond -> {
-              producer.beginTransaction(); // expect: transactional-producer-shared-across-threads
+              producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
               pond.forEach((species, count) -> producer.send(new ProducerRecord<>("census", species, count)));
               producer.commitTransaction();
             });

@@ -19,7 +19,7 @@ final class DrillWorker implements Runnable {
     try {
       while (true) {
         String hole = holes.take();
-        producer.beginTransaction(); // expect: transactional-producer-shared-across-threads
+        producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
         producer.send(new ProducerRecord<>("drill-holes", hole));
         producer.send(new ProducerRecord<>("blast-plans", hole));
         producer.commitTransaction();

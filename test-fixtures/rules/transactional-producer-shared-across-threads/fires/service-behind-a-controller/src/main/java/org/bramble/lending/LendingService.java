@@ -14,7 +14,7 @@ public class LendingService {
   }
 
   public void lend(String book, String reader) {
-    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads
+    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
     producer.send(new ProducerRecord<>("loans", book, reader));
     producer.send(new ProducerRecord<>("readers", reader, book));
     producer.commitTransaction();

@@ -22,7 +22,7 @@ public class WoodServlet extends HttpServlet {
   @Override
   protected void doPost(HttpServletRequest request, HttpServletResponse response) {
     String log = request.getParameter("log");
-    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads
+    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
     producer.send(new ProducerRecord<>("wood", log, "STACKED"));
     producer.send(new ProducerRecord<>("wood-log", log));
     producer.commitTransaction();

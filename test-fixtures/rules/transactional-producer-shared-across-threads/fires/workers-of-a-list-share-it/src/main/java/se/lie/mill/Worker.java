@@ -19,7 +19,7 @@ final class Worker implements Runnable {
         try (producer) {
             while (true) {
                 String task = tasks.take();
-                producer.beginTransaction(); // expect: transactional-producer-shared-across-threads
+                producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
                 producer.send(new ProducerRecord<>("flour", task));
                 producer.send(new ProducerRecord<>("flour-log", task));
                 producer.commitTransaction();

@@ -19,7 +19,7 @@ public final class SailingImport {
     config.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class.getName());
     config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "sailings-" + System.getenv("POD_NAME"));
     config.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 30_000);
-    config.put(ProducerConfig.TRANSACTION_TWO_PHASE_COMMIT_ENABLE_CONFIG, true); // expect: two-phase-commit-flag-without-effect
+    config.put(ProducerConfig.TRANSACTION_TWO_PHASE_COMMIT_ENABLE_CONFIG, true); // expect: two-phase-commit-flag-without-effect (error)
     try (KafkaProducer<String, String> producer = new KafkaProducer<>(config)) {
       producer.initTransactions();
       producer.beginTransaction();

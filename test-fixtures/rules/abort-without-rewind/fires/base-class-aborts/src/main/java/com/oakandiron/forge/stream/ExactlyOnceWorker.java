@@ -57,7 +57,7 @@ public abstract class ExactlyOnceWorker<K, V> {
       throw fatal;
     } catch (RuntimeException e) {
       log.error("Batch of {} records failed", records.count(), e);
-      producer.abortTransaction(); // expect: abort-without-rewind
+      producer.abortTransaction(); // expect: abort-without-rewind (error)
     }
   }
 }

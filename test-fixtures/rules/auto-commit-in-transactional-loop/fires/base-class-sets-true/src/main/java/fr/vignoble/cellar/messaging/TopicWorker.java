@@ -23,7 +23,7 @@ public abstract class TopicWorker {
         Properties settings = new Properties();
         settings.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv("CELLAR_BROKERS"));
         settings.put(ConsumerConfig.GROUP_ID_CONFIG, getClass().getSimpleName());
-        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, Boolean.TRUE); // expect: auto-commit-in-transactional-loop
+        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, Boolean.TRUE); // expect: auto-commit-in-transactional-loop (error)
         settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, StringDeserializer.class.getName());
         settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, StringDeserializer.class.getName());
         return settings;

@@ -14,7 +14,7 @@ public final class Commits {
       producer.commitTransaction();
       return true;
     } catch (TimeoutException | InterruptException e) {
-      producer.abortTransaction(); // expect: commit-timeout-then-abort
+      producer.abortTransaction(); // expect: commit-timeout-then-abort (error)
       return false;
     }
   }

@@ -28,7 +28,7 @@ public abstract class PollingWorker {
             ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(300));
             if (!records.isEmpty()) {
                 handle(records);
-                consumer.commitSync(); // expect: consumer-commit-in-transactional-loop
+                consumer.commitSync(); // expect: consumer-commit-in-transactional-loop (error)
             }
         }
         consumer.close();

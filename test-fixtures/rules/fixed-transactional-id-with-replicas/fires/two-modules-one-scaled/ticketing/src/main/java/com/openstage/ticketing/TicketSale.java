@@ -14,7 +14,7 @@ public class TicketSale {
   public TicketSale(String brokers) {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
-    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "ticket-sale"); // expect: fixed-transactional-id-with-replicas
+    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "ticket-sale"); // expect: fixed-transactional-id-with-replicas (error)
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();
   }

@@ -5,5 +5,5 @@ public interface Isolation {
 
     String COMMITTED = "read_committed";
 
-    String UNCOMMITTED = "read_uncommitted"; // expect: pipeline-reads-uncommitted
+    String UNCOMMITTED = "read_uncommitted"; // expect: pipeline-reads-uncommitted (error)
 }

@@ -13,7 +13,7 @@ public final class TradeFilter {
     Properties settings = new Properties();
     settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "trades-filter");
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv("KAFKA_SERVERS"));
-    settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, "exactly_once"); // expect: streams-guarantee-value-removed
+    settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, "exactly_once"); // expect: streams-guarantee-value-removed (error)
     settings.put(StreamsConfig.REPLICATION_FACTOR_CONFIG, 3);
 
     StreamsBuilder builder = new StreamsBuilder();

@@ -15,7 +15,7 @@ public final class HarvestWriter {
   public HarvestWriter(String servers) {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
-    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "lavande-tx");  // expect: transactional-id-reused-across-files
+    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "lavande-tx");  // expect: transactional-id-reused-across-files (error)
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();
   }

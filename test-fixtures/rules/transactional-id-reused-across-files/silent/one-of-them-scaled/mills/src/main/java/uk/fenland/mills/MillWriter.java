@@ -15,7 +15,7 @@ public final class MillWriter {
   public MillWriter(String servers) {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
-    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "fenland-tx");  // expect: fixed-transactional-id-with-replicas
+    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "fenland-tx");  // expect: fixed-transactional-id-with-replicas (error)
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();
   }
