@@ -74,6 +74,13 @@ final class Repository {
     return root().resolve(Path.of("docs", "monitoring.md"));
   }
 
+  /** Returns the sequences of calls that the producer of the differential test must answer. */
+  static Path producerCalls() {
+    return root()
+        .resolve("verification/differential/src/test/resources")
+        .resolve("dev/eoslint/differential/protocol/producer-calls.txt");
+  }
+
   /** Returns the file with all that was observed. */
   static Path observations() {
     return root().resolve(MODULE).resolve("observations.tsv");
