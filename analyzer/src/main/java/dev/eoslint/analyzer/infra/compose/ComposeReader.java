@@ -121,7 +121,8 @@ public final class ComposeReader {
             service.value("image").flatMap(ImageName::of),
             service.value("image").flatMap(ImageName::tagOf),
             variables(service),
-            WorkloadContainer.Replaced.in(service, "entrypoint", "command"));
+            WorkloadContainer.Replaced.in(service, "entrypoint", "command"),
+            WorkloadContainer.optionsIn(service, "command"));
     List<String> labels = new ArrayList<>();
     service.text("container_name").ifPresent(labels::add);
     return new Workload(
@@ -196,10 +197,11 @@ public final class ComposeReader {
       String value = equals < 0 ? "${" + name + "}" : entry.value().substring(equals + 1);
       set(name, entry.withValue(value), service, variables);
     }
-    for (String key : List.of("entrypoint", "command")) {
-      Stream.concat(service.entry(key).stream(), service.values(key))
-          .forEach(entry -> variables.addArguments(interpolated(entry).value(), entry.site()));
-    }
+    variables.addCommand(
+        Stream.of("entrypoint", "command")
+            .flatMap(key -> Stream.concat(service.entry(key).stream(), service.values(key)))
+            .map(ComposeReader::interpolated)
+            .toList());
     return variables.toMap();
   }
 

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.infra.image;
 
 import dev.eoslint.analyzer.config.DockerInstruction.Text;
 import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
+import dev.eoslint.analyzer.infra.workload.JavaCommand;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.WorkloadContainer;
 import dev.eoslint.analyzer.model.Site;
@@ -42,7 +43,7 @@ public final class Launch {
       Predicate<String> maybeSet) {
     this.image = image;
     this.workloads = workloads;
-    this.deployed = deployed;
+    this.deployed = new HashMap<>(deployed);
     this.maybeSet = maybeSet;
   }
 
@@ -68,6 +69,7 @@ public final class Launch {
             words(
                 image.entrypoint(),
                 container -> container.replaced() == WorkloadContainer.Replaced.ENTRYPOINT));
+    dropOptionsAfter(line);
     line.addAll(
         words(
             image.command(),
@@ -77,7 +79,7 @@ public final class Launch {
     if (line.stream().noneMatch(word -> Folders.name(word.name()).equals("java"))) {
       OPTIONS_OF_SCRIPTS.forEach(name -> options.addAll(wordsOf(name)));
     }
-    options.addAll(beforeJar(line));
+    options.addAll(beforeProgram(line));
     options.addAll(wordsOf("_JAVA_OPTIONS"));
     setProperties("-D", options);
     setProperties("--", line);
@@ -92,13 +94,32 @@ public final class Launch {
     }
   }
 
-  /** A {@code -D} after the name of the jar is an argument of the program, and sets nothing. */
-  private static List<Word> beforeJar(List<Word> line) {
-    int end = line.stream().map(Word::name).toList().lastIndexOf("-jar");
-    while (end >= 0 && end < line.size() && line.get(end).name().startsWith("-")) {
-      end++;
+  /** A {@code -D} after the main class or jar is an argument of the program, and sets nothing. */
+  private static List<Word> beforeProgram(List<Word> line) {
+    JavaCommand command = new JavaCommand();
+    List<Word> options = new ArrayList<>();
+    for (Word word : line) {
+      command.read(word.value().isPresent() ? word.name() + "=" : word.name());
+      if (!command.hasProgram()) {
+        options.add(word);
+      }
     }
-    return end < 0 ? line : line.subList(0, end);
+    return options;
+  }
+
+  /** The arguments of a container follow the entry point, which may have named the program. */
+  private void dropOptionsAfter(List<Word> entrypoint) {
+    if (beforeProgram(entrypoint).size() < entrypoint.size()) {
+      workloads.stream()
+          .flatMap(each -> each.containers().stream())
+          .filter(container -> container.replaced() == WorkloadContainer.Replaced.ARGUMENTS)
+          .flatMap(container -> container.options().stream())
+          .forEach(
+              name -> {
+                deployed.remove(name);
+                variables.remove(name);
+              });
+    }
   }
 
   /**

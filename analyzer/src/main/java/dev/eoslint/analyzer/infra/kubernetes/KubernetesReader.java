@@ -222,7 +222,8 @@ public final class KubernetesReader {
         container.value("image").flatMap(ImageName::of),
         container.value("image").flatMap(ImageName::tagOf),
         variables(container, mountedFiles),
-        WorkloadContainer.Replaced.in(container, "command", "args"));
+        WorkloadContainer.Replaced.in(container, "command", "args"),
+        WorkloadContainer.optionsIn(container, "args"));
   }
 
   private Map<String, List<Value>> variables(
@@ -236,9 +237,7 @@ public final class KubernetesReader {
     ContainerVariables own = new ContainerVariables();
     sharedVariables.forEach(own::setPerhaps);
     container.items("env").forEach(item -> addVariable(item, own));
-    for (String key : List.of("command", "args")) {
-      container.values(key).forEach(entry -> own.addArguments(entry.value(), entry.site()));
-    }
+    own.addCommand(Stream.of("command", "args").flatMap(container::values).toList());
     mountedFiles.forEach(file -> addProperties(file, own));
     found.putAll(own.toMap());
     return found;

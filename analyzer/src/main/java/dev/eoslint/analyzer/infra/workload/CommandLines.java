@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.infra.workload;
 
 import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,6 +20,9 @@ public final class CommandLines {
   private static final Pattern REFERENCE =
       Pattern.compile("\\$[{(]?([A-Za-z_][A-Za-z0-9_]*)|`(hostname)");
 
+  private static final Pattern TOKEN =
+      Pattern.compile("(?:=\"[^\"]*+\"|='[^']*+'|\\$\\([^()]*+\\)|[^\\s;&|\"'])++|[;&|]");
+
   private CommandLines() {}
 
   /**
@@ -35,6 +39,33 @@ public final class CommandLines {
         .flatMap(pattern -> pattern.matcher(commandLine).results())
         .map(found -> new Assignment(found.group(1), unquoted(found.group(2))))
         .toList();
+  }
+
+  /** Returns the next part of a command line without each {@code -D} that goes to the program. */
+  static String withoutIdleOptions(String part, JavaCommand command) {
+    return TOKEN
+        .matcher(part)
+        .replaceAll(
+            token -> {
+              String word = token.group();
+              if (";&|".contains(word)) {
+                command.end();
+              } else {
+                command.read(word);
+              }
+              return command.hasProgram() && word.startsWith("-D")
+                  ? ""
+                  : Matcher.quoteReplacement(word);
+            });
+  }
+
+  /** Returns the properties that {@code -D} names in a part of a command line. */
+  static Stream<String> systemProperties(String part) {
+    return PROPERTY
+        .matcher(part)
+        .results()
+        .filter(found -> found.group().startsWith("-D"))
+        .map(found -> found.group(1));
   }
 
   /** Returns whether a value takes the name of the host or pod, in whatever way it cuts it. */

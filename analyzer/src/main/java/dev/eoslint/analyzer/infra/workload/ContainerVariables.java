@@ -56,8 +56,14 @@ public final class ContainerVariables {
     }
   }
 
-  /** Adds what a command line sets. */
-  public void addArguments(String commandLine, Site site) {
+  /** Adds what the entry point and the arguments of a container set, which form one command. */
+  public void addCommand(List<ConfigEntry> parts) {
+    JavaCommand command = new JavaCommand();
+    parts.forEach(
+        part -> addArguments(CommandLines.withoutIdleOptions(part.value(), command), part.site()));
+  }
+
+  private void addArguments(String commandLine, Site site) {
     for (CommandLines.Assignment assignment : CommandLines.assignments(commandLine)) {
       variables.put(assignment.name(), assigned(assignment, site));
     }

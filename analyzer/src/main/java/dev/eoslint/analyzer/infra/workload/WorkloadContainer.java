@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -16,13 +18,15 @@ import java.util.stream.Stream;
  * @param variables what the manifest sets for it: environment variables, and properties with dots
  *     that its command line sets. A variable has several values when several files set it
  * @param replaced how much of its image's command it replaces
+ * @param options the properties that its arguments name with {@code -D}
  */
 public record WorkloadContainer(
     String name,
     Optional<ImageName> image,
     Optional<String> tag,
     Map<String, List<Value>> variables,
-    Replaced replaced) {
+    Replaced replaced,
+    Set<String> options) {
 
   /** The parts of an image's command. To replace the entry point drops the arguments too. */
   public enum Replaced {
@@ -46,6 +50,14 @@ public record WorkloadContainer(
   /** Copies the variables. */
   public WorkloadContainer {
     variables = Map.copyOf(variables);
+    options = Set.copyOf(options);
+  }
+
+  /** Returns the {@link #options} of a manifest that has this key for the arguments. */
+  public static Set<String> optionsIn(ManifestView container, String arguments) {
+    return Stream.concat(container.entry(arguments).stream(), container.values(arguments))
+        .flatMap(entry -> CommandLines.systemProperties(entry.value()))
+        .collect(Collectors.toSet());
   }
 
   /** Returns this container with what another file says of it. */
@@ -62,6 +74,7 @@ public record WorkloadContainer(
         image.or(other::image),
         tag.or(other::tag),
         merged,
-        replaced.compareTo(other.replaced) > 0 ? replaced : other.replaced);
+        replaced.compareTo(other.replaced) > 0 ? replaced : other.replaced,
+        Stream.concat(options.stream(), other.options.stream()).collect(Collectors.toSet()));
   }
 }

@@ -1,0 +1,12 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop
+spec:
+  replicas: 2
+  template:
+    spec:
+      containers:
+        - name: shop
+          image: shop:1
+          args: ["-Dspring.kafka.consumer.enable-auto-commit=true"]
