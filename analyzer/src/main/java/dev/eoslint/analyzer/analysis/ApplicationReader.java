@@ -25,6 +25,7 @@ import dev.eoslint.analyzer.project.BuildFiles;
 import dev.eoslint.analyzer.project.ModuleFiles;
 import dev.eoslint.analyzer.project.ModuleVersions;
 import dev.eoslint.analyzer.project.Modules;
+import dev.eoslint.analyzer.project.NewerRelease;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.project.VersionGaps;
 import dev.eoslint.analyzer.source.Deferred;
@@ -169,7 +170,8 @@ public final class ApplicationReader {
             analyzed.withLibraries(),
             new UnreadLibraries(sources, modules, options.classPaths()),
             Set.of(),
-            Set.of()));
+            Set.of(),
+            NewerRelease.in(modules, versions)));
   }
 
   /** A module on which a dialect fails stays a library, whose code its users still analyze. */

@@ -89,7 +89,8 @@ final class KotlinReading {
         kotlin.isEmpty() ? read.withLibraries() : written.withLibrariesOf(read.withLibraries()),
         read.lacksLibraries(),
         kotlin.readFiles(),
-        kotlin.outdatedFiles());
+        kotlin.outdatedFiles(),
+        read.newerReleases());
   }
 
   private record Results(

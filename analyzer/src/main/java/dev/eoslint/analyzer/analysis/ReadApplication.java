@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.analysis;
 import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.project.NewerRelease;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.function.Predicate;
  * @param lacksLibraries whether jars that were not read may cause findings in a file
  * @param kotlin the Kotlin files whose classes were read
  * @param outdated those whose classes are older than they are
+ * @param newerReleases the frameworks that are newer than the supported releases
  */
 public record ReadApplication(
     KafkaApplication application,
@@ -33,7 +35,8 @@ public record ReadApplication(
     SourceTree withLibraries,
     Predicate<String> lacksLibraries,
     Set<String> kotlin,
-    Set<String> outdated) {
+    Set<String> outdated,
+    List<NewerRelease> newerReleases) {
 
   public ReadApplication {
     notices = List.copyOf(notices);
@@ -41,5 +44,6 @@ public record ReadApplication(
     endpoints = List.copyOf(endpoints);
     kotlin = Set.copyOf(kotlin);
     outdated = Set.copyOf(outdated);
+    newerReleases = List.copyOf(newerReleases);
   }
 }

@@ -138,7 +138,8 @@ final class LintRun {
         new Stakes(
             amongPeers.flows(),
             flow -> promised && promises.get().rulesOutLoss(flow),
-            profiles::isLocal);
+            profiles::isLocal,
+            new NewerReleases(read.newerReleases(), amongPeers));
     FindingMaker findings =
         new FindingMaker(
             settings,

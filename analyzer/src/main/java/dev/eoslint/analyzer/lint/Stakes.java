@@ -20,15 +20,21 @@ import java.util.stream.Stream;
  *
  * @param isPromised whether a comment or setting promises that a flow loses nothing
  * @param isLocalSetting whether a place is a setting of a profile for local use or tests
+ * @param newer lowers what rests on a release that is not supported yet
  */
-record Stakes(List<Flow> flows, Predicate<Flow> isPromised, Predicate<Site> isLocalSetting) {
+record Stakes(
+    List<Flow> flows,
+    Predicate<Flow> isPromised,
+    Predicate<Site> isLocalSetting,
+    NewerReleases newer) {
 
   Stakes withoutPromises() {
-    return new Stakes(flows, flow -> false, isLocalSetting);
+    return new Stakes(flows, flow -> false, isLocalSetting, newer);
   }
 
   /** Returns the problem as an info that says why, or unchanged if more is at stake. */
-  Problem weigh(Problem problem, RuleDescription rule) {
+  Problem weigh(Problem said, RuleDescription rule) {
+    Problem problem = newer.weigh(said, rule);
     // A broken promise fails the build wherever it is made.
     if (problem.severity().orElse(rule.severity()) != Severity.WARNING
         || rule.tags().contains("guarantees")) {

@@ -125,7 +125,8 @@ public final class SampleProject {
           sources,
           file -> false,
           Set.of(),
-          Set.of());
+          Set.of(),
+          List.of());
     }
 
     List<Problem> problems(String word) {

@@ -2,8 +2,12 @@ package dev.eoslint.analyzer.project.version;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.knowledge.DataTable;
+import dev.eoslint.analyzer.model.Framework;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The releases of a framework or client that its dialect models. An end without a minor version
@@ -14,9 +18,15 @@ import java.util.regex.Pattern;
  * @param newest the last release, likewise
  * @param artifact the artifact that has its version, stated or implied
  * @param users matches the dependencies that show that it is used with Kafka
+ * @param frameworks those whose behavior it decides; the table has {@code *} for all
  */
 public record SupportedRange(
-    String name, String oldest, String newest, String artifact, Pattern users) {
+    String name,
+    String oldest,
+    String newest,
+    String artifact,
+    Pattern users,
+    Set<Framework> frameworks) {
 
   /** All ranges. A framework stands before those whose versions it implies. */
   public static final List<SupportedRange> ALL =
@@ -26,7 +36,17 @@ public record SupportedRange(
 
   private static SupportedRange of(String row) {
     String[] cells = row.split("\t", -1);
-    return new SupportedRange(cells[0], cells[1], cells[2], cells[3], Pattern.compile(cells[4]));
+    Stream<Framework> frameworks =
+        cells[5].equals("*")
+            ? Stream.of(Framework.values())
+            : Stream.of(cells[5].split(" ", -1)).map(Framework::valueOf);
+    return new SupportedRange(
+        cells[0],
+        cells[1],
+        cells[2],
+        cells[3],
+        Pattern.compile(cells[4]),
+        frameworks.collect(Collectors.toUnmodifiableSet()));
   }
 
   /** Returns whether {@code version} is before the range. */
