@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -78,6 +79,11 @@ public final class ClientFact {
   /** Returns the main classes that it was reached from. */
   public Set<String> programs() {
     return Set.copyOf(programs);
+  }
+
+  /** Says that it is created in the programs of these main classes. */
+  public void belongsToPrograms(List<String> mainClasses) {
+    programs.addAll(mainClasses);
   }
 
   public List<ClientConfig> configs() {
@@ -238,9 +244,21 @@ public final class ClientFact {
     return configs.stream().allMatch(ClientConfig::complete);
   }
 
+  /** Beans with conditions may exclude each other, and those of two applications never meet. */
+  private boolean livesBeside(ClientFact other) {
+    return !(copies instanceof Copies.Unclear)
+        && !(other.copies instanceof Copies.Unclear)
+        && (programs.isEmpty()
+            || other.programs.isEmpty()
+            || !Collections.disjoint(programs, other.programs));
+  }
+
   /** Takes over what another fact of the same client showed. */
   void absorb(ClientFact other) {
-    if (bean.isPresent() && other.bean.isPresent() && !bean.equals(other.bean)) {
+    if (bean.isPresent()
+        && other.bean.isPresent()
+        && !bean.equals(other.bean)
+        && livesBeside(other)) {
       setCopies(
           new Copies.Several(
               creation,

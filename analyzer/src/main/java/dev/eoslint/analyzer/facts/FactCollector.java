@@ -278,6 +278,18 @@ public final class FactCollector {
     return Merging.merged(producers);
   }
 
+  /** Returns each producer and consumer once for every time that it was seen. */
+  public List<ClientFact> sightings() {
+    return Stream.concat(producers.stream(), consumers.stream()).toList();
+  }
+
+  /** Returns the producer that was added last, before it is merged with other sightings. */
+  public Optional<ClientFact> latestProducer() {
+    return producers.isEmpty()
+        ? Optional.empty()
+        : Optional.of(producers.get(producers.size() - 1));
+  }
+
   public List<ClientFact> consumers() {
     return Merging.merged(consumers);
   }

@@ -142,6 +142,21 @@ public final class Trace {
     return Collections.unmodifiableList(events);
   }
 
+  /**
+   * Returns whether an unknown annotation or aspect wraps a method around a call at {@code site}.
+   */
+  public boolean isWrapped(Site site, Frame frame) {
+    return events.stream()
+        .filter(
+            event ->
+                event.what() instanceof Event.Attached attached
+                    && attached.matters() == Event.Matters.ALWAYS)
+        .anyMatch(
+            event ->
+                event.site().contains(site)
+                    || frame.path().stream().anyMatch(step -> event.site().contains(step.site())));
+  }
+
   public LibraryCalls calls() {
     return calls;
   }

@@ -489,10 +489,22 @@ public sealed interface DeliveryHazard {
    *
    * @param entry the container factory or entry point that opens no transaction
    * @param fix one sentence: how the framework opens one there
+   * @param doubt one sentence on code that was not followed and may open a transaction
    */
   record SendWithoutTransaction(
-      Site site, Site entry, String fix, List<CallStep> path, Explanation explanation)
+      Site site,
+      Site entry,
+      String fix,
+      List<CallStep> path,
+      Explanation explanation,
+      @Internal Optional<String> doubt)
       implements DeliveryHazard {
+    /** Creates a hazard that nothing puts in doubt. */
+    public SendWithoutTransaction(
+        Site site, Site entry, String fix, List<CallStep> path, Explanation explanation) {
+      this(site, entry, fix, path, explanation, Optional.empty());
+    }
+
     public SendWithoutTransaction(Site site, Site entry, String fix, List<CallStep> path) {
       this(site, entry, fix, path, Explanation.NONE);
     }
@@ -514,8 +526,20 @@ public sealed interface DeliveryHazard {
    * @param configuration where the factory or its missing prefix is configured
    * @param overridable whether an environment variable can still supply the prefix
    * @param fix how the factory gets a prefix
+   * @param doubt one sentence on code that was not followed and may give the factory a prefix
    */
   record FactoryWithoutPrefix(
-      Site site, String user, Site configuration, boolean overridable, String fix)
-      implements DeliveryHazard {}
+      Site site,
+      String user,
+      Site configuration,
+      boolean overridable,
+      String fix,
+      @Internal Optional<String> doubt)
+      implements DeliveryHazard {
+    /** Creates a hazard that nothing puts in doubt. */
+    public FactoryWithoutPrefix(
+        Site site, String user, Site configuration, boolean overridable, String fix) {
+      this(site, user, configuration, overridable, fix, Optional.empty());
+    }
+  }
 }

@@ -5,9 +5,18 @@ import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Severity;
+import java.util.Optional;
 
 /** Words that fit any framework, for the parts that a hazard's own explanation leaves out. */
 public record HazardText(String message, String why, String fix) {
+
+  /** Returns {@code problem} as an info that states {@code doubt}, if there is one. */
+  public static Problem inDoubt(Problem problem, Optional<String> doubt) {
+    return doubt
+        .map(text -> problem.withSeverity(Severity.INFO).withWhy(problem.why() + " " + text))
+        .orElse(problem);
+  }
 
   /** Returns the problem at {@code hazard}. */
   public Problem at(DeliveryHazard hazard) {

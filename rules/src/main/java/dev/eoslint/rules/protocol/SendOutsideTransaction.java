@@ -29,7 +29,8 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.ERROR,
     warningIf = "a framework's send runs on another thread than its transaction",
-    infoIf = "such a send goes to a topic that is named for logs, metrics or traces",
+    infoIf =
+        "such a send goes to a topic that is named for logs, metrics or traces, or code that was not followed may open the transaction of a template",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "protocol"})
 public final class SendOutsideTransaction implements Rule {
@@ -95,13 +96,15 @@ public final class SendOutsideTransaction implements Rule {
   }
 
   private static Problem ofTemplate(DeliveryHazard.SendWithoutTransaction send) {
-    return new HazardText(
-            "A transactional template sends while no transaction is open.",
-            "The call throws IllegalStateException (No transaction is in process), and nothing is"
-                + " sent.",
-            send.fix())
-        .at(send)
-        .withRelated(send.entry(), "opens no transaction")
-        .withPath(send.path());
+    Problem problem =
+        new HazardText(
+                "A transactional template sends while no transaction is open.",
+                "The call throws IllegalStateException (No transaction is in process), and nothing is"
+                    + " sent.",
+                send.fix())
+            .at(send)
+            .withRelated(send.entry(), "opens no transaction")
+            .withPath(send.path());
+    return HazardText.inDoubt(problem, send.doubt());
   }
 }

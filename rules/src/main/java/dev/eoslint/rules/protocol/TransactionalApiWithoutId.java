@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.HazardText;
 import dev.eoslint.rules.setting.Keys;
 import dev.eoslint.rules.setting.SettingFix;
 import java.util.LinkedHashMap;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
     severity = Severity.ERROR,
     warningIf =
         "a condition decides on a call of a plain producer, or an environment variable can still supply the id, as for Spring Boot's factory",
+    infoIf = "code that was not followed may give a producer factory its prefix",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "protocol"})
 public final class TransactionalApiWithoutId implements Rule {
@@ -149,13 +151,15 @@ public final class TransactionalApiWithoutId implements Rule {
   }
 
   private static Problem ofFactory(DeliveryHazard.FactoryWithoutPrefix use) {
-    return Problem.at(
-            use.site(),
-            "%s uses a producer factory without a transaction id prefix.".formatted(use.user()))
-        .withWhy("It throws, because the factory does not support transactions.")
-        .withFix(use.fix())
-        .withSeverity(use.overridable() ? Severity.WARNING : Severity.ERROR)
-        .withRelated(use.configuration(), "the producer's configuration");
+    Problem problem =
+        Problem.at(
+                use.site(),
+                "%s uses a producer factory without a transaction id prefix.".formatted(use.user()))
+            .withWhy("It throws, because the factory does not support transactions.")
+            .withFix(use.fix())
+            .withSeverity(use.overridable() ? Severity.WARNING : Severity.ERROR)
+            .withRelated(use.configuration(), "the producer's configuration");
+    return HazardText.inDoubt(problem, use.doubt());
   }
 
   private static Problem ofSink(CheckpointedJob.Sink sink) {

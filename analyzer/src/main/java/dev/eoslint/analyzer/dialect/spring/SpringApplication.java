@@ -10,10 +10,12 @@ import dev.eoslint.analyzer.dialect.spring.bean.ConfigLookups;
 import dev.eoslint.analyzer.dialect.spring.bean.PostProcessors;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.dialect.spring.bean.UnusedFactories;
 import dev.eoslint.analyzer.dialect.spring.boot.IgnoredProperties;
 import dev.eoslint.analyzer.dialect.spring.delivery.BoundFactories;
 import dev.eoslint.analyzer.dialect.spring.delivery.Deliveries;
 import dev.eoslint.analyzer.dialect.spring.factory.AutoConfiguration;
+import dev.eoslint.analyzer.dialect.spring.factory.Coexistence;
 import dev.eoslint.analyzer.dialect.spring.factory.ConfiguredClients;
 import dev.eoslint.analyzer.dialect.spring.factory.KafkaStarter;
 import dev.eoslint.analyzer.dialect.spring.factory.PrefixSemantics;
@@ -27,8 +29,12 @@ import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.project.AnalysisUnit;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The Spring side of one application: its beans, what Boot adds, its listeners. */
 final class SpringApplication implements DialectSession {
@@ -44,6 +50,7 @@ final class SpringApplication implements DialectSession {
   private final SpringListeners listeners;
   private final ContainersInCode containers;
   private final TransactionRequirements requirements;
+  private Predicate<MethodSymbol> isFollowed = method -> false;
 
   SpringApplication(ModuleContext module) {
     this.module = module;
@@ -54,6 +61,7 @@ final class SpringApplication implements DialectSession {
     this.deliveries = new Deliveries(module, beans, boot.beanFactory());
     this.requirements = new TransactionRequirements(module, beans, producers);
     this.containers = new ContainersInCode(module, boot, producers);
+
     this.events = new EventSemantics(beans);
     this.calls = new ListenerCalls(module.facts());
     this.listeners = new SpringListeners(module, beans, boot, producers, deliveries, calls);
@@ -79,8 +87,12 @@ final class SpringApplication implements DialectSession {
     return List.of(
         calls,
         events,
+        new Coexistence(beans.applications(), module.facts()),
         new SpringFrameworkModel(
-            beans, boot.beanFactory(), new BoundSettings(beans, module.configurations())),
+            beans,
+            boot.beanFactory(),
+            new BoundSettings(beans, module.configurations()),
+            new UnusedFactories(beans)),
         new MethodProxies(
             new KafkaManagers(beans, module),
             databases,
@@ -95,6 +107,26 @@ final class SpringApplication implements DialectSession {
       createProducerFactory(interpreter);
       StreamsConfigurers.run(beans, boot.beanFactory(), module.facts(), interpreter.engine());
       listeners.run(interpreter);
+    }
+  }
+
+  /**
+   * A bean method that several classes inherit has given an injection point only what they share.
+   */
+  @Override
+  public void runUnreached(
+      Interpreter interpreter, Predicate<SourceFile> own, Predicate<MethodSymbol> claimed) {
+    isFollowed =
+        method -> interpreter.enteredMethods().contains(method) || !interpreter.mayRun(method);
+    for (SpringBeans.Bean bean :
+        beans.ofType(SpringTypes.declaredAs(SpringTypes.PRODUCER_FACTORY))) {
+      List<TypeSymbol> heirs = beans.heirsOf(bean.method().owner());
+      if (heirs.size() > 1 && interpreter.enteredMethods().contains(bean.method())) {
+        for (TypeSymbol heir : heirs) {
+          module.facts().startExecution(Optional.empty());
+          interpreter.runRoot(heir, bean.method(), List.of());
+        }
+      }
     }
   }
 
@@ -116,6 +148,7 @@ final class SpringApplication implements DialectSession {
 
   @Override
   public void finish() {
+
     deliveries.finish();
     containers.finish();
     IgnoredProperties ignored = new IgnoredProperties(module);
@@ -125,7 +158,7 @@ final class SpringApplication implements DialectSession {
         ProducerFactoryUsage.hasIdsPerPartition(module));
     producers.all().forEach(ignored::addTo);
     listeners.consumers().forEach(ignored::addTo);
-    requirements.finish();
+    requirements.finish(isFollowed);
     beans.xml().gaps().forEach(module.facts()::addGap);
     new PostProcessors(beans).addGaps(module.facts().flows().all());
     new KafkaStarter(module, beans).check(boot);

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanFactory;
 import dev.eoslint.analyzer.dialect.spring.bean.BoundSettings;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
+import dev.eoslint.analyzer.dialect.spring.bean.UnusedFactories;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.AnnotationRole;
@@ -13,11 +14,13 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** What Spring injects. */
-record SpringFrameworkModel(SpringBeans definitions, BeanFactory beans, BoundSettings settings)
+record SpringFrameworkModel(
+    SpringBeans definitions, BeanFactory beans, BoundSettings settings, UnusedFactories unused)
     implements FrameworkModel {
 
   @Override
@@ -35,6 +38,16 @@ record SpringFrameworkModel(SpringBeans definitions, BeanFactory beans, BoundSet
   @Override
   public Optional<MethodSymbol> makerOf(TypeSymbol type) {
     return definitions.makerOf(type);
+  }
+
+  @Override
+  public List<TypeSymbol> heirsOf(TypeSymbol type) {
+    return definitions.heirsOf(type);
+  }
+
+  @Override
+  public boolean neverRuns(MethodSymbol method) {
+    return unused.contains(method);
   }
 
   @Override

@@ -154,7 +154,12 @@ public final class Interpreter {
    * @param beforeEach told that an execution starts
    */
   public void runRemaining(List<MethodSymbol> methods, Runnable beforeEach) {
-    roots.runRemaining(methods, beforeEach);
+    roots.runRemaining(methods.stream().filter(this::mayRun).toList(), beforeEach);
+  }
+
+  /** Returns false if a framework knows that nothing calls {@code method}. */
+  public boolean mayRun(MethodSymbol method) {
+    return !framework().neverRuns(method);
   }
 
   /** Logs what happens from now on in the recording that {@code current} returns at the time. */

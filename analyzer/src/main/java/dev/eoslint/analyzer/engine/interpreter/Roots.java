@@ -46,11 +46,14 @@ final class Roots {
     for (Optional<MethodSymbol> next = worklist.next(); next.isPresent(); next = worklist.next()) {
       MethodSymbol method = next.get();
       newlyEntered.clear();
-      beforeEach.run();
-      if (method.declaration().isConstructor()) {
-        runConstruction(method);
-      } else {
-        run(method.owner(), method, List.of());
+      List<TypeSymbol> heirs = interpreter.framework().heirsOf(method.owner());
+      for (TypeSymbol type : heirs.isEmpty() ? List.of(method.owner()) : heirs) {
+        beforeEach.run();
+        if (method.declaration().isConstructor()) {
+          runConstruction(type, method);
+        } else {
+          run(type, method, List.of());
+        }
       }
       worklist.remove(method);
       newlyEntered.forEach(worklist::remove);
@@ -125,9 +128,8 @@ final class Roots {
   }
 
   /** Constructs {@code type} as a container or an unseen caller would. */
-  private void runConstruction(MethodSymbol constructor) {
+  private void runConstruction(TypeSymbol type, MethodSymbol constructor) {
     start();
-    TypeSymbol type = constructor.owner();
 
     guarded(
         type.declaration().nameSite(),

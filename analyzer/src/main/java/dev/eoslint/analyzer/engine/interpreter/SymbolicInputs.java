@@ -90,6 +90,13 @@ final class SymbolicInputs {
 
   /** Returns the one instance of {@code type} that a container or unseen caller made. */
   AbstractValue singleton(TypeSymbol type, State state) {
+    return interpreter.framework().heirsOf(type).stream()
+        .map(heir -> instanceOf(heir, state))
+        .reduce(AbstractValue::join)
+        .orElseGet(() -> instanceOf(type, state));
+  }
+
+  private AbstractValue instanceOf(TypeSymbol type, State state) {
     return state
         .singleton(type.qualifiedName())
         .<AbstractValue>map(AbstractValue.Reference::new)

@@ -51,6 +51,16 @@ public record CompositeFramework(List<FrameworkModel> parts) implements Framewor
   }
 
   @Override
+  public List<TypeSymbol> heirsOf(TypeSymbol type) {
+    return parts.stream().flatMap(part -> part.heirsOf(type).stream()).toList();
+  }
+
+  @Override
+  public boolean neverRuns(MethodSymbol method) {
+    return parts.stream().anyMatch(part -> part.neverRuns(method));
+  }
+
+  @Override
   public void afterCall(Invocation call) {
     parts.forEach(part -> part.afterCall(call));
   }

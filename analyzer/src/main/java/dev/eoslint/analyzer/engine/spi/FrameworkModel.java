@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -64,6 +65,19 @@ public interface FrameworkModel {
   /** Returns the method of the application that makes the bean of the class {@code type}. */
   default Optional<MethodSymbol> makerOf(TypeSymbol type) {
     return Optional.empty();
+  }
+
+  /**
+   * Returns the classes of the objects on which a container runs the methods of {@code type}, if it
+   * makes objects of subclasses. The result is empty if it makes one of {@code type} itself.
+   */
+  default List<TypeSymbol> heirsOf(TypeSymbol type) {
+    return List.of();
+  }
+
+  /** Returns whether it is known that neither the framework nor any code calls {@code method}. */
+  default boolean neverRuns(MethodSymbol method) {
+    return false;
   }
 
   /** Does what the framework does when a call of a library has returned. */

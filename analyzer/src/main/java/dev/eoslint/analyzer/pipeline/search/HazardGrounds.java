@@ -28,6 +28,7 @@ public record HazardGrounds(List<DeliveryHazard> all) {
       return ofSplitWrite(split);
 
     } else if (hazard instanceof DeliveryHazard.SendWithoutTransaction send
+        && send.doubt().isEmpty()
         && step.isAt(site, send.path())) {
       return neverWorks(
           site, "The producer is transactional but no transaction is open, so the send throws.");

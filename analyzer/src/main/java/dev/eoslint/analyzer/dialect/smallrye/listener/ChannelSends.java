@@ -38,7 +38,8 @@ public record ChannelSends(FactCollector facts) {
         facts.addPlainSend(send);
       }
     } else if (!channel.isExposed()) {
-      withoutTransaction(channel, send).ifPresent(facts::addHazard);
+      withoutTransaction(channel, send, facts.trace().isWrapped(site, at.frame()))
+          .ifPresent(facts::addHazard);
     }
     // A transaction of SmallRye is bound to its emitter, not to the thread.
     Operation.Template rules = new Operation.Template(false, false, SmallRyeWording.OF_SENDS);
@@ -48,7 +49,8 @@ public record ChannelSends(FactCollector facts) {
   }
 
   /** The connector initializes the transactions of such a producer, but never begins one. */
-  private static Optional<DeliveryHazard> withoutTransaction(Channel channel, Action.Send send) {
+  private static Optional<DeliveryHazard> withoutTransaction(
+      Channel channel, Action.Send send, boolean wrapped) {
     return channel
         .settings("transactional.id")
         .filter(id -> id.usualText().filter(String::isEmpty).isEmpty())
@@ -67,6 +69,9 @@ public record ChannelSends(FactCollector facts) {
                                 .formatted(channel.name()))
                         .withWhy(
                             "Only KafkaTransactions begins one, so the producer rejects every"
-                                + " record.")));
+                                + " record."),
+                    Optional.of(
+                            "This assumes that no annotation or interceptor of the method begins one.")
+                        .filter(any -> wrapped)));
   }
 }

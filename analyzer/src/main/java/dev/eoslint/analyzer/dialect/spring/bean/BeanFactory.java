@@ -104,10 +104,15 @@ public final class BeanFactory {
     Execution startup = at.atStartup();
     boolean known = true;
     for (SpringBeans.Bean bean : beans.endingWith("." + simpleName)) {
-      known &= !bean.isConditional() && startup.apply(create(bean, startup), target);
+      known &=
+          !bean.isConditional()
+              && beans.isEverywhere(bean.method().owner())
+              && startup.apply(create(bean, startup), target);
     }
     for (TypeSymbol type : beans.components(simpleName)) {
-      known &= startup.apply(at.engine().singleton(type, at.state()), target);
+      known &=
+          beans.isEverywhere(type)
+              && startup.apply(at.engine().singleton(type, at.state()), target);
     }
     return known;
   }
@@ -130,7 +135,7 @@ public final class BeanFactory {
         .resolve(point.variable().type())
         .symbol()
         .filter(type -> point.variable().type().arrayDepth() == 0)
-        .map(type -> new OwnBeans(beans, point, type))
+        .map(type -> new OwnBeans(beans.seenBy(point.owner()), point, type))
         .flatMap(
             own ->
                 own.component()
@@ -165,7 +170,8 @@ public final class BeanFactory {
     if (bean.isPresent()) {
       return Optional.of(create(bean.get(), at));
     }
-    boolean defined = !beans.ofType(SpringTypes.declaredAs(type.name())).isEmpty();
+    boolean defined =
+        !beans.seenBy(point.owner()).ofType(SpringTypes.declaredAs(type.name())).isEmpty();
     return defined || !point.allowsBootBean()
         ? Optional.empty()
         : defaults.provide(type.name(), at);

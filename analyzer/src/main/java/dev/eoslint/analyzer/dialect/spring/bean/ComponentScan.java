@@ -28,9 +28,9 @@ import java.util.stream.Stream;
  * register.
  *
  * <p>Scans and imports are followed from the application's own classes and from the lists of
- * auto-configurations. Filters are not applied, and where one registration cannot be read, every
- * bean of a module counts. A bean in a jar counts only if it is seen to be registered, and if its
- * conditions can hold.
+ * auto-configurations. Filters apply only to the scan of a single application. Where one
+ * registration cannot be read, every bean of a module counts. A bean in a jar counts only if it is
+ * seen to be registered, and if its conditions can hold.
  *
  * <p>Source: {@code ConfigurationClassParser} of the Spring Framework.
  */
@@ -58,6 +58,7 @@ public final class ComponentScan implements JarClasses {
           "registerBean");
 
   private final ModuleContext module;
+  private final Optional<TypeSymbol> application;
   private final BeanConditions conditions;
   private final AutoConfigurations autoConfigurations;
   private final Deferred<Boolean> known = new Deferred<>(this::follow);
@@ -66,13 +67,25 @@ public final class ComponentScan implements JarClasses {
   private final Map<String, Match> prefixes = new HashMap<>();
 
   private final Set<TypeSymbol> visited = new HashSet<>();
+  private final Set<String> imported = new HashSet<>();
+
+  private final ExcludeFilters excluded = new ExcludeFilters();
+
+  private boolean includesMore;
   private boolean readable = true;
   private boolean seesApplication;
 
   /** What holds for the registrations of the class that is being visited. */
   private Match registering = Match.YES;
 
+  /** Follows the registrations of all the module's own classes. */
   public ComponentScan(ModuleContext module) {
+    this(module, Optional.empty());
+  }
+
+  /** Follows only the registrations that begin at {@code application}, if it is given. */
+  ComponentScan(ModuleContext module, Optional<TypeSymbol> application) {
+    this.application = application;
     this.module = module;
     this.conditions = new BeanConditions(module);
     this.autoConfigurations = new AutoConfigurations(module);
@@ -86,6 +99,39 @@ public final class ComponentScan implements JarClasses {
     return isInLibrary(type)
         ? match(type) != Match.NO
         : isOwn(type.file().path()) || !known.get() || isRegisteredOrExtended(type);
+  }
+
+  /** Returns whether all registrations could be read. */
+  boolean isKnown() {
+    return known.get() && !includesMore;
+  }
+
+  /** Returns whether {@code type} is in a scanned package, or is named by a registration. */
+  boolean covers(TypeSymbol type) {
+    known.get();
+    return registration(type) != Match.NO;
+  }
+
+  /**
+   * Returns whether {@code type} becomes a bean: it is named, or is a component that is scanned.
+   */
+  boolean registers(TypeSymbol type) {
+    return covers(type)
+        && (prefixes.containsKey(type.qualifiedName() + ".")
+            || (type.isConcreteClass() && Components.mayInclude(type))
+            || type.outer().filter(this::registers).isPresent());
+  }
+
+  /** Returns whether a filter keeps {@code type} out of the scan, and no import brings it back. */
+  boolean excludes(TypeSymbol type) {
+    return application.isPresent()
+        && !isStart(type)
+        && !imported.contains(type.qualifiedName())
+        && excluded.match(type);
+  }
+
+  private boolean isStart(TypeSymbol type) {
+    return application.map(type::equals).orElseGet(() -> isOwn(type.file().path()));
   }
 
   @Override
@@ -152,7 +198,7 @@ public final class ComponentScan implements JarClasses {
     return module
         .project()
         .subtypesOf(type)
-        .anyMatch(below -> isOwn(below.file().path()) || registration(below) != Match.NO);
+        .anyMatch(below -> isStart(below) || registration(below) != Match.NO);
   }
 
   private boolean isMadeByBeanMethod(TypeSymbol type) {
@@ -177,6 +223,9 @@ public final class ComponentScan implements JarClasses {
 
   /** A scan passes over the classes that are listed as auto-configurations. */
   private Match registration(TypeSymbol type) {
+    if (excludes(type)) {
+      return Match.NO;
+    }
     if (isInLibrary(type) && isAutoConfigured(type)) {
       return autoConfigurations.applies(type.qualifiedName());
     }
@@ -211,7 +260,12 @@ public final class ComponentScan implements JarClasses {
     Stream.of("SpringApplication", "SpringApplicationBuilder")
         .flatMap(word -> project.filesContaining(word).stream())
         .filter(file -> isOwn(file.path()))
+        .filter(
+            file ->
+                application.stream()
+                    .allMatch(type -> project.filesReferringTo(type, file::equals).contains(file)))
         .forEach(this::registerClassesIn);
+    application.map(TypeSymbol::qualifiedName).ifPresent(this::register);
     // The application comes first, since it may exclude what libraries would register.
     List<TypeSymbol> candidates =
         Stream.concat(
@@ -221,12 +275,14 @@ public final class ComponentScan implements JarClasses {
             .sorted(Comparator.comparing(SourceFile::isInLibrary))
             .flatMap(file -> project.typesIn(file).stream())
             .toList();
+    // Its filters apply before any other class is visited.
+    application.ifPresent(type -> visit(type, Optional.empty()));
     int before;
     do {
       before = visited.size();
       for (TypeSymbol type : candidates) {
         if (!visited.contains(type)
-            && (isOwn(type.file().path())
+            && (isStart(type)
                 || isRegisteredOrExtended(type)
                 || isUsedAnnotation(type, new HashSet<>()))) {
           visit(
@@ -309,7 +365,11 @@ public final class ComponentScan implements JarClasses {
         case "Import", "ImportAutoConfiguration" ->
             BeanConditions.values(annotation, type, "value", "classes")
                 .flatMap(value -> value.className().stream())
-                .forEach(this::register);
+                .forEach(
+                    name -> {
+                      imported.add(name);
+                      register(name);
+                    });
         case "ImportResource" -> readable = false;
         default -> {
           // Other annotations register nothing, or are visited as types of their own.
@@ -327,6 +387,10 @@ public final class ComponentScan implements JarClasses {
   }
 
   private void scan(Annotation annotation, TypeSymbol type, String... members) {
+    includesMore |= annotation.member("includeFilters").isPresent();
+    if (isStart(type)) {
+      excluded.add(annotation, type);
+    }
     List<AnnotationValue> bases = BeanConditions.values(annotation, type, members).toList();
     if (bases.isEmpty()) {
       // In an annotation, the package is that of whichever class carries it.

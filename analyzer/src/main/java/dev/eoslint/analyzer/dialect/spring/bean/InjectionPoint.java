@@ -20,7 +20,8 @@ record InjectionPoint(Variable variable, TypeSymbol owner) {
           "kafkaTransactionManager");
 
   /** Returns the bean that the qualifier, generic type, {@code @Primary} and name lead to. */
-  Optional<SpringBeans.Bean> choose(SpringBeans beans, BeanType type) {
+  Optional<SpringBeans.Bean> choose(SpringBeans ofModule, BeanType type) {
+    SpringBeans beans = ofModule.seenBy(owner);
     List<SpringBeans.Bean> all =
         SpringBeans.visibleFrom(owner, beans.ofType(SpringTypes.declaredAs(type.name())));
     Optional<AnnotationValue> qualifier = qualifier();

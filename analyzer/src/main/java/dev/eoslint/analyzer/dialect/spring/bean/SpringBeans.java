@@ -47,13 +47,103 @@ public final class SpringBeans {
   private final ComponentScan componentScan;
   private final XmlBeans xml;
   private final Map<TypeSymbol, Optional<MethodSymbol>> makers = new HashMap<>();
-  private final Deferred<List<Bean>> beans = new Deferred<>(this::scan);
+  private final Map<TypeSymbol, List<TypeSymbol>> heirs = new HashMap<>();
+  private final BootApplications applications;
+
+  /** The bean methods on the class path, whichever application registers them. */
+  private final Deferred<List<Bean>> declared;
+
+  private final Deferred<List<Bean>> beans;
+  private final Predicate<TypeSymbol> isVisible;
+  private final Map<Set<TypeSymbol>, SpringBeans> views;
 
   public SpringBeans(ModuleContext module) {
     this.project = module.project();
     this.classPath = module.classPath();
     this.xml = new XmlBeans(module.project());
     this.componentScan = new ComponentScan(module);
+    BootApplications boot = new BootApplications(module);
+    this.applications = boot;
+    this.views = new HashMap<>();
+    this.declared = new Deferred<>(this::scan);
+    this.isVisible = type -> !boot.leaveOut(type);
+    this.beans = new Deferred<>(this::visible);
+  }
+
+  private SpringBeans(SpringBeans all, Predicate<TypeSymbol> isVisible) {
+    this.project = all.project;
+    this.classPath = all.classPath;
+    this.xml = all.xml;
+    this.componentScan = all.componentScan;
+    this.applications = all.applications;
+    this.views = all.views;
+    this.declared = all.declared;
+    this.isVisible = isVisible;
+    this.beans = new Deferred<>(this::visible);
+  }
+
+  private List<Bean> visible() {
+    return declared.get().stream().filter(bean -> isVisible.test(bean.method().owner())).toList();
+  }
+
+  /** Returns the Boot applications of the module. */
+  public BootApplications applications() {
+    return applications;
+  }
+
+  /** Returns the beans that {@code user} can get. A class of no application can get all. */
+  public SpringBeans seenBy(TypeSymbol user) {
+    return in(applications.running(user));
+  }
+
+  /** Returns the beans of each application, or all beans if no application is known. */
+  public Stream<SpringBeans> perApplication() {
+    return applications.all().isEmpty()
+        ? Stream.of(this)
+        : applications.all().stream().map(application -> in(Set.of(application)));
+  }
+
+  private SpringBeans in(Set<TypeSymbol> some) {
+    return views.computeIfAbsent(
+        some,
+        any ->
+            new SpringBeans(
+                this,
+                type ->
+                    some.isEmpty() || !Collections.disjoint(some, applications.registering(type))));
+  }
+
+  /** Returns whether {@code user} runs in several applications whose Kafka beans differ. */
+  public boolean differFor(TypeSymbol user) {
+    Set<TypeSymbol> running = applications.running(user);
+    return seenBy(user).matching(bean -> SpringTypes.isKnown(bean.type().name())).stream()
+        .anyMatch(bean -> !applications.registering(bean.method().owner()).containsAll(running));
+  }
+
+  /** Returns those of {@link Components#heirsOf} that an application may register. */
+  public List<TypeSymbol> heirsOf(TypeSymbol type) {
+    return heirs.computeIfAbsent(
+        type,
+        base ->
+            Components.heirsOf(base).stream()
+                .filter(heir -> !applications.leaveOut(heir) && componentScan.mayInclude(heir))
+                .toList());
+  }
+
+  /** Returns false if it is known that Spring creates no object of {@code type}. */
+  public boolean mayCreate(TypeSymbol type) {
+    return !applications.leaveOut(type)
+        || !applications.isInMainModule(type.file().path())
+        || beans.get().stream().anyMatch(bean -> bean.creates(type) && isDeclaredAs(bean, type));
+  }
+
+  /** Returns whether every application registers {@code type}. */
+  boolean isEverywhere(TypeSymbol type) {
+    return applications.registering(type).containsAll(applications.all());
+  }
+
+  boolean isDefinedBy(MethodSymbol method) {
+    return beans.get().stream().anyMatch(bean -> bean.method().equals(method));
   }
 
   /**
@@ -132,7 +222,9 @@ public final class SpringBeans {
                     bean.site().library().isEmpty()
                         ? Optional.of(bean)
                         : bean.under(componentScan.match(bean.method())))
-            .ifPresent(found::add);
+            .stream()
+            .flatMap(SpringBeans::asOverridden)
+            .forEach(found::add);
       }
     }
     BackingOff onBeans =
@@ -146,6 +238,16 @@ public final class SpringBeans {
                             onBeans.of(bean).and(bean.isConditional() ? Match.MAYBE : Match.YES)))
                     .stream())
         .toList();
+  }
+
+  /**
+   * An override takes the place of a bean method. One that repeats {@code @Bean} is found itself.
+   */
+  private static Stream<Bean> asOverridden(Bean bean) {
+    return Components.implementationsOf(bean.method()).stream()
+        .filter(
+            method -> method.equals(bean.method()) || !method.declaration().hasAnnotation("Bean"))
+        .map(method -> new Bean(method, bean.type(), bean.names(), bean.isConditional()));
   }
 
   private static Bean bean(TypeSymbol type, Method method, Annotation annotation) {

@@ -79,7 +79,9 @@ public final class AutoConfiguration {
   /** Returns whether Boot defines its transaction manager in any profile. */
   public boolean definesManager() {
     return BootSettings.hasManager(configurations.springEnvironment())
-        && beans.ofType(Set.of(SpringTypes.MANAGER)).isEmpty();
+        && beans
+            .perApplication()
+            .anyMatch(own -> own.ofType(Set.of(SpringTypes.MANAGER)).isEmpty());
   }
 
   /** Returns Boot's {@code kafkaTransactionManager}. */
@@ -105,7 +107,8 @@ public final class AutoConfiguration {
 
   /** Returns the producer factory of the application, or else Boot's. */
   public AbstractValue producerFactory(Execution at) {
-    List<SpringBeans.Bean> own = beans.candidates(BeanType.raw(SpringTypes.PRODUCER_FACTORY));
+    List<SpringBeans.Bean> own =
+        beans.seenBy(at.frame().type()).candidates(BeanType.raw(SpringTypes.PRODUCER_FACTORY));
     return own.isEmpty()
         ? at.singleton(SpringTypes.PRODUCER_FACTORY, () -> bootProducerFactory(at))
         : unique(own, at);
@@ -144,7 +147,13 @@ public final class AutoConfiguration {
               .or(() -> BootSettings.producerSite(environment))
               .or(() -> BootSettings.firstSite(environment))
               .filter(
-                  site -> beans.candidates(BeanType.raw(SpringTypes.PRODUCER_FACTORY)).isEmpty())
+                  site ->
+                      beans
+                          .perApplication()
+                          .anyMatch(
+                              own ->
+                                  own.candidates(BeanType.raw(SpringTypes.PRODUCER_FACTORY))
+                                      .isEmpty()))
               .map(site -> client(site, configs));
       producer.ifPresent(fact -> producers.register(fact, Optional.empty()));
     }
@@ -156,7 +165,10 @@ public final class AutoConfiguration {
    * ConsumerFactory<Object, Object>} and builds one from its properties if no bean matches.
    */
   public AbstractValue consumerFactory(Execution at) {
-    List<SpringBeans.Bean> own = beans.candidates(BeanType.ofObjects(SpringTypes.CONSUMER_FACTORY));
+    List<SpringBeans.Bean> own =
+        beans
+            .seenBy(at.frame().type())
+            .candidates(BeanType.ofObjects(SpringTypes.CONSUMER_FACTORY));
     return own.isEmpty()
         ? at.singleton(SpringTypes.CONSUMER_FACTORY, () -> bootConsumerFactory(at))
         : unique(own, at);

@@ -37,6 +37,7 @@ public final class ProducerFactoryUsage {
   private final Set<TransactionalIdentity> templatePrefixes = new LinkedHashSet<>();
   private Optional<Setting> setByOtherBean = Optional.empty();
   private boolean perPartition = true;
+  private boolean handedOn;
 
   ProducerFactoryUsage(Optional<MethodSymbol> bean) {
     this.bean = bean;
@@ -44,6 +45,18 @@ public final class ProducerFactoryUsage {
 
   public void add(Initiator initiator) {
     initiators.add(initiator);
+  }
+
+  /** Says that code which is not in the sources gets the factory, and may change it. */
+  void markHandedOn() {
+    handedOn = true;
+  }
+
+  /** Returns whether such code gets it, or Boot calls its setters with bound properties. */
+  boolean isConfiguredElsewhere() {
+    return handedOn
+        || bean.filter(method -> method.declaration().hasAnnotation("ConfigurationProperties"))
+            .isPresent();
   }
 
   void addManagerPrefix(TransactionalIdentity prefix) {

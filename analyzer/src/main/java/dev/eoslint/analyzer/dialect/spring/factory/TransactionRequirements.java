@@ -24,6 +24,7 @@ import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
@@ -32,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -47,26 +50,39 @@ public final class TransactionRequirements implements CallObserver {
           "org.springframework.boot.CommandLineRunner",
           "org.springframework.boot.ApplicationRunner");
 
+  private static final List<String> HARMLESS =
+      List.of(
+          "org.springframework.kafka.",
+          "org.springframework.data.",
+          "org.slf4j.",
+          "java.util.Objects",
+          "java.util.Map",
+          "java.util.HashMap");
+
   private final ModuleContext module;
   private final SpringBeans beans;
   private final TemplateGuards guards;
+  private final Doubts doubts;
   private final ProducerFactories factories;
   private final List<Use> sends = new ArrayList<>();
   private final List<Use> transactions = new ArrayList<>();
   private Optional<ClientFact> ofBootManager = Optional.empty();
 
-  private record Use(ClientFact factory, Site site, Frame frame, String operation) {}
+  private record Use(
+      ClientFact factory, Site site, Frame frame, String operation, boolean wrapped) {}
 
   public TransactionRequirements(
       ModuleContext module, SpringBeans beans, ProducerFactories factories) {
     this.module = module;
     this.beans = beans;
+    this.doubts = new Doubts(module.project(), beans);
     this.guards = new TemplateGuards(beans);
     this.factories = factories;
   }
 
   @Override
   public void observe(Invocation call) {
+    noteHandedOn(call);
     if (call.creates(SpringTypes.MANAGER)) {
       use(call.argument(0), call, "KafkaTransactionManager").ifPresent(transactions::add);
     } else if (call.creates(SpringTypes.TEMPLATE)
@@ -83,12 +99,31 @@ public final class TransactionRequirements implements CallObserver {
     }
   }
 
+  /** The calls of Spring Kafka, the JDK and a logger leave a factory as it is. */
+  private void noteHandedOn(Invocation call) {
+    if (HARMLESS.stream().noneMatch(call.typeName()::startsWith)) {
+      call.arguments().stream()
+          .filter(
+              argument ->
+                  Execution.of(call).attribute(argument, SpringTypes.FACTORY_ATTRIBUTE).isEmpty())
+          .flatMap(argument -> factories.of(argument, Execution.of(call)).stream())
+          .forEach(factory -> factories.usage(factory).markHandedOn());
+    }
+  }
+
   private Optional<Use> use(Optional<AbstractValue> holder, Invocation call, String operation) {
     return holder
         .filter(value -> !mayServeAnotherApplication(call.frame()))
         .flatMap(value -> factories.of(value, Execution.of(call)))
         .filter(factory -> !isConditional(factory) && !ConditionalBeans.isAround(call.frame()))
-        .map(factory -> new Use(factory, call.site(), call.frame(), operation));
+        .map(
+            factory ->
+                new Use(
+                    factory,
+                    call.site(),
+                    call.frame(),
+                    operation,
+                    module.facts().trace().isWrapped(call.site(), call.frame())));
   }
 
   /** A method of a shared class that neither this application nor Spring calls. */
@@ -113,23 +148,34 @@ public final class TransactionRequirements implements CallObserver {
     ofBootManager = Optional.of(factory).filter(known -> !isConditional(known));
   }
 
-  /** Adds the hazards, once the prefixes of all factories are settled. */
-  public void finish() {
+  /**
+   * Adds the hazards, once the prefixes of all factories are settled.
+   *
+   * @param isFollowed whether a method has run, or is known never to run
+   */
+  public void finish(Predicate<MethodSymbol> isFollowed) {
+    Function<ClientFact, Optional<String>> doubt =
+        factory -> doubts.aboutPrefix(factory, factories.usage(factory), isFollowed);
     FactCollector facts = module.facts();
     sends.stream()
         .filter(this::isRejected)
         .flatMap(send -> withoutTransaction(send).stream())
         .forEach(facts::addHazard);
-    Map<Site, DeliveryHazard> firstByFactory = new LinkedHashMap<>();
+    Map<Site, DeliveryHazard.FactoryWithoutPrefix> firstByFactory = new LinkedHashMap<>();
     ofBootManager
         .filter(factories::isNonTransactional)
-        .flatMap(this::ofBootManager)
+        .flatMap(factory -> ofBootManager(factory, doubt.apply(factory)))
         .ifPresent(hazard -> firstByFactory.put(hazard.site(), hazard));
     for (Use use : transactions) {
       if (factories.isNonTransactional(use.factory())
           && !isOptional(use)
           && !guards.mayDecideOn(use.frame(), "isTransactional", "transactionCapable")) {
-        firstByFactory.putIfAbsent(use.factory().creation(), withoutPrefix(use));
+        // A use without doubt takes the place of an earlier one with doubt.
+        firstByFactory.merge(
+            use.factory().creation(),
+            withoutPrefix(
+                use, doubts.aboutTemplate(use.frame()).or(() -> doubt.apply(use.factory()))),
+            (first, next) -> first.doubt().isPresent() && next.doubt().isEmpty() ? next : first);
       }
     }
     firstByFactory.values().forEach(facts::addHazard);
@@ -154,7 +200,8 @@ public final class TransactionRequirements implements CallObserver {
         .anyMatch(method -> conditions.stream().anyMatch(method.declaration().site()::contains));
   }
 
-  private Optional<DeliveryHazard> ofBootManager(ClientFact factory) {
+  private Optional<DeliveryHazard.FactoryWithoutPrefix> ofBootManager(
+      ClientFact factory, Optional<String> doubt) {
     boolean enabled =
         beans.mentions("SpringBootApplication", "EnableAutoConfiguration")
             || module.dependencies().version("org.springframework.boot:spring-boot").isPresent();
@@ -165,6 +212,11 @@ public final class TransactionRequirements implements CallObserver {
     return property(BootSettings.PREFIX)
         .filter(prefix -> enabled && !excluded && beans.named("kafkaTransactionManager").isEmpty())
         .filter(prefix -> !prefix.value().display().equals("false"))
+        // A profile that sets the prefix may be that of another application in the module.
+        .filter(
+            prefix ->
+                beans.applications().all().size() < 2
+                    || views().allMatch(view -> view.find(BootSettings.PREFIX).isPresent()))
         .map(
             prefix ->
                 new DeliveryHazard.FactoryWithoutPrefix(
@@ -173,10 +225,12 @@ public final class TransactionRequirements implements CallObserver {
                     /* configuration= */ prefix.site(),
                     /* overridable= */ false,
                     "Pass %s to setTransactionIdPrefix(): Spring Boot applies it only to its own factory."
-                        .formatted(BootSettings.PREFIX)));
+                        .formatted(BootSettings.PREFIX),
+                    doubt));
   }
 
-  private static DeliveryHazard withoutPrefix(Use use) {
+  private static DeliveryHazard.FactoryWithoutPrefix withoutPrefix(
+      Use use, Optional<String> doubt) {
     Site configuration = use.factory().creation();
     boolean fromProperties = !configuration.isInCode();
     String action =
@@ -190,7 +244,8 @@ public final class TransactionRequirements implements CallObserver {
         fromProperties,
         action
             + " a prefix that is unique to each instance. All sends of the factory then need a"
-            + " transaction.");
+            + " transaction.",
+        doubt);
   }
 
   private boolean isRejected(Use send) {
@@ -221,6 +276,10 @@ public final class TransactionRequirements implements CallObserver {
 
   private Optional<DeliveryHazard> withoutTransaction(Use send) {
     List<CallStep> path = send.frame().path();
+    Optional<String> doubt =
+        doubts
+            .aboutTemplate(send.frame())
+            .or(() -> doubts.aboutTransaction(send.factory(), send.frame(), send.wrapped()));
     Optional<PipelineFact> listener = module.facts().processing(send.frame());
     if (listener.isPresent()) {
       ContainerFacts containers = module.facts().containers();
@@ -237,7 +296,9 @@ public final class TransactionRequirements implements CallObserver {
                       send.site(),
                       container.maker().orElse(listener.get().entry()),
                       container.fix() + ".",
-                      path));
+                      path,
+                      Explanation.NONE,
+                      doubt));
     }
     return send.frame().entered().stream()
         .limit(1)
@@ -250,7 +311,9 @@ public final class TransactionRequirements implements CallObserver {
                     entry,
                     "Send inside executeInTransaction(), or in a @Transactional method that is"
                         + " called through its proxy.",
-                    path));
+                    path,
+                    Explanation.NONE,
+                    doubt));
   }
 
   /** Returns what shows that Spring itself calls {@code method}. */

@@ -15,8 +15,10 @@ import dev.eoslint.analyzer.facts.ContainerFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.IgnoredSetting;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -160,9 +162,17 @@ record ListenerContainers(
 
   private Optional<AbstractValue> managerFromBoot(Execution at) {
     List<SpringBeans.Bean> candidates = beans.candidates(BOOT_MANAGER);
-    return candidates.isEmpty() && boot.definesManager()
+    return candidates.isEmpty() && boot.definesManager() && !isManagerOfSibling(at.frame().type())
         ? Optional.of(boot.transactionManager(at))
         : SpringBeans.unique(candidates).map(bean -> boot.beanFactory().create(bean, at));
+  }
+
+  /** Returns whether only the profiles of other applications in the module set Boot's prefix. */
+  private boolean isManagerOfSibling(TypeSymbol listener) {
+    Set<String> foreign = beans.applications().profilesOfOthers(listener);
+    return configurations.springEnvironment().views().stream()
+        .filter(BootSettings::hasManager)
+        .allMatch(view -> view.profile().filter(foreign::contains).isPresent());
   }
 
   /** A bean that is declared by a general type matches only if it happens to be created early. */

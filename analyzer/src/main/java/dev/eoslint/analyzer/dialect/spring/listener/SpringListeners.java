@@ -22,6 +22,7 @@ import dev.eoslint.analyzer.model.TransactionScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Executes the {@code @KafkaListener} methods as their containers would. */
 public final class SpringListeners {
@@ -31,7 +32,7 @@ public final class SpringListeners {
   private final FactCollector facts;
   private final Deliveries deliveries;
   private final ListenerCalls calls;
-  private final ListenerContainers containers;
+  private final Function<SpringBeans, ListenerContainers> containersAmong;
   private final ListenerConsumers consumers;
   private final List<ClientFact> created = new ArrayList<>();
 
@@ -47,7 +48,8 @@ public final class SpringListeners {
     this.beans = beans;
     this.producers = producers;
     this.facts = module.facts();
-    this.containers = new ListenerContainers(beans, boot, module.configurations(), facts);
+    this.containersAmong =
+        visible -> new ListenerContainers(visible, boot, module.configurations(), module.facts());
     this.consumers = new ListenerConsumers(module, boot);
   }
 
@@ -60,6 +62,7 @@ public final class SpringListeners {
   public void run(Interpreter interpreter) {
     for (Listener listener : ListenerMethods.find(beans)) {
       Execution at = calls.start(listener.method(), interpreter);
+      ListenerContainers containers = containersAmong.apply(beans.seenBy(listener.bean()));
       Container container = containers.container(listener, at);
       ClientFact consumer = consumers.of(listener, container, at);
       facts.addConsumer(consumer);

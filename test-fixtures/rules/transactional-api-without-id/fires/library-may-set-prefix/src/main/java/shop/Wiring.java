@@ -1,0 +1,35 @@
+package shop;
+
+import com.vendor.Vendor;
+import java.util.Map;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.core.ProducerFactory;
+import org.springframework.kafka.transaction.KafkaTransactionManager;
+
+@Configuration
+public class Wiring {
+  @Bean
+  ProducerFactory<String, String> pf() {
+    var f =
+        new DefaultKafkaProducerFactory<String, String>(
+            Map.of("bootstrap.servers", "kafka:9092"),
+            new StringSerializer(),
+            new StringSerializer());
+    Vendor.makeTransactional(f);
+    return f;
+  }
+
+  @Bean
+  KafkaTemplate<String, String> template(ProducerFactory<String, String> factory) {
+    return new KafkaTemplate<>(factory);
+  }
+
+  @Bean
+  KafkaTransactionManager<String, String> manager(ProducerFactory<String, String> factory) {
+    return new KafkaTransactionManager<>(factory);
+  }
+}

@@ -1,0 +1,21 @@
+package shop;
+
+import java.util.Map;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.ProducerFactory;
+
+@Configuration
+public class Wiring extends Base {
+  @Override
+  ProducerFactory<String, String> producerFactory() {
+    var factory =
+        new DefaultKafkaProducerFactory<String, String>(
+            Map.of("bootstrap.servers", "kafka:9092"),
+            new StringSerializer(),
+            new StringSerializer());
+    factory.setTransactionIdPrefix("shop-" + System.getenv("POD_NAME") + "-");
+    return factory;
+  }
+}

@@ -1,0 +1,12 @@
+package shop;
+
+import org.springframework.context.annotation.Configuration;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+
+@Configuration
+public class Wiring implements Base {
+  @Override
+  public void customize(DefaultKafkaProducerFactory<String, String> factory) {
+    factory.setTransactionIdPrefix("shop-" + System.getenv("POD_NAME") + "-");
+  }
+}

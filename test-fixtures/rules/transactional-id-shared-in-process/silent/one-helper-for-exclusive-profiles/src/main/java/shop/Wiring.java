@@ -1,0 +1,34 @@
+package shop;
+
+import java.util.Map;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Profile;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.ProducerFactory;
+
+@Configuration
+public class Wiring {
+  private ProducerFactory<String, String> make() {
+    var factory =
+        new DefaultKafkaProducerFactory<String, String>(
+            Map.of("bootstrap.servers", "kafka:9092"),
+            new StringSerializer(),
+            new StringSerializer());
+    factory.setTransactionIdPrefix("shop-" + System.getenv("POD_NAME") + "-");
+    return factory;
+  }
+
+  @Bean
+  @Profile("eu")
+  ProducerFactory<String, String> eu() {
+    return make();
+  }
+
+  @Bean
+  @Profile("us")
+  ProducerFactory<String, String> us() {
+    return make();
+  }
+}

@@ -1,0 +1,28 @@
+package shop;
+
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Profile;
+
+@Configuration
+public class Us {
+  @Bean
+  @Profile("!eu")
+  Producer<String, String> us() {
+    Producer<String, String> p =
+        new KafkaProducer<>(
+            Map.of(
+                "bootstrap.servers",
+                "k:1",
+                "transactional.id",
+                "shop-" + System.getenv("POD_NAME")),
+            new StringSerializer(),
+            new StringSerializer());
+    p.initTransactions();
+    return p;
+  }
+}

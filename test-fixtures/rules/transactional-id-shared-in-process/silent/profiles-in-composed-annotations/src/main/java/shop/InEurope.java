@@ -1,0 +1,6 @@
+package shop;
+
+import org.springframework.context.annotation.Profile;
+
+@Profile("eu")
+public @interface InEurope {}
