@@ -9,12 +9,15 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
+import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Reads the files and maps that no client is seen to get, and assumes the pipelines that the code
@@ -35,21 +38,25 @@ public final class SettingsDialect implements Dialect {
   private static final class Session implements DialectSession {
     private final ModuleContext module;
     private final LoopTransactions loops;
+    private final Layers layers;
     private final List<UnusedSettings> maps = new ArrayList<>();
+    private Restatements restatements = new Restatements(Set.of());
 
     Session(ModuleContext module) {
       this.module = module;
+      this.layers = new Layers(module.keys());
       this.loops = new LoopTransactions(module.facts());
     }
 
     @Override
     public List<LibrarySemantics> semantics() {
-      return List.of(loops);
+      return List.of(loops, layers);
     }
 
     @Override
     public void runUnreached(
         Interpreter interpreter, Predicate<SourceFile> own, Predicate<MethodSymbol> claimed) {
+      restatements = new Restatements(Set.copyOf(interpreter.enteredMethods()));
       if (!isLibrary()) {
         maps.addAll(new SettingsMaps(module, interpreter).in(own));
       }
@@ -60,7 +67,8 @@ public final class SettingsDialect implements Dialect {
       loops.assumePipelines();
       FactCollector facts = module.facts();
       ClientUse use = ClientUse.of(facts);
-      List<UnusedSettings> unused = new ArrayList<>(maps);
+      List<UnusedSettings> unused =
+          new ArrayList<>(withoutReplacedDefaults(layers.combine(maps, use.origins())));
       SettingsFiles files = new SettingsFiles(module.keys());
       module
           .configurations()
@@ -88,6 +96,30 @@ public final class SettingsDialect implements Dialect {
       if (!isLibrary()) {
         new Pairing(facts, module.modules(), use).pair(consumers);
       }
+    }
+
+    /** Makes the defaults unknown that code may replace: those of clients, and of unused maps. */
+    private List<UnusedSettings> withoutReplacedDefaults(List<UnusedSettings> unused) {
+      List<ClientFact> clients = module.facts().sightings();
+      List<Setting> ofClients =
+          clients.stream()
+              .flatMap(client -> client.configs().stream())
+              .flatMap(config -> config.settings().stream())
+              .toList();
+      clients.forEach(client -> restatements.applyTo(client, ofClients));
+      List<Setting> known =
+          Stream.concat(
+                  ofClients.stream().filter(setting -> !setting.conditional()),
+                  unused.stream().flatMap(map -> map.config().settings().stream()))
+              .toList();
+      return unused.stream()
+          .map(
+              map ->
+                  new UnusedSettings(
+                      map.site(),
+                      restatements.applyTo(map.config(), known, key -> layers.isHandedOn(map)),
+                      map.isClientFile()))
+          .toList();
     }
 
     /** The applications of a shared library decide what its settings are used for. */

@@ -117,6 +117,7 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
             method ->
                 !called.contains(CalledNames.of(method))
                     && !interpreter.enteredMethods().contains(method)
+                    && interpreter.mayRun(method)
                     && !createsClients(CalledNames.in(method.declaration())))
         .toList();
   }

@@ -44,6 +44,7 @@ public final class JdkSemantics implements LibrarySemantics {
                 new ExecutorSemantics(),
                 new ThreadSemantics(),
                 new LockSemantics(),
+                new MapBuilders(),
                 new MapSemantics(),
                 new MapEntries(),
                 new AnswerSemantics(),

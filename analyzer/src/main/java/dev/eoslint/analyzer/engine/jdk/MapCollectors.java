@@ -20,6 +20,7 @@ final class MapCollectors {
   private static final Set<String> TO_MAP = Set.of("toMap", "toUnmodifiableMap", "toConcurrentMap");
   private static final String KEY = "key";
   private static final String VALUE = "value";
+  private static final String MERGE = "merge";
 
   /** The type that stands for the result of {@code Function.identity()}. */
   static final JavaType IDENTITY = JavaType.library("identity function");
@@ -40,7 +41,13 @@ final class MapCollectors {
         .forEach(function -> invocation.run(function, List.of(), Timing.MAYBE));
     return invocation.newObject(
         COLLECTOR,
-        Map.of(KEY, invocation.arguments().get(0), VALUE, invocation.arguments().get(1)));
+        Map.of(
+            KEY,
+            invocation.arguments().get(0),
+            VALUE,
+            invocation.arguments().get(1),
+            MERGE,
+            invocation.argumentOrOpaque(2)));
   }
 
   /** Returns whether a call collects a stream with such a collector. */
@@ -66,12 +73,20 @@ final class MapCollectors {
     LibraryObject collector = collector(invocation).orElseThrow();
     ConfigMap map = ConfigMap.empty().beginningAt(invocation.site());
     for (AbstractValue element : elements) {
-      map =
-          MapSemantics.put(
-              map,
-              run(collector, KEY, element, invocation.frame(), invocation),
-              run(collector, VALUE, element, invocation.frame(), invocation),
-              invocation.site());
+      AbstractValue key = run(collector, KEY, element, invocation.frame(), invocation);
+      AbstractValue value = run(collector, VALUE, element, invocation.frame(), invocation);
+      // The third argument decides between two values of one key, and may keep the first.
+      Optional<ConfigMap.Entry> earlier = key.text().map(map.entries()::get);
+      AbstractValue merged =
+          earlier
+              .map(
+                  first ->
+                      invocation.run(
+                          collector.attribute(MERGE).orElseThrow(),
+                          List.of(first.value(), value),
+                          Timing.IN_PLACE))
+              .orElse(value);
+      map = MapSemantics.put(map, key, merged, invocation.site());
     }
     return invocation.state().reference(map);
   }

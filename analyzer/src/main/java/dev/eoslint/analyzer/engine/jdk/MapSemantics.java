@@ -101,6 +101,9 @@ final class MapSemantics implements LibrarySemantics {
                       viewed instanceof AbstractValue.Reference
                           ? viewed
                           : made(copyOf(viewed, invocation), invocation));
+      case "com.google.common.collect.Maps.newHashMap",
+          "com.google.common.collect.Maps.newLinkedHashMap" ->
+          Optional.of(create(invocation));
       case "java.util.Collections.emptyMap" -> Optional.of(made(ConfigMap.empty(), invocation));
       case "java.util.Collections.singletonMap" -> Optional.of(mapOf(invocation));
       default -> Optional.empty();
@@ -137,7 +140,7 @@ final class MapSemantics implements LibrarySemantics {
   }
 
   /** The narrowest place in the argument list: the line of the value if it is written there. */
-  private static Site entrySite(AbstractValue key, AbstractValue value, Site call) {
+  static Site entrySite(AbstractValue key, AbstractValue value, Site call) {
     return value.asValue().origins().stream()
         .filter(call::contains)
         .findFirst()

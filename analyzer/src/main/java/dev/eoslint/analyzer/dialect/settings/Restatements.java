@@ -1,0 +1,149 @@
+package dev.eoslint.analyzer.dialect.settings;
+
+import dev.eoslint.analyzer.engine.query.Reporting;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.kafka.ClientRole;
+import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TransactionalIdentity;
+import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds the keys that code states once more in a way that is not followed: in a loop over variable
+ * arguments, in a text such as {@code "key=value"}, or with a builder's {@code autoCommit(false)}.
+ * A map of defaults then does not show what the client gets.
+ *
+ * @param run the methods that have run
+ */
+record Restatements(Set<MethodSymbol> run) {
+  /** The keys of the four checks, and a part of the names of their constants and setters. */
+  private static final Map<String, List<String>> NAMES =
+      Map.of(
+          "enable.auto.commit", List.of("autocommit"),
+          "isolation.level", List.of("isolationlevel", "readcommitted"),
+          "transactional.id", List.of("transactionalid"));
+
+  /** Makes the defaults of {@code client} unknown that code may have replaced. */
+  void applyTo(ClientFact client, List<Setting> known) {
+    client.configure(
+        client.configs().stream()
+            .map(
+                config ->
+                    applyTo(
+                        config,
+                        known,
+                        key ->
+                            !config.complete()
+                                && config
+                                    .lastSetting(key)
+                                    .filter(this::isOutsideMethods)
+                                    .isPresent()))
+            .toList());
+    List<Setting> ids = client.settings(UnusedSettings.TRANSACTIONAL_ID).toList();
+    // The prefix of a Spring factory may have been set apart from its map.
+    if (!known.containsAll(ids)
+        && client.identities().stream().noneMatch(TransactionalIdentity::prefix)) {
+      client.replaceIdentities(List.of());
+      ids.forEach(client::addIdentity);
+    }
+  }
+
+  /**
+   * Returns {@code config} with an unknown value for each such key.
+   *
+   * @param known the settings that are accounted for, of this and of other clients
+   * @param isOpen whether the value of a key can have been replaced unseen
+   */
+  ClientConfig applyTo(ClientConfig config, List<Setting> known, Predicate<String> isOpen) {
+    return config.withSettings(
+        NAMES.keySet().stream()
+            .sorted()
+            .filter(
+                key ->
+                    key.equals(UnusedSettings.TRANSACTIONAL_ID)
+                        == (config.role() == ClientRole.PRODUCER))
+            .filter(isOpen)
+            .flatMap(
+                key ->
+                    placeOf(key, known)
+                        .map(site -> new Setting(key, Value.unknown(site), site, key, false))
+                        .stream())
+            .toList());
+  }
+
+  /**
+   * Returns whether only fields and static blocks make {@code setting}, as they do for defaults.
+   */
+  private boolean isOutsideMethods(Setting setting) {
+    return setting.site().isInCode()
+        && run.stream()
+            .noneMatch(method -> placesOf(setting).anyMatch(method.declaration().site()::contains));
+  }
+
+  private Optional<Site> placeOf(String key, List<Setting> known) {
+    return run.stream()
+        .filter(method -> Site.libraryOf(method.owner().file().path()).isEmpty())
+        .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))
+        .filter(
+            call ->
+                Stream.of("get", "contains", "remove").noneMatch(call.name()::startsWith)
+                    && !Reporting.isReport(call.name()))
+        .filter(
+            call ->
+                isStepOfBuilder(key, call)
+                    || call.arguments().stream().anyMatch(argument -> spells(key, argument)))
+        .map(Expression::site)
+        .filter(
+            call ->
+                known.stream()
+                    .filter(setting -> setting.key().equals(key))
+                    .noneMatch(setting -> overlap(call, setting)))
+        .min(Comparator.naturalOrder());
+  }
+
+  /** Only a chain of calls counts, since JDBC has {@code connection.setAutoCommit(false)} too. */
+  private static boolean isStepOfBuilder(String key, Expression.Call call) {
+    return isNamedFor(key, call.name())
+        && !call.name().equals("setAutoCommit")
+        && call.scope()
+            .filter(
+                scope -> scope instanceof Expression.Call || scope instanceof Expression.Creation)
+            .isPresent();
+  }
+
+  private static boolean overlap(Site call, Setting setting) {
+    return setting.site().contains(call) || placesOf(setting).anyMatch(call::contains);
+  }
+
+  private static Stream<Site> placesOf(Setting setting) {
+    return Stream.concat(Stream.of(setting.site()), setting.value().origins().stream());
+  }
+
+  private static boolean spells(String key, Expression argument) {
+    return argument instanceof Expression.Literal literal
+        ? literal.text().equals(key) || literal.text().startsWith(key + "=")
+        : argument
+            .lastName()
+            .filter(
+                name ->
+                    name.endsWith("_CONFIG") && isNamedFor(key, name) && !name.contains("INTERVAL"))
+            .isPresent();
+  }
+
+  private static boolean isNamedFor(String key, String name) {
+    String plain = name.replace("_", "").toLowerCase(Locale.ROOT);
+    return NAMES.getOrDefault(key, List.of()).stream().anyMatch(plain::contains);
+  }
+}
