@@ -35,7 +35,7 @@ final class Futures {
       }
       case "runAsync", "supplyAsync" -> Threads.submit(call.argument(1), call.argument(0), call);
       case "allOf", "allAsList" -> all(promises(Operands.spread(call)));
-      case "anyOf" -> any(promises(Operands.spread(call)));
+      case "anyOf" -> any(promises(Operands.spread(call)), call);
       case "addCallback" -> listen(promiseOf(call.argument(0)), call.argument(1), call);
       case "getUnchecked" -> join(promiseOf(call.argument(0)), "UncheckedExecutionException", call);
       default -> null;
@@ -225,8 +225,14 @@ final class Futures {
     return all;
   }
 
-  /** A wait runs only the last part, which leaves the most work unfinished. */
-  private static PendingResult any(List<PendingResult> parts) {
+  /**
+   * A wait runs only the last part, which leaves the most work unfinished. One row stands for all
+   * that a query finds, so the future of another may complete first.
+   */
+  private static PendingResult any(List<PendingResult> parts, LibraryCall call) {
+    if (parts.size() == 1 && call.host().oneStandsForMany()) {
+      return completed(Val.NULL);
+    }
     PendingResult any = new PendingResult();
     parts.forEach(part -> follow(any, part));
     return any;

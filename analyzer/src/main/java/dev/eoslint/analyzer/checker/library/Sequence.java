@@ -142,8 +142,17 @@ final class Sequence implements Aggregate, Model {
   public @Nullable Val answer(LibraryCall call) {
     return switch (kind) {
       case STREAM -> Streams.call(elements(), call);
-      case OPTIONAL -> Optionals.call(Operands.first(items), !items.isEmpty(), call);
+      case OPTIONAL -> asOptionalOrStream(call);
       default -> Sequences.call(this, call);
     };
+  }
+
+  /**
+   * Without a type, what {@code map} makes of a query's answer is taken for an {@code Optional}. A
+   * method that only a stream has shows that it is a stream of that row.
+   */
+  private @Nullable Val asOptionalOrStream(LibraryCall call) {
+    Val result = Optionals.call(Operands.first(items), !items.isEmpty(), call);
+    return result == null ? Streams.call(elements(), call) : result;
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.library.Host;
+import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.value.Aggregate;
@@ -166,6 +167,16 @@ record LibraryHost(Machine machine) implements Host {
   @Override
   public void sleeps(long millis) {
     machine.run.sleptMillis += millis;
+  }
+
+  @Override
+  public boolean oneStandsForMany() {
+    return machine
+        .program
+        .container()
+        .map(Container::commit)
+        .filter(it -> it == Container.Commit.CALLER || it == Container.Commit.SCHEDULE)
+        .isPresent();
   }
 
   @Override
