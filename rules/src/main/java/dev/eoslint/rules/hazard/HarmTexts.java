@@ -223,17 +223,22 @@ final class HarmTexts {
                   "sends the output")
               .withSeverity(Severity.WARNING);
       case REPLAYED ->
-          at(
+          withOther(
+              new HazardText(
+                      "The consumer seeks back to records whose output is committed.",
+                      "The next poll returns them again, so their output is written twice.",
+                      "Seek to the committed offsets, and leave the rest of the poll and any retry of it to the next poll.")
+                  .at(harm),
               harm,
-              "The consumer seeks back to records whose output is committed.",
-              "The next poll returns them again, so their output is written twice.",
-              "Seek to the committed offsets, and leave the rest of the poll and any retry of it to the next poll.",
               "sends the output");
     };
   }
 
   private static Problem at(ProvenHarm harm, String message, String why, String fix, String other) {
-    Problem problem = Problem.at(harm.site(), message).withWhy(why).withFix(fix);
+    return withOther(Problem.at(harm.site(), message).withWhy(why).withFix(fix), harm, other);
+  }
+
+  private static Problem withOther(Problem problem, ProvenHarm harm, String other) {
     return harm.other().equals(harm.site()) ? problem : problem.withRelated(harm.other(), other);
   }
 }

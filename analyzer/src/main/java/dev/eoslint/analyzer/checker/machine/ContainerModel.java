@@ -40,6 +40,10 @@ final class ContainerModel {
   private int acknowledged;
   private boolean rejected;
   private boolean seeksBack;
+
+  /** The records before the index of a {@code nack} in a transaction, by that call. */
+  private Map<Site, Integer> beforeNack = Map.of();
+
   private PendingResult response = new PendingResult();
   private List<Rec> current = List.of();
 
@@ -150,6 +154,7 @@ final class ContainerModel {
     }
     rejected = false;
     seeksBack = false;
+    beforeNack = Map.of();
     response = new PendingResult();
     current = records;
     batchFailure = Optional.empty();
@@ -174,6 +179,7 @@ final class ContainerModel {
       returned = false;
       passOn(outcome, set, container);
       if (seeksBack) {
+        endAfterNack(container, transaction);
         countRedelivery(set);
         return false;
       } else if (rejected) {
@@ -194,6 +200,18 @@ final class ContainerModel {
       if (machine.heap.remembers()) {
         machine.run.traits.add(Run.Trait.REMEMBERS);
       }
+    }
+  }
+
+  /**
+   * A {@code nack} is no failure: the transaction commits, with all its sends and with the offsets
+   * before the index. Source: {@code KafkaMessageListenerContainer.invokeBatchOnMessage}.
+   */
+  private void endAfterNack(Container container, Transaction transaction) {
+    if (container.transactional()) {
+      beforeNack.forEach((site, before) -> commit(before, site, RunEvent.Detail.NONE));
+      machine.routines.proxies().end(transaction, container.site());
+      beforeNack.values().forEach(before -> settled |= before);
     }
   }
 
@@ -383,8 +401,12 @@ final class ContainerModel {
           && container.filter(Container::batch).isPresent()) {
         // nack(index, sleep) commits the records before that index.
         int before = firstOfBatch(index.value());
-        settled |= before;
-        queued.merge(step.site(), before, (a, b) -> a | b);
+        if (container.get().transactional()) {
+          beforeNack = Map.of(step.site(), before);
+        } else {
+          settled |= before;
+          queued.merge(step.site(), before, (a, b) -> a | b);
+        }
       } else if (answer == Step.Client.REDELIVER && call.arguments().size() == 2) {
         machine.doubt(step.site(), Run.Doubt.UNKNOWN_INDEX);
       }
@@ -409,13 +431,11 @@ final class ContainerModel {
 
   /**
    * Spring's {@code nack} throws on another thread, with {@code asyncAcks}, and in the overload for
-   * the other kind of listener. What it does to a transaction is not modeled. Source: {@code
-   * KafkaMessageListenerContainer}.
+   * the other kind of listener. Source: {@code KafkaMessageListenerContainer}.
    */
   private boolean honorsNack(Container container, LibraryCall nack) {
     return machine.strand.start == null
         && !container.ordersAcknowledgments()
-        && !container.transactional()
         && container.batch() == (nack.arguments().size() == 2);
   }
 

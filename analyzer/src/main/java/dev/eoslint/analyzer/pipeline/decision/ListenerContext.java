@@ -44,6 +44,12 @@ record ListenerContext(FlowCode code, Search search, Delivery delivery) {
           "The wait can end normally although the task has not succeeded, so the record is committed.",
           "Process the record on the listener thread, or call get() on the future of each task and let its exception reach the container.");
 
+  private static final Explanation COMMITTED_BEFORE_NACK =
+      Explanation.of(
+          "Listener calls nack() for a record whose output is committed.",
+          "A nack() does not roll the transaction back, so the output is written again when the record returns.",
+          "Throw an exception instead, or send only after the steps that can lead to nack().");
+
   ProvenHarm addTo(ProvenHarm harm, Violation violation, Optional<Lead> suspect) {
     Optional<Event> acknowledgment =
         code.events(it -> it.is(Operation.Basic.ACKNOWLEDGE) && it.site().equals(harm.site()))
@@ -64,11 +70,17 @@ record ListenerContext(FlowCode code, Search search, Delivery delivery) {
           harm.in(committed, isAwaited(suspect) ? UNCHECKED_TASK : of(Mistake.HANDED_OFF));
       case OUT_OF_ORDER -> harm.in(committed, of(Mistake.ACKNOWLEDGED_OUT_OF_ORDER));
       case UNCONFIRMED_SEND -> unconfirmed(harm, violation.step());
+      case REPLAYED -> code.has(this::isNack) ? harm.in(committed, COMMITTED_BEFORE_NACK) : harm;
       case DROPPED -> dropped(harm);
       case HANDLED_IN_TRANSACTION ->
           delivery.errorHandler().map(it -> handledInTransaction(harm, it)).orElse(harm);
       default -> harm;
     };
+  }
+
+  private boolean isNack(Event event) {
+    return event.is(Operation.Basic.REPOSITION)
+        && !code.trace().recording().visits(event.site(), "nack").isEmpty();
   }
 
   /**
