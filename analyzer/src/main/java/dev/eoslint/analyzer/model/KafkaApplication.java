@@ -272,9 +272,13 @@ public record KafkaApplication(
    * @param config one of its configurations
    */
   public Effective effective(Client client, ClientConfig config, String key) {
-    return client.leavesToProfiles(config, key)
-        ? new Effective.CannotBeKnown()
-        : config.effective(key, keys, versions, client.creation());
+    Effective alone =
+        client.leavesToProfiles(config, key)
+            ? new Effective.CannotBeKnown()
+            : config.effective(key, keys, versions, client.creation());
+    return alone instanceof Effective.DefaultApplies && client instanceof Producer producer
+        ? ImpliedSettings.of(producer, config, key).orElse(alone)
+        : alone;
   }
 
   /** Returns {@link #brokerSettings} without those of clusters that serve other projects. */
