@@ -132,9 +132,14 @@ public final class Trace {
     }
   }
 
+  /** Returns whether the execution is the call of a listener, or has polled so far. */
+  public boolean consumes() {
+    return polled || listener.isPresent();
+  }
+
   /** Returns whether code in {@code frame} can belong to a flow that consumes records. */
   public boolean mayConsume(Frame frame) {
-    return polled || listener.isPresent() || frame.isWatched() || frame.detachments() > 0;
+    return consumes() || frame.isWatched() || frame.detachments() > 0;
   }
 
   /** Returns the steps and all else that bears on a verdict. */

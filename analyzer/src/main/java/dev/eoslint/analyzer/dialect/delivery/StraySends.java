@@ -2,11 +2,14 @@ package dev.eoslint.analyzer.dialect.delivery;
 
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.Nesting;
+import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.facts.Wording.Mistake;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.StraySend;
@@ -41,7 +44,8 @@ record StraySends(Trace trace, Producers producers) {
       Optional<Site> own = Producers.producerOf(send).map(ClientFact::creation);
       boolean canJoin = factory.isEmpty() || own.isEmpty() || own.equals(factory);
       boolean canRollBack =
-          outer.kind() == TransactionScope.Kind.LISTENER_CONTAINER || hasSuccessor(send);
+          outer.kind() == TransactionScope.Kind.LISTENER_CONTAINER
+              || canFailAfter(open.get(open.size() - 1), outer, send);
       return canJoin && canRollBack
           ? Optional.of(stray(send, StraySend.Reason.NESTED_TRANSACTION, outer.begin()))
           : Optional.empty();
@@ -83,10 +87,27 @@ record StraySends(Trace trace, Producers producers) {
         Producers.explain(send, mistake));
   }
 
-  /** Returns whether code that can fail runs after the step and before the entry point returns. */
-  private static boolean hasSuccessor(TracedStep step) {
-    return !step.frame().loops().isEmpty()
-        || CallStack.around(step.site(), step.frame()).stream().anyMatch(StraySends::continues);
+  /**
+   * Returns whether the outer transaction can fail once the inner one has committed: in code that
+   * follows, or in the commit of its own work. What the inner one holds fails together with it.
+   */
+  private boolean canFailAfter(ScopeFact inner, ScopeFact outer, TracedStep send) {
+    Nesting nesting =
+        Nesting.between(outer.begin(), outer.path(), inner.begin(), inner.path(), send.frame());
+    return nesting.repeats()
+        || nesting.statements().anyMatch(StraySends::continues)
+        || trace.has(
+            step ->
+                isCommittedWithIt(step)
+                    && step.transactions().kafka().contains(outer)
+                    && !step.transactions().kafka().contains(inner)
+                    && send.follows(step));
+  }
+
+  /** A chained manager also commits the database. */
+  private static boolean isCommittedWithIt(TracedStep step) {
+    return step.isSend()
+        || (step.is(Operation.Basic.DATABASE_WRITE) && step.transactions().database().isPresent());
   }
 
   private static boolean continues(CallStack.Enclosing level) {
@@ -94,6 +115,15 @@ record StraySends(Trace trace, Producers producers) {
         && block.statements().stream()
             .dropWhile(statement -> !statement.site().contains(level.call()))
             .skip(1)
-            .anyMatch(statement -> !InertCode.is(statement, level.method().owner()));
+            .anyMatch(
+                statement ->
+                    !returnsValue(statement) && !InertCode.is(statement, level.method().owner()));
+  }
+
+  private static boolean returnsValue(Statement statement) {
+    return statement instanceof Statement.Return exit
+        && exit.value().stream()
+            .allMatch(
+                value -> value instanceof Expression.Name || value instanceof Expression.Literal);
   }
 }

@@ -13,7 +13,6 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
-import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.DatabaseCommit;
@@ -64,8 +63,13 @@ public final class EffectPlacement {
         enclosed ? List.of() : KafkaTransactions.open(invocation.state(), frame);
     List<PipelineFact> pipelines =
         enclosed || !transactions.isEmpty() ? List.of() : pollLoops(invocation.state(), frame);
+    boolean undone = rollsBackWithKafka(invocation, frame);
     pending.add(
-        () -> verdict.get().ifPresent(action -> add(action, frame, transactions, pipelines)));
+        () ->
+            verdict
+                .get()
+                .filter(action -> !(undone && isOfDatabase(action)))
+                .ifPresent(action -> add(action, frame, transactions, pipelines)));
   }
 
   /**
@@ -85,9 +89,6 @@ public final class EffectPlacement {
 
   private void add(
       Action action, Frame frame, List<InTransaction> transactions, List<PipelineFact> pipelines) {
-    if (rollsBackWithKafka(action, frame)) {
-      return;
-    }
     facts.addToEnclosing(action, frame);
     transactions.forEach(each -> each.scope().add(OpenTransactions.relativeTo(action, each)));
     // Beside a transaction, a handler only reports that it has failed.
@@ -97,30 +98,25 @@ public final class EffectPlacement {
   }
 
   /**
-   * A chained manager rolls a database write back with the Kafka transaction, so only the
-   * redelivery of a record repeats it.
+   * If an abort rolls the database back too, only the redelivery of a record repeats a write to it.
    */
-  private static boolean rollsBackWithKafka(Action action, Frame frame) {
-    if (!(action instanceof Effect effect)
-        || effect.kind().domain() != FailureDomain.RELATIONAL_DATABASE
-        || frame.isIn(PipelineFact.class)) {
-      return false;
-    }
-    Transactions open = Transactions.around(frame);
-    return open.database()
-        .filter(
-            database ->
-                open.kafka().stream()
-                    .map(ScopeFact::begin)
-                    .toList()
-                    .equals(List.of(database.site())))
-        .isPresent();
+  private boolean rollsBackWithKafka(Invocation write, Frame repeating) {
+    return !repeating.isIn(PipelineFact.class)
+        && (JointRollback.isChained(repeating)
+            || (!facts.trace().consumes() && JointRollback.encloses(write)));
+  }
+
+  private static boolean isOfDatabase(Action action) {
+    return action instanceof Effect effect
+        && effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE;
   }
 
   /** Adds an effect to the transactions around a call, and leaves the verdicts as they are. */
   void placeInTransactions(Supplier<Effect> verdict, Invocation call) {
     Frame frame = repeating(call.state(), call.frame());
-    if (frame.isIn(ScopeFact.class)) {
+    if (rollsBackWithKafka(call, frame) && isOfDatabase(verdict.get())) {
+      return;
+    } else if (frame.isIn(ScopeFact.class)) {
       pending.add(() -> add(verdict.get(), frame, List.of(), List.of()));
     } else {
       for (InTransaction each : KafkaTransactions.open(call.state(), frame)) {

@@ -68,7 +68,8 @@ public final class Deliveries {
 
   public LibrarySemantics semantics() {
     return new CompositeSemantics(
-        List.of(settings, setters, new ErrorHandlerSemantics(), new TransactionQueries(), flows));
+        List.of(
+            settings, setters, new ErrorHandlerSemantics(), new TransactionQueries(beans), flows));
   }
 
   /**
