@@ -29,7 +29,7 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.ERROR,
     warningIf =
-        "Kafka Streams is 3.x or of an unknown version, or the value is only a placeholder's default",
+        "Kafka Streams is 3.x or of an unknown version, or the value is only a placeholder's default or a helper's choice that no application makes",
     infoIf = "both reasons for a warning hold",
     confidence = Confidence.HIGH,
     fixable = true,
@@ -56,8 +56,15 @@ public final class StreamsGuaranteeValueRemoved implements Rule {
     return Stream.concat(ofApplications.stream(), others)
         .distinct()
         .filter(written -> !written.isOnlyValue())
-        .flatMap(written -> problem(written).stream())
+        .flatMap(written -> problem(written, isUnused(written, ofApplications)).stream())
         .toList();
+  }
+
+  /** A helper can set a value that none of the applications which call it asks for. */
+  private static boolean isUnused(Written written, List<Written> ofApplications) {
+    return ofApplications.stream().noneMatch(written::isSameAs)
+        && ofApplications.stream()
+            .anyMatch(each -> each.setting().site().equals(written.setting().site()));
   }
 
   /**
@@ -86,7 +93,7 @@ public final class StreamsGuaranteeValueRemoved implements Rule {
     }
   }
 
-  private static Optional<Problem> problem(Written written) {
+  private static Optional<Problem> problem(Written written, boolean unused) {
     Setting setting = written.setting();
     return removedIn(setting.value())
         .map(
@@ -100,7 +107,7 @@ public final class StreamsGuaranteeValueRemoved implements Rule {
                         SettingFix.change(setting, "exactly_once_v2")
                             .text(" (needs Kafka Streams 3.0 and brokers 2.5 or later)."))
                     .withIntent(intent(written))
-                    .withSeverity(severity(use, written)));
+                    .withSeverity(severity(use.certain() && !unused, written)));
   }
 
   /** Of several alternatives, only the removed one is to change. */
@@ -161,8 +168,8 @@ public final class StreamsGuaranteeValueRemoved implements Rule {
     return value.text().map(String::strip).filter(ExactlyOnce::isRemoved);
   }
 
-  private static Severity severity(Use use, Written written) {
-    if (use.certain()) {
+  private static Severity severity(boolean certain, Written written) {
+    if (certain) {
       return written.isRejected() ? Severity.ERROR : Severity.WARNING;
     }
     return written.isRejected() ? Severity.WARNING : Severity.INFO;
