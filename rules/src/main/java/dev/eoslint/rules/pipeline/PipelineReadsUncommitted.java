@@ -30,7 +30,7 @@ import java.util.Set;
     warningIf =
         "read_uncommitted is only a default or an assumption, or the pipeline is not shown to publish results of transactional input",
     infoIf =
-        "it is only a default, and either the project writes the input without transactions, or a Spring Boot listener changes nothing and the transactions are for other code",
+        "it is only a default, and either the project writes the input without transactions, or a Spring Boot listener changes nothing and the transactions are for other code; or if the consumer only observes on purpose",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "transactions", "isolation"})
@@ -47,6 +47,7 @@ public final class PipelineReadsUncommitted implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     TransactionalInputs inputs = new TransactionalInputs(application);
+    Observers observers = new Observers(application);
     Set<String> plain = Topics.writtenOnlyPlainly(application);
     List<Problem> problems = new ArrayList<>();
     for (Pipeline pipeline : application.pipelines()) {
@@ -60,12 +61,14 @@ public final class PipelineReadsUncommitted implements Rule {
               Isolation.uncommitted(consumer, application)
                   .map(
                       isolation ->
-                          problem(
-                              isolation,
-                              pipeline,
-                              scope,
-                              application,
-                              Topics.readsOnly(consumer, plain)))
+                          observers.weigh(
+                              problem(
+                                  isolation,
+                                  pipeline,
+                                  scope,
+                                  application,
+                                  Topics.readsOnly(consumer, plain)),
+                              isolation))
                   .map(problem -> withPeer(problem, inputs.firstOfPeer(consumer)))
                   .forEach(problems::add));
     }

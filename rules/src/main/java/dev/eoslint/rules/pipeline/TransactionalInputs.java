@@ -9,6 +9,8 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.rules.setting.TopicNames;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +27,8 @@ final class TransactionalInputs {
       "this consumer processes records that were rolled back, and again when they are retried.";
 
   private final KafkaApplication application;
-  private final Map<String, Action.Send> written;
+  private final Map<String, List<Action.Send>> written = new LinkedHashMap<>();
+  private final WriterClusters clusters;
 
   /** The sends in transactions whose topic is not known by name. */
   private final List<Action.Send> unnamed;
@@ -42,7 +45,11 @@ final class TransactionalInputs {
 
   TransactionalInputs(KafkaApplication application) {
     this.application = application;
-    this.written = Topics.writtenInTransactions(application);
+    this.clusters = new WriterClusters(application);
+    for (Action.Send send : Topics.sendsInTransactions(application)) {
+      TopicNames.of(send.topic())
+          .forEach(topic -> written.computeIfAbsent(topic, first -> new ArrayList<>()).add(send));
+    }
     this.unnamed =
         Topics.sendsInTransactions(application).stream()
             .filter(send -> TopicNames.of(send.topic()).isEmpty())
@@ -85,18 +92,26 @@ final class TransactionalInputs {
   }
 
   private Optional<Input> byWriter(Value topic, Consumer consumer) {
-    return topic
-        .text()
-        .map(written::get)
-        .or(() -> bySameSetting(topic))
+    return sendsTo(topic)
+        .filter(send -> !clusters.areApart(send, consumer))
+        .findFirst()
         .map(send -> sent(send.topic(), send.site()))
         .or(() -> byPeer(topic, consumer));
   }
 
-  /** Both sides can take the name from one variable of the environment. */
-  private Optional<Action.Send> bySameSetting(Value topic) {
-    return unnamed.stream()
-        .filter(send -> topic.isConstantInProcess() && send.topic().sameMeaning(topic))
+  /** Both sides can also take the name from one variable of the environment. */
+  private Stream<Action.Send> sendsTo(Value topic) {
+    return Stream.concat(
+        topic.text().map(written::get).stream().flatMap(List::stream),
+        unnamed.stream()
+            .filter(send -> topic.isConstantInProcess() && send.topic().sameMeaning(topic)));
+  }
+
+  /** Returns a send in a transaction to a topic of the same name on another cluster. */
+  Optional<Action.Send> onOtherCluster(Consumer consumer) {
+    return consumer.topics().stream()
+        .flatMap(this::sendsTo)
+        .filter(send -> clusters.areApart(send, consumer))
         .findFirst();
   }
 
@@ -106,7 +121,7 @@ final class TransactionalInputs {
    */
   Optional<Action.Send> undecided(Consumer consumer) {
     List<Value> topics = consumer.topics().isEmpty() ? List.of(Value.unknown()) : consumer.topics();
-    return Stream.concat(unnamed.stream(), written.values().stream())
+    return Stream.concat(unnamed.stream(), written.values().stream().flatMap(List::stream))
         .filter(
             send ->
                 !Topics.readsOnly(consumer, plain)

@@ -35,7 +35,8 @@ import java.util.stream.Stream;
     title = "Transactional topic read without read_committed",
     since = "0.1.0",
     severity = Severity.WARNING,
-    infoIf = "the consumer is in another repository, or a topic name is not known",
+    infoIf =
+        "the consumer is in another repository or seems to use another cluster, a topic name is not known, or it only observes on purpose",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "transactions", "isolation"})
@@ -101,6 +102,8 @@ public final class TransactionalTopicReadUncommitted implements Rule {
             input ->
                 problem(isolation, consumer, input)
                     .withIntent(intent(isolation, inputs, application)))
+        .map(problem -> new Observers(application).weigh(problem, isolation))
+        .or(() -> inputs.onOtherCluster(consumer).map(send -> onOtherCluster(isolation, send)))
         .or(
             () ->
                 inputs
@@ -115,6 +118,16 @@ public final class TransactionalTopicReadUncommitted implements Rule {
             pipeline ->
                 pipeline.transaction().isPresent()
                     && pipeline.consumer().creation().equals(consumer.creation()));
+  }
+
+  private static Problem onOtherCluster(Isolation isolation, Action.Send send) {
+    return isolation
+        .possibleProblem(
+            isolation.consumer().framework().readerNoun(),
+            "'%s' is written in transactions, but bootstrap.servers suggests another cluster. It matters if the two are one, or the topic is mirrored."
+                .formatted(send.topic().display()))
+        .withRelated(send.site(), "sends in a transaction")
+        .withSeverity(Severity.INFO);
   }
 
   private static Problem undecided(Isolation isolation, Action.Send send) {

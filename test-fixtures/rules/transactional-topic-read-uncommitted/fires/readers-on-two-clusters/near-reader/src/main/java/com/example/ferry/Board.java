@@ -1,0 +1,13 @@
+package com.example.ferry;
+
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.stereotype.Service;
+
+@Service
+class Board {
+  // expect: transactional-topic-read-uncommitted
+  @KafkaListener(topics = "departures", groupId = "board")
+  void show(String pier) {
+    System.out.println(pier);
+  }
+}
