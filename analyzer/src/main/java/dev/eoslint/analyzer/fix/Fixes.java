@@ -86,8 +86,12 @@ public final class Fixes {
    * correct.
    */
   public Optional<Fix> of(Finding finding) {
+    // A part of another rule only repeats the cause, and needs no fix of its own.
     List<Place> places =
-        finding.unfolded().stream().map(part -> new Place(part.rule(), part.site())).toList();
+        finding.unfolded().stream()
+            .filter(part -> part.rule().equals(finding.rule()))
+            .map(part -> new Place(part.rule(), part.site()))
+            .toList();
     if (!intents.keySet().containsAll(places)) {
       return Optional.empty();
     }

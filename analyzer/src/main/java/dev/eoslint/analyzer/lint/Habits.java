@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * Tells which findings are one habit of a pipeline, which its author changes in one go: a call that
  * a method repeats, the {@code catch} blocks of a method around the same call, or one hand-off or
  * recovering operator throughout a file. A line that the common settings of several clients lack is
- * one mistake too, and so are findings with a {@linkplain Mistakes#causesOf common cause}.
+ * one mistake too, and so are findings with a {@linkplain Mistakes#causesOf common cause}, and the
+ * {@link Repetitions} of a finding by other rules.
  *
  * <p>Nothing else may join findings at different places. A folded finding keeps its parts, so that
  * a baseline or the merge base accepts them one by one.
@@ -54,6 +55,26 @@ final class Habits {
    * counterexample.
    */
   List<Finding> fold(List<Finding> findings, Mistakes mistakes) {
+    Repetitions repetitions = new Repetitions(findings, new RepeatedCauses(missingLines));
+    Map<Optional<Finding>, List<Finding>> byCause =
+        findings.stream().sorted().collect(Collectors.groupingBy(repetitions::causeOf));
+    return habits(byCause.getOrDefault(Optional.empty(), List.of()), mistakes)
+        .map(
+            habit ->
+                Stream.concat(
+                        habit.stream(),
+                        habit.stream()
+                            .flatMap(
+                                part ->
+                                    byCause.getOrDefault(Optional.of(part), List.of()).stream()))
+                    .sorted(Finding.WORST_FIRST)
+                    .toList())
+        .map(Repetitions::folded)
+        .sorted()
+        .toList();
+  }
+
+  private Stream<List<Finding>> habits(List<Finding> findings, Mistakes mistakes) {
     Comparator<Finding> bestShown =
         Finding.WORST_FIRST
             .thenComparing(each -> commitOfBatch(each.site()).isPresent())
@@ -64,10 +85,7 @@ final class Habits {
         .collect(Collectors.groupingBy(same -> groupOf(same.get(0))))
         .values()
         .stream()
-        .map(habit -> habit.stream().flatMap(List::stream).sorted(Finding.WORST_FIRST).toList())
-        .map(FindingMaker::folded)
-        .sorted()
-        .toList();
+        .map(habit -> habit.stream().flatMap(List::stream).toList());
   }
 
   private List<Object> groupOf(Finding finding) {

@@ -280,7 +280,7 @@ public record LintResult(
     return findings.stream()
         .map(each -> each.unfolded().stream().filter(kept).toList())
         .filter(parts -> !parts.isEmpty())
-        .map(FindingMaker::folded)
+        .map(Repetitions::folded)
         .sorted()
         .toList();
   }

@@ -54,7 +54,7 @@ record Comparison(
           result.guarantees().map().pipelines().stream()
               .filter(p -> !p.inputs().isEmpty() || program.family() == Family.RELAY)
               .toList(),
-          result.findings().stream()
+          result.unfolded().stream()
               .filter(f -> f.severity().isAtLeast(Severity.WARNING))
               .toList());
     } finally {
