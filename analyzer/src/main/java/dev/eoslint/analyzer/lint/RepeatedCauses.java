@@ -32,16 +32,13 @@ record RepeatedCauses(MissingLines missingLines) {
       List.of(
           new Pair("abort-on-fatal-error", "commit-timeout-then-abort", Link.PLACE),
           new Pair("commit-before-processing", "offsets-not-in-transaction", Link.PLACE),
-          new Pair("commit-before-processing", "consumer-commit-in-transactional-loop", Link.PLACE),
           new Pair("duplicate-check-skips-send", "duplicate-check-skips-work", Link.REFERENCE),
           new Pair("failure-skipped-then-committed", "error-swallowed-in-transaction", Link.PLACE),
           new Pair("ignored-guarantee-setting", "pipeline-reads-uncommitted", Link.KEY),
           new Pair("ignored-guarantee-setting", "transactional-topic-read-uncommitted", Link.KEY),
           new Pair("transactional-topic-read-uncommitted", "pipeline-reads-uncommitted", Link.LINE),
           new Pair(
-              "transactional-topic-read-uncommitted", "pipeline-reads-uncommitted", Link.PLACE),
-          new Pair("unchecked-send", "auto-commit-with-async-processing", Link.PLACE),
-          new Pair("unchecked-send", "foreign-producer-in-transaction", Link.PLACE));
+              "transactional-topic-read-uncommitted", "pipeline-reads-uncommitted", Link.PLACE));
 
   /** Returns the rules whose findings one of {@code rule} can repeat. */
   static List<String> causesOf(String rule) {

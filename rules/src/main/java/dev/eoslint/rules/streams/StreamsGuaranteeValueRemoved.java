@@ -29,8 +29,8 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.ERROR,
     warningIf =
-        "Kafka Streams is 3.x or of an unknown version, or the value is only a placeholder's default or a helper's choice that no application makes",
-    infoIf = "both reasons for a warning hold",
+        "Kafka Streams is 3.x or of an unknown version, the value is only a placeholder's default, or no application takes the branch that sets it",
+    infoIf = "the first two reasons for a warning hold",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"streams", "versions"})
@@ -107,7 +107,7 @@ public final class StreamsGuaranteeValueRemoved implements Rule {
                         SettingFix.change(setting, "exactly_once_v2")
                             .text(" (needs Kafka Streams 3.0 and brokers 2.5 or later)."))
                     .withIntent(intent(written))
-                    .withSeverity(severity(use.certain() && !unused, written)));
+                    .withSeverity(severity(use, written, unused)));
   }
 
   /** Of several alternatives, only the removed one is to change. */
@@ -168,9 +168,9 @@ public final class StreamsGuaranteeValueRemoved implements Rule {
     return value.text().map(String::strip).filter(ExactlyOnce::isRemoved);
   }
 
-  private static Severity severity(boolean certain, Written written) {
-    if (certain) {
-      return written.isRejected() ? Severity.ERROR : Severity.WARNING;
+  private static Severity severity(Use use, Written written, boolean unused) {
+    if (use.certain()) {
+      return written.isRejected() && !unused ? Severity.ERROR : Severity.WARNING;
     }
     return written.isRejected() ? Severity.WARNING : Severity.INFO;
   }

@@ -1,6 +1,7 @@
 package com.example.ferry;
 
 import java.util.Properties;
+import org.apache.kafka.streams.StreamsConfig;
 
 public final class Settings {
   public static Properties plain() {
@@ -16,7 +17,7 @@ public final class Settings {
     settings.put("application.id", "ferry-counter");
     settings.put("bootstrap.servers", "kafka:9092");
     // expect: streams-guarantee-value-removed
-    settings.put("processing.guarantee", exact ? "exactly_once" : "at_least_once");
+    settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, exact ? "exactly_once" : "at_least_once");
     return settings;
   }
 }
