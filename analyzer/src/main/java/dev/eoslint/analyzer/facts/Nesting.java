@@ -2,6 +2,9 @@ package dev.eoslint.analyzer.facts;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
@@ -33,5 +36,38 @@ public record Nesting(Site outer, List<Site> calls, Frame frame) {
   public boolean repeats() {
     return frame.loops().stream()
         .anyMatch(loop -> !loop.contains(outer) && calls.stream().anyMatch(loop::contains));
+  }
+
+  /** Returns whether a failure of the inner transaction may not reach the end of the outer one. */
+  public boolean mayEndFailure() {
+    return statements().anyMatch(level -> catches(level) || isRunByOtherCode(level));
+  }
+
+  private static boolean catches(CallStack.Enclosing level) {
+    return level.statement() instanceof Statement.Try attempt
+        && attempt.body().site().contains(level.call())
+        && !attempt.handlers().stream().allMatch(handler -> alwaysThrows(handler.body()));
+  }
+
+  private static boolean alwaysThrows(Statement.Block handler) {
+    List<Statement> steps = handler.statements();
+    return !steps.isEmpty()
+        && steps.get(steps.size() - 1) instanceof Statement.Throw
+        && TreeWalk.find(Statement.class, handler)
+            .noneMatch(
+                step ->
+                    step instanceof Statement.Return
+                        || step instanceof Statement.Continue
+                        || step instanceof Statement.Break);
+  }
+
+  /** A library that is given the code as a function, such as a RetryTemplate, may run it again. */
+  private static boolean isRunByOtherCode(CallStack.Enclosing level) {
+    return TreeWalk.find(Expression.Call.class, level.statement())
+        .filter(call -> !call.name().equals("forEach"))
+        .flatMap(call -> call.arguments().stream())
+        .filter(
+            each -> each instanceof Expression.Lambda || each instanceof Expression.MethodReference)
+        .anyMatch(function -> function.site().contains(level.call()));
   }
 }

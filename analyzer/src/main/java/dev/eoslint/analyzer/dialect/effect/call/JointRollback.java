@@ -3,15 +3,11 @@ package dev.eoslint.analyzer.dialect.effect.call;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
 import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.Nesting;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.facts.Transactions;
-import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
@@ -67,9 +63,7 @@ record JointRollback(TransactionBoundary database, Frame frame) {
   }
 
   private boolean passesFailuresOn(Site from, List<CallStep> path) {
-    return Nesting.between(database.site(), database.path(), from, path, frame)
-            .statements()
-            .noneMatch(level -> catches(level) || isRunByOtherCode(level))
+    return !Nesting.between(database.site(), database.path(), from, path, frame).mayEndFailure()
         && frame.entered().stream()
             .filter(
                 method ->
@@ -78,33 +72,5 @@ record JointRollback(TransactionBoundary database, Frame frame) {
                         .anyMatch(call -> call.description().equals(method.displayName())))
             .flatMap(method -> method.declaration().annotations().stream())
             .noneMatch(annotation -> RECOVERING.contains(annotation.simpleName()));
-  }
-
-  private static boolean catches(CallStack.Enclosing level) {
-    return level.statement() instanceof Statement.Try attempt
-        && attempt.body().site().contains(level.call())
-        && !attempt.handlers().stream().allMatch(handler -> alwaysThrows(handler.body()));
-  }
-
-  private static boolean alwaysThrows(Statement.Block handler) {
-    List<Statement> steps = handler.statements();
-    return !steps.isEmpty()
-        && steps.get(steps.size() - 1) instanceof Statement.Throw
-        && TreeWalk.find(Statement.class, handler)
-            .noneMatch(
-                step ->
-                    step instanceof Statement.Return
-                        || step instanceof Statement.Continue
-                        || step instanceof Statement.Break);
-  }
-
-  /** A library that is given the code as a function, such as a RetryTemplate, may run it again. */
-  private static boolean isRunByOtherCode(CallStack.Enclosing level) {
-    return TreeWalk.find(Expression.Call.class, level.statement())
-        .filter(call -> !call.name().equals("forEach"))
-        .flatMap(call -> call.arguments().stream())
-        .filter(
-            each -> each instanceof Expression.Lambda || each instanceof Expression.MethodReference)
-        .anyMatch(function -> function.site().contains(level.call()));
   }
 }
