@@ -18,11 +18,7 @@ record RepeatedCauses(MissingLines missingLines) {
     /** The repetition names the place of the cause. */
     REFERENCE,
     /** The same added line of configuration settles both. */
-    LINE,
-    /**
-     * The repetition is a failed attempt, in the same file, to set the key that the cause lacks.
-     */
-    KEY
+    LINE
   }
 
   /** A finding of {@code rule} repeats one of {@code cause} to which it has this link. */
@@ -34,8 +30,6 @@ record RepeatedCauses(MissingLines missingLines) {
           new Pair("commit-before-processing", "offsets-not-in-transaction", Link.PLACE),
           new Pair("duplicate-check-skips-send", "duplicate-check-skips-work", Link.REFERENCE),
           new Pair("failure-skipped-then-committed", "error-swallowed-in-transaction", Link.PLACE),
-          new Pair("ignored-guarantee-setting", "pipeline-reads-uncommitted", Link.KEY),
-          new Pair("ignored-guarantee-setting", "transactional-topic-read-uncommitted", Link.KEY),
           new Pair("transactional-topic-read-uncommitted", "pipeline-reads-uncommitted", Link.LINE),
           new Pair(
               "transactional-topic-read-uncommitted", "pipeline-reads-uncommitted", Link.PLACE));
@@ -64,10 +58,6 @@ record RepeatedCauses(MissingLines missingLines) {
         Set<MissingLines.Line> lines = missingLines.of(finding);
         yield !lines.isEmpty() && missingLines.of(cause).containsAll(lines);
       }
-      case KEY ->
-          finding.site().file().equals(cause.site().file())
-              && missingLines.of(cause).stream()
-                  .anyMatch(line -> finding.message().contains(line.key()));
     };
   }
 }
