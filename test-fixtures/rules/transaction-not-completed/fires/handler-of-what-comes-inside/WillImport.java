@@ -20,7 +20,7 @@ public final class WillImport {
   public void importAll(String file) {
     try {
       List<String> wills = reader.readDeeds(file);
-      // expect: transaction-not-completed (error)
+      // expect: transaction-not-completed (unproven)
       producer.beginTransaction();
       try {
         for (String will : wills) {

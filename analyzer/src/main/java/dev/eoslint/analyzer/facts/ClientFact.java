@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.Framework;
+import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
@@ -154,10 +155,18 @@ public final class ClientFact {
     return copies;
   }
 
-  /** Says how many of it live at the same time; what shows several is kept. */
+  /** Says how many of it live at the same time; the best proof of several is kept. */
   public void setCopies(Copies seen) {
-    if (!(copies instanceof Copies.Several)) {
+    if (!(copies instanceof Copies.Several known)
+        || (seen instanceof Copies.Several other && other.proof().compareTo(known.proof()) < 0)) {
       copies = seen;
+    }
+  }
+
+  /** Says that the other client that seemed to live beside it is used while it lives. */
+  public void proveCopies() {
+    if (copies instanceof Copies.Several seen) {
+      copies = new Copies.Several(seen.site(), seen.explanation(), Proof.COMPLETE);
     }
   }
 

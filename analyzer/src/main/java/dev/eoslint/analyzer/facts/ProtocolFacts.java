@@ -3,18 +3,14 @@ package dev.eoslint.analyzer.facts;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.symbols.MethodSymbol;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Collects what is seen of the protocol of transactions over all executions. */
 public final class ProtocolFacts {
-  private final Map<String, Set<String>> completingMethods = new HashMap<>();
   private final Set<Site> begunWithLess = new HashSet<>();
   private final ClosingFacts closings = new ClosingFacts();
   private final Set<CommitBeside> commitsBeside = new LinkedHashSet<>();
@@ -24,17 +20,6 @@ public final class ProtocolFacts {
   /** Returns what tells whether something closes the producers. */
   public ClosingFacts closings() {
     return closings;
-  }
-
-  /** Remembers that {@code method} of {@code type} ends transactions that others begin. */
-  public void addCompleting(String type, String method) {
-    completingMethods.computeIfAbsent(type, key -> new HashSet<>()).add(method);
-  }
-
-  /** Returns whether other methods of its class end transactions. */
-  public boolean isCompletedElsewhere(MethodSymbol method) {
-    return completingMethods.getOrDefault(method.owner().qualifiedName(), Set.of()).stream()
-        .anyMatch(other -> !other.equals(method.declaration().name()));
   }
 
   /** Remembers that {@code begin} does not wait until a collection has become large. */

@@ -11,7 +11,6 @@ import dev.eoslint.analyzer.model.TransactionEnd;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Wait;
 import dev.eoslint.analyzer.model.WholeInput;
-import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,8 +32,8 @@ public final class ScopeFact implements Frame.WatchedScope {
   private final Set<Action> actions = new LinkedHashSet<>();
   private final Set<TransactionEnd> ends = new LinkedHashSet<>();
   private final Set<Integer> consumers = new TreeSet<>();
-  private Optional<MethodSymbol> beginner = Optional.empty();
   private boolean leftToCallback;
+  private boolean committedInSameBranch;
   private boolean sendsOffsets;
   private boolean opensLast;
   private final Set<Integer> offsetOwners = new TreeSet<>();
@@ -160,16 +159,6 @@ public final class ScopeFact implements Frame.WatchedScope {
     return sendsOffsets && !offsetOwners.contains(id);
   }
 
-  /** Returns the method whose code begins it. */
-  public Optional<MethodSymbol> beginner() {
-    return beginner;
-  }
-
-  /** Says which method begins it. */
-  public void begunBy(MethodSymbol method) {
-    beginner = Optional.of(method);
-  }
-
   /** Returns whether a send callback or another task commits or aborts it. */
   public boolean leftToCallback() {
     return leftToCallback;
@@ -208,6 +197,16 @@ public final class ScopeFact implements Frame.WatchedScope {
   /** Says which conditions decide whether it begins. */
   public void begunUnder(List<Site> deciding) {
     conditions = List.copyOf(deciding);
+  }
+
+  /** Says which conditions decide on a commit of it. */
+  public void committedUnder(List<Site> deciding) {
+    committedInSameBranch |= !conditions.isEmpty() && deciding.equals(conditions);
+  }
+
+  /** Returns whether its begin has conditions, and a commit has just the same. */
+  public boolean isCommittedInSameBranch() {
+    return committedInSameBranch;
   }
 
   public boolean ends(Ending way) {
@@ -275,9 +274,6 @@ public final class ScopeFact implements Frame.WatchedScope {
     collected.putAll(other.collected);
     sendingLoops.addAll(other.sendingLoops);
     divided.addAll(other.divided);
-    if (beginner.isEmpty()) {
-      beginner = other.beginner;
-    }
     if (producer.isEmpty()) {
       producer = other.producer;
     }

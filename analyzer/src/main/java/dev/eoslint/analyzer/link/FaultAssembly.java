@@ -48,7 +48,10 @@ record FaultAssembly(FactCollector facts, Attribution modules) {
     return fact.begin()
         .or(() -> fact.producer().flatMap(this::begin))
         .filter(begin -> !isClosedByHook(fact))
-        .map(begin -> new AbandonedTransaction(fact.site(), fact.means(), begin, fact.path()));
+        .map(
+            begin ->
+                new AbandonedTransaction(
+                    fact.site(), fact.means(), begin, fact.path(), fact.proof()));
   }
 
   /** Any producer of its module can be the one that comes from outside where it is closed. */

@@ -73,6 +73,7 @@ public final class ModelAssembly {
   private final Attribution modules;
   private final ClientAssembly clients;
   private final HarmViews harms;
+  private final ProtocolProofs proofs;
   private final IdentityHashMap<ScopeFact, TransactionScope> scopes = new IdentityHashMap<>();
 
   /**
@@ -83,6 +84,7 @@ public final class ModelAssembly {
   public ModelAssembly(FactCollector facts, Attribution modules, Predicate<String> maybeSet) {
     this.facts = facts;
     this.modules = modules;
+    this.proofs = new ProtocolProofs(facts);
     this.harms = new HarmViews(facts.hazards());
     this.clients = new ClientAssembly(facts, modules, maybeSet);
   }
@@ -248,8 +250,8 @@ public final class ModelAssembly {
                 seen.kind(),
                 seen.producer().map(clients::producer),
                 actions(seen),
-                seen.ends(),
-                isCompletedElsewhere(seen)));
+                proofs.endsOf(seen),
+                proofs.isCompletedElsewhere(seen)));
   }
 
   private List<Action> actions(ScopeFact seen) {
@@ -259,15 +261,10 @@ public final class ModelAssembly {
         .toList();
   }
 
-  private boolean isCompletedElsewhere(ScopeFact seen) {
-    return seen.leftToCallback()
-        || seen.beginner().filter(facts.protocol()::isCompletedElsewhere).isPresent();
-  }
-
   private TransactionProtocol protocol() {
 
     return new TransactionProtocol(
-        facts.seen(ProducerCallFact.class).stream().map(this::call).toList(),
+        facts.seen(ProducerCallFact.class).stream().map(this::call).distinct().toList(),
         facts.seen(ProducerState.Failed.class),
         facts.seen(OffsetsFact.class).stream().map(this::offsets).toList(),
         Stream.concat(facts.pollingFaults().stream(), harms.pollingFaults().stream()).toList(),
@@ -284,7 +281,8 @@ public final class ModelAssembly {
         seen.producer().map(clients::producer),
         seen.conditional(),
         seen.handling(),
-        seen.path());
+        seen.path(),
+        proofs.of(seen));
   }
 
   private ConsumerProtocol consuming() {

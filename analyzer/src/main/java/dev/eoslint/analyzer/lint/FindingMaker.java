@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.model.Counterexample;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.EvidenceTable;
 import dev.eoslint.analyzer.rule.Finding;
@@ -31,6 +32,7 @@ record FindingMaker(LintSettings settings, Predicate<Problem> isPromised) {
 
   private static final String LOWERED =
       "This is only an info because such findings often need no fix. Strict mode makes it a warning.";
+  private static final String UNPROVEN = "So it is only an info. Strict mode makes it a warning.";
 
   private static final Comparator<Finding> WORST_FIRST =
       Comparator.comparing(Finding::site)
@@ -65,12 +67,16 @@ record FindingMaker(LintSettings settings, Predicate<Problem> isPromised) {
         problem.site(),
         problem.related(),
         problem.path(),
-        lowered ? (problem.why() + " " + LOWERED).strip() : problem.why(),
+        lowered ? (problem.why() + " " + whyLowered(problem)).strip() : problem.why(),
         problem.fix(),
         problem.counterexample(),
         List.of(),
         problem.evidence(),
         lowered);
+  }
+
+  private static String whyLowered(Problem problem) {
+    return problem.evidence().equals(Optional.of(EvidenceClass.UNPROVEN)) ? UNPROVEN : LOWERED;
   }
 
   private boolean isLowered(Problem problem) {

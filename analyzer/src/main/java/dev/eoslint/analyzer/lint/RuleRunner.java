@@ -61,7 +61,9 @@ final class RuleRunner {
                 description,
                 () ->
                     evidence.addedTo(
-                        counterexamples.addedTo(rule.judge(application), rule), rule)));
+                        counterexamples.addedTo(
+                            ProofGate.admit(rule.judge(application), rule), rule),
+                        rule)));
       }
     }
     return judged;

@@ -9,12 +9,19 @@ import java.util.List;
  * @param means how it is given up
  * @param begin what begins the transaction
  * @param path the calls that lead to the call from an entry point, outermost first
+ * @param proof how far it is proven that the transaction is open there
  */
-public record AbandonedTransaction(Site site, Means means, Site begin, List<CallStep> path) {
+public record AbandonedTransaction(
+    Site site, Means means, Site begin, List<CallStep> path, @Internal Proof proof) {
 
   /** Copies the path. */
   public AbandonedTransaction {
     path = List.copyOf(path);
+  }
+
+  /** Creates one whose transaction is known to be open. */
+  public AbandonedTransaction(Site site, Means means, Site begin, List<CallStep> path) {
+    this(site, means, begin, path, Proof.COMPLETE);
   }
 
   /** How a producer is given up. */

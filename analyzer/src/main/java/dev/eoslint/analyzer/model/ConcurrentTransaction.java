@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param producer where the one producer is created, if that is seen
  * @param path the calls that lead to {@code begin} from an entry point, outermost first
  * @param explanation the framework's own words for it
- * @param mayTakeTurns whether the code asks if a task has ended, so that its tasks need not overlap
+ * @param proof how far it is proven that the threads overlap
  */
 public record ConcurrentTransaction(
     Site begin,
@@ -21,7 +21,31 @@ public record ConcurrentTransaction(
     Optional<Site> producer,
     List<CallStep> path,
     Explanation explanation,
-    boolean mayTakeTurns) {
+    @Internal Proof proof) {
+
+  /** Creates a transaction whose threads overlap, unless they {@code mayTakeTurns}. */
+  public ConcurrentTransaction(
+      Site begin,
+      Threads threads,
+      Site started,
+      Optional<Site> producer,
+      List<CallStep> path,
+      Explanation explanation,
+      boolean mayTakeTurns) {
+    this(
+        begin,
+        threads,
+        started,
+        producer,
+        path,
+        explanation,
+        mayTakeTurns ? Proof.UNKNOWN_THREADS : Proof.COMPLETE);
+  }
+
+  /** Returns whether the threads are not proven to overlap. */
+  public boolean mayTakeTurns() {
+    return !proof.isComplete();
+  }
 
   /** Creates a transaction whose threads are known to overlap. */
   public ConcurrentTransaction(

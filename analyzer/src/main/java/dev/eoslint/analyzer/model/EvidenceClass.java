@@ -3,9 +3,8 @@ package dev.eoslint.analyzer.model;
 import java.util.Locale;
 
 /**
- * What a finding on a lost or repeated record rests on. How often each class is right decides its
- * default severity. Of the classes of one cause, the stronger comes first. Later releases may add
- * more.
+ * What a finding rests on. How often each class is right decides its default severity. Of the
+ * classes of one cause, the stronger comes first. Later releases may add more.
  */
 public enum EvidenceClass {
   /** The commit comes before the work, or does not wait for its thread. */
@@ -33,7 +32,13 @@ public enum EvidenceClass {
   /** It is not known what the failing call does. */
   UNKNOWN_CALL,
   /** No simulated failure confirms the harm. */
-  UNCONFIRMED;
+  UNCONFIRMED,
+  /** The code seems to break the transaction protocol, but no run is proven to. */
+  UNPROVEN,
+  /** An old client has a weakness that a rare failure exposes. */
+  OLD_CLIENT,
+  /** An abort fails on a producer that has already failed for good. */
+  FAILING_ABORT;
 
   /** Returns its name in reports, such as {@code unchecked-send}. */
   public String word() {

@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.model;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,10 +13,10 @@ import java.util.Optional;
  * @param before the protocol states that the producer can be in before the call; several where
  *     several paths lead here
  * @param producer the producer, if its creation is seen
- * @param conditional whether a condition inside the loop around it decides on the call, or a
- *     wrapper only offers it
+ * @param conditional whether a condition inside the loop around it decides on the call
  * @param handling whether an exception was caught before, which the code around it handles
  * @param path the calls that lead here from an entry point, outermost first
+ * @param proofs how far it is proven that a run makes the call in each of the states
  */
 public record ProducerCall(
     Site site,
@@ -23,12 +25,40 @@ public record ProducerCall(
     Optional<Producer> producer,
     boolean conditional,
     boolean handling,
-    List<CallStep> path) {
+    List<CallStep> path,
+    @Internal Map<ProducerState, Proof> proofs) {
 
   /** Copies the lists. */
   public ProducerCall {
     before = List.copyOf(before);
     path = List.copyOf(path);
+    proofs = Map.copyOf(proofs);
+  }
+
+  /** Creates a call whose states are not proven. */
+  public ProducerCall(
+      Site site,
+      Kind kind,
+      List<ProducerState> before,
+      Optional<Producer> producer,
+      boolean conditional,
+      boolean handling,
+      List<CallStep> path) {
+    this(site, kind, before, producer, conditional, handling, path, Map.of());
+  }
+
+  /** Returns how far it is proven that a run makes the call in {@code state}. */
+  @Internal
+  public Proof proofOf(ProducerState state) {
+    return proofs.getOrDefault(state, Proof.UNKNOWN_PATH);
+  }
+
+  /** Returns the best proven state of this form, unless the sources refute all of them. */
+  @Internal
+  public <T extends ProducerState> Optional<T> bestProven(Class<T> form) {
+    return before(form).stream()
+        .filter(state -> proofOf(state) != Proof.REFUTED)
+        .min(Comparator.comparing(this::proofOf));
   }
 
   /** Returns the states of this form that the producer can be in before the call. */

@@ -9,6 +9,20 @@ import java.util.Optional;
  * <p>Source: {@code TransactionManager.State} of kafka-clients.
  */
 public sealed interface ProducerState {
+  /** Returns whether a transactional producer in this state may accept {@code call}. */
+  @Internal
+  default boolean allows(ProducerCall.Kind call) {
+    if (this instanceof Created) {
+      return call == ProducerCall.Kind.INITIALISE;
+    } else if (this instanceof Ready) {
+      return call == ProducerCall.Kind.BEGIN;
+    } else if (this instanceof InTransaction) {
+      return call != ProducerCall.Kind.INITIALISE && call != ProducerCall.Kind.BEGIN;
+    } else if (this instanceof Initialised) {
+      return call != ProducerCall.Kind.INITIALISE;
+    }
+    return this instanceof Unseen;
+  }
 
   /** Nothing is known of what happened to the producer before. */
   record Unseen() implements ProducerState {}

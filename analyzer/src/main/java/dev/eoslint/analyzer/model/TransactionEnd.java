@@ -11,13 +11,31 @@ import java.util.Optional;
  * @param caught the handler that the way leads through after something failed
  * @param owned whether the producer is seen to be created, and does not come from outside
  * @param livesOn whether the producer is used further, as far as the sources show
+ * @param proof how far it is proven that a run ends the transaction in this way
  */
 public record TransactionEnd(
     Outcome outcome,
     Optional<Site> site,
     Optional<ProducerState.Caught> caught,
     boolean owned,
-    boolean livesOn) {
+    boolean livesOn,
+    @Internal Proof proof) {
+
+  /** Creates an end that was seen to happen. */
+  public TransactionEnd(
+      Outcome outcome,
+      Optional<Site> site,
+      Optional<ProducerState.Caught> caught,
+      boolean owned,
+      boolean livesOn) {
+    this(outcome, site, caught, owned, livesOn, Proof.COMPLETE);
+  }
+
+  /** Returns this end with another proof. */
+  @Internal
+  public TransactionEnd with(Proof other) {
+    return new TransactionEnd(outcome, site, caught, owned, livesOn, other);
+  }
 
   /** What becomes of a transaction. */
   public enum Outcome {

@@ -29,7 +29,10 @@ public final class EvidenceTable {
           CONDITION,
           PRECAUTION,
           UNKNOWN_CALL,
-          UNCONFIRMED ->
+          UNCONFIRMED,
+          UNPROVEN,
+          OLD_CLIENT,
+          FAILING_ABORT ->
           Severity.INFO;
     };
   }

@@ -3,6 +3,8 @@ package dev.eoslint.analyzer.rule;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.Internal;
+import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +31,7 @@ import java.util.stream.Stream;
  * @param mitigation why the problem may not be worth a warning; empty if nothing says so
  * @param causes values that it shares with the problems of its rule that one change would settle
  * @param evidence what a loss or duplicate rests on; the run fills it
+ * @param proof how far a break of the transaction protocol is proven
  */
 public record Problem(
     Site site,
@@ -43,13 +46,46 @@ public record Problem(
     Counterexample counterexample,
     Optional<Mitigation> mitigation,
     List<Object> causes,
-    Optional<EvidenceClass> evidence) {
+    Optional<EvidenceClass> evidence,
+    @Internal Optional<Proof> proof) {
 
   /** Copies the lists. */
   public Problem {
     related = List.copyOf(related);
     path = List.copyOf(path);
     causes = List.copyOf(causes);
+  }
+
+  /** Creates a problem without a proof. */
+  public Problem(
+      Site site,
+      String message,
+      List<RelatedSite> related,
+      List<RelatedSite> path,
+      Optional<Severity> severity,
+      Optional<Confidence> confidence,
+      String why,
+      String fix,
+      Optional<FixIntent> intent,
+      Counterexample counterexample,
+      Optional<Mitigation> mitigation,
+      List<Object> causes,
+      Optional<EvidenceClass> evidence) {
+    this(
+        site,
+        message,
+        related,
+        path,
+        severity,
+        confidence,
+        why,
+        fix,
+        intent,
+        counterexample,
+        mitigation,
+        causes,
+        evidence,
+        Optional.empty());
   }
 
   /** Creates a problem that shares no cause with others. */
@@ -222,6 +258,12 @@ public record Problem(
     return with(copy -> copy.evidence = Optional.of(own));
   }
 
+  /** Returns this problem with its proof, which decides whether it gets its severity. */
+  @Internal
+  public Problem withProof(Proof own) {
+    return with(copy -> copy.proof = Optional.of(own));
+  }
+
   private Problem with(Consumer<MutableCopy> change) {
     MutableCopy copy = new MutableCopy();
     change.accept(copy);
@@ -238,7 +280,8 @@ public record Problem(
         copy.counterexample,
         copy.mitigation,
         copy.causes,
-        copy.evidence);
+        copy.evidence,
+        copy.proof);
   }
 
   private final class MutableCopy {
@@ -253,5 +296,6 @@ public record Problem(
     Optional<Mitigation> mitigation = mitigation();
     List<Object> causes = causes();
     Optional<EvidenceClass> evidence = evidence();
+    Optional<Proof> proof = proof();
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine;
 
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Cause;
 import dev.eoslint.analyzer.engine.spi.Failure;
@@ -92,7 +93,8 @@ public final class GateLibrary implements LibrarySemantics {
   }
 
   @Override
-  public void executionEnds(State state, Optional<String> exception, int detachments) {
+  public void executionEnds(State state, Optional<String> exception, Frame frame) {
+    int detachments = frame.detachments();
     List<Integer> gates = new ArrayList<>(state.objectsWithStatus());
     for (int gate : gates) {
       ends.add(

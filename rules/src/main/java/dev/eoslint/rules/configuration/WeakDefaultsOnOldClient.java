@@ -2,6 +2,7 @@ package dev.eoslint.rules.configuration;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.DeliveryDependency;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "nothing depends on the delivery",
+    evidence = EvidenceClass.OLD_CLIENT,
     confidence = Confidence.MEDIUM,
     kafkaVersions = "up to 2.8, 3.0.0, 3.1.0",
     tags = {"producer", "durability", "configuration"})
@@ -72,7 +74,8 @@ public final class WeakDefaultsOnOldClient implements Rule {
         .withWhy(
             (weakAcks ? "A leader failure can lose acknowledged records. " : "")
                 + "Retries can write records twice.")
-        .withFix(fix(producer));
+        .withFix(fix(producer))
+        .withEvidence(EvidenceClass.OLD_CLIENT);
   }
 
   private static String fix(ConfiguredClient producer) {

@@ -2,20 +2,20 @@ package dev.eoslint.rules.hazard;
 
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Problem;
-import dev.eoslint.analyzer.rule.Severity;
 import java.util.Optional;
 
 /** Words that fit any framework, for the parts that a hazard's own explanation leaves out. */
 public record HazardText(String message, String why, String fix) {
 
-  /** Returns {@code problem} as an info that states {@code doubt}, if there is one. */
-  public static Problem inDoubt(Problem problem, Optional<String> doubt) {
+  /** Returns a problem that a framework's settings prove, unless there is a {@code doubt}. */
+  public static Problem provenUnless(Optional<String> doubt, Problem problem) {
     return doubt
-        .map(text -> problem.withSeverity(Severity.INFO).withWhy(problem.why() + " " + text))
-        .orElse(problem);
+        .map(text -> problem.withProof(Proof.UNSEEN_CODE).withWhy(problem.why() + " " + text))
+        .orElseGet(() -> problem.withProof(Proof.COMPLETE));
   }
 
   /** Returns the problem at {@code hazard}. */

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Peers;
 import dev.eoslint.analyzer.model.Producer;
+import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Service;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
@@ -61,6 +62,7 @@ final class Identities {
             .toList();
     this.sharedSites =
         shared.stream()
+            .filter(each -> each.several().proof().isComplete())
             .map(each -> each.identified().identity().site())
             .collect(Collectors.toSet());
     this.byText = constant().stream().collect(Collectors.groupingBy(Identified::constant));
@@ -219,7 +221,8 @@ final class Identities {
                             each,
                             new Copies.Several(
                                 twin.identity().site(),
-                                "another producer in the application uses the same id"))));
+                                "another producer in the application uses the same id",
+                                proofOfTwins(twin.producer(), each.producer())))));
       }
       earlier.add(each);
     }
@@ -241,6 +244,13 @@ final class Identities {
         .filter(earlier -> areDistinct(earlier, later))
         .filter(earlier -> bothLive(earlier.producer(), later.producer()))
         .findFirst();
+  }
+
+  /** A framework creates all of its beans, while plain code may call only one of two factories. */
+  private static Proof proofOfTwins(Producer one, Producer other) {
+    return one.framework().managesClients() && other.framework().managesClients()
+        ? Proof.COMPLETE
+        : Proof.UNKNOWN_LIFETIME;
   }
 
   /** One helper can create the factories of several beans, which then each set a prefix. */
@@ -309,7 +319,7 @@ final class Identities {
         .flatMap(setting -> setting.value().text());
   }
 
-  /** Returns whether a stronger rule reports the place of this identity as shared. */
+  /** Returns whether a stronger rule proves that the identity at this place is shared. */
   boolean isShared(Identified identified) {
     return sharedSites.contains(identified.identity().site());
   }

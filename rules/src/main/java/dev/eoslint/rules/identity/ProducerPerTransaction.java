@@ -39,7 +39,8 @@ public final class ProducerPerTransaction implements Rule {
     return application.producers().stream()
         .filter(producer -> producer.creation().equals(seen.creation()))
         .map(Producer::copies)
-        .anyMatch(Copies.Several.class::isInstance);
+        .anyMatch(
+            copies -> copies instanceof Copies.Several several && several.proof().isComplete());
   }
 
   private static Problem problem(ShortLivedProducer seen) {

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.identity;
 
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -19,6 +20,7 @@ import java.util.List;
     title = "Producers in one process share a transactional id",
     since = "0.1.0",
     severity = Severity.ERROR,
+    evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"producer", "transactions", "identity"})
@@ -27,13 +29,21 @@ public final class TransactionalIdSharedInProcess implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     Identities identities = new Identities(application);
+    List<Identities.Identified> constant = identities.sharedByReplicas();
+    // Without a proof, the rules on constant ids speak of the same line, and they need none.
     return identities.shared().stream()
-        .map(
+        .filter(
             shared ->
-                shared.identified().isOfJob()
-                    ? JobPrefixes.shared(shared, application)
-                    : PerInstanceId.offerNumbers(problem(shared), shared.identified(), identities))
+                shared.several().proof().isComplete() || !constant.contains(shared.identified()))
+        .map(shared -> problem(shared, identities, application).withProof(shared.several().proof()))
         .toList();
+  }
+
+  private static Problem problem(
+      Identities.Shared shared, Identities identities, KafkaApplication application) {
+    return shared.identified().isOfJob()
+        ? JobPrefixes.shared(shared, application)
+        : PerInstanceId.offerNumbers(problem(shared), shared.identified(), identities);
   }
 
   private static Problem problem(Identities.Shared shared) {

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.protocol;
 
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
@@ -24,6 +25,7 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.WARNING,
     errorIf = "the abort's exception is swallowed and the loop reuses the producer",
+    evidence = {EvidenceClass.FAILING_ABORT, EvidenceClass.UNPROVEN},
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "errors"})
 public final class AbortOnFatalError implements Rule {
@@ -59,7 +61,8 @@ public final class AbortOnFatalError implements Rule {
             .withWhy(
                 "The abort throws too, which hides the original error, and the producer is"
                     + " never closed.")
-            .withFix(FatalErrors.CATCH_AND_STOP),
+            .withFix(FatalErrors.CATCH_AND_STOP)
+            .withEvidence(EvidenceClass.FAILING_ABORT),
         failed);
   }
 
@@ -72,7 +75,8 @@ public final class AbortOnFatalError implements Rule {
             .withWhy("The loop continues with a producer on which every call fails.")
             .withFix(FatalErrors.CATCH_AND_STOP)
             .withRelated(next.site(), "reuses the producer")
-            .withSeverity(Severity.ERROR),
+            .withSeverity(Severity.ERROR)
+            .withProof(next.proofOf(failed)),
         failed);
   }
 

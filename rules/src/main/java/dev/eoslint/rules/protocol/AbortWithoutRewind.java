@@ -1,8 +1,13 @@
 package dev.eoslint.rules.protocol;
 
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
+import dev.eoslint.analyzer.model.ProducerCall;
+import dev.eoslint.analyzer.model.ProducerState;
+import dev.eoslint.analyzer.model.Proof;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
@@ -25,6 +30,7 @@ import java.util.List;
     severity = Severity.ERROR,
     warningIf = "the loop seeks back, but not on every path or not to all aborted records",
     infoIf = "code that is not in the sources may seek back",
+    evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.HIGH,
     showsFailure = true,
     tags = {"consumer", "transactions", "offsets"})
@@ -39,8 +45,24 @@ public final class AbortWithoutRewind implements Rule {
 
   private static List<Problem> ofLoopsWithoutSeek(KafkaApplication application) {
     return application.protocol().pollingFaults(PollingFault.Kind.POLLS_ON_AFTER_ABORT).stream()
-        .map(AbortWithoutRewind::problem)
+        .map(fault -> problem(fault).withProof(proofOfNextRound(fault.site(), application)))
         .toList();
+  }
+
+  /**
+   * The search has found the path, but it takes a loop to go on after any call of a library. A
+   * framework's abort is no call of the application, and its loop does go on.
+   */
+  private static Proof proofOfNextRound(Site abort, KafkaApplication application) {
+    return application.protocol().calls(ProducerCall.Kind.BEGIN).stream()
+        .flatMap(
+            begin ->
+                begin.before(ProducerState.Ready.class).stream()
+                    .filter(ready -> ready.since().equals(abort))
+                    .map(begin::proofOf))
+        .map(proof -> proof == Proof.UNKNOWN_PATH ? Proof.COMPLETE : proof)
+        .reduce(Proof::or)
+        .orElse(Proof.COMPLETE);
   }
 
   private static Problem problem(PollingFault fault) {

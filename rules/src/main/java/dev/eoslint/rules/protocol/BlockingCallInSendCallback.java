@@ -1,7 +1,9 @@
 package dev.eoslint.rules.protocol;
 
 import dev.eoslint.analyzer.model.CallbackCall;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
@@ -20,6 +22,7 @@ import java.util.List;
     title = "Blocking call in a send callback",
     since = "0.1.0",
     severity = Severity.ERROR,
+    evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "threads"})
 public final class BlockingCallInSendCallback implements Rule {
@@ -42,6 +45,8 @@ public final class BlockingCallInSendCallback implements Rule {
             "Only record the result in the callback, and call %s() from the sending thread."
                 .formatted(call.method()))
         .withRelated(call.send(), "the send")
-        .withPath(call.path());
+        .withPath(call.path())
+        // Whenever the call runs, it runs on the I/O thread.
+        .withProof(Proof.COMPLETE);
   }
 }

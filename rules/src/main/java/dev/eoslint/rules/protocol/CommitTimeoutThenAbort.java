@@ -1,5 +1,6 @@
 package dev.eoslint.rules.protocol;
 
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
@@ -24,6 +25,7 @@ import java.util.Set;
     title = "Abort after a commit timeout",
     since = "0.1.0",
     severity = Severity.ERROR,
+    evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "errors"})
 public final class CommitTimeoutThenAbort implements Rule {
@@ -83,6 +85,7 @@ public final class CommitTimeoutThenAbort implements Rule {
             "On TimeoutException, retry commitTransaction() a few times, then close the"
                 + " producer.")
         .withRelated(state.call(), "the commit with an unknown outcome")
-        .withPath(call.path());
+        .withPath(call.path())
+        .withProof(call.proofOf(state));
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.rules.protocol;
 
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
@@ -12,7 +13,9 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.ProvenHarms;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -29,6 +32,7 @@ import java.util.function.Predicate;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "the loss depends on code or a condition that eoslint could not decide",
+    evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.HIGH,
     showsFailure = true,
     tags = {"producer", "transactions", "errors"})
@@ -60,9 +64,13 @@ public final class ErrorSwallowedInTransaction implements Rule {
         open.caught()
             .filter(caught -> handlers.test(caught.handler()))
             .filter(caught -> caught.onlyReports() || caught.leftOut().isPresent())
+            .filter(caught -> !leadsToOtherSend(caught, application))
             .filter(caught -> !OF_FUTURES.contains(caught.exception()))
             .flatMap(caught -> skipped(open, caught, application))
-            .map(skipped -> problem(call, skipped, open.caught().orElseThrow()))
+            .map(
+                skipped ->
+                    problem(call, skipped, open.caught().orElseThrow())
+                        .withProof(call.proofOf(open)))
             .ifPresent(problems::add);
       }
     }
@@ -79,6 +87,24 @@ public final class ErrorSwallowedInTransaction implements Rule {
     return open.failed()
         .or(() -> sendIn(caught.protectedBlock(), application))
         .or(() -> caught.leftOut().flatMap(code -> sendIn(code, application)));
+  }
+
+  /** A send that only this failure leads to, such as a dead letter, deals with the record. */
+  private static boolean leadsToOtherSend(
+      ProducerState.Caught caught, KafkaApplication application) {
+    Map<Site, Boolean> onlyAfterFailure = new HashMap<>();
+    for (ProducerCall send : application.protocol().calls(ProducerCall.Kind.SEND)) {
+      boolean afterFailure =
+          send.before().stream()
+              .allMatch(
+                  state ->
+                      state instanceof ProducerState.InTransaction open
+                          && open.caught()
+                              .filter(it -> it.handler().equals(caught.handler()))
+                              .isPresent());
+      onlyAfterFailure.merge(send.site(), afterFailure, Boolean::logicalAnd);
+    }
+    return onlyAfterFailure.containsValue(true);
   }
 
   private static Optional<Site> sendIn(Site block, KafkaApplication application) {

@@ -1,7 +1,10 @@
 package dev.eoslint.rules.protocol;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.ProducerState;
+import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.SwallowedFencing;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
@@ -9,6 +12,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A rule that reports handlers that take {@code ProducerFencedException} for the only error after
@@ -21,6 +25,7 @@ import java.util.List;
     title = "Fencing handler misses InvalidProducerEpochException",
     since = "0.1.0",
     severity = Severity.WARNING,
+    evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.MEDIUM,
     kafkaVersions = "2.7 and later",
     tags = {"producer", "transactions", "errors"})
@@ -32,8 +37,22 @@ public final class FencingHandlerIncomplete implements Rule {
   public List<Problem> judge(KafkaApplication application) {
     return application.protocol().faults().swallowedFencings().stream()
         .filter(fencing -> application.versions().at(fencing.abort()).isMinorOrLater(TWO_ERRORS))
-        .map(FencingHandlerIncomplete::problem)
+        .map(fencing -> problem(fencing).withProof(proofOfReuse(fencing, application)))
         .toList();
+  }
+
+  /** One fencing fails both the first call and the abort, so the two failures count as one. */
+  private static Proof proofOfReuse(SwallowedFencing fencing, KafkaApplication application) {
+    return application.protocol().calls().stream()
+        .filter(call -> fencing.next().equals(Optional.of(call.site())))
+        .flatMap(
+            call ->
+                call.before(ProducerState.Failed.class).stream()
+                    .filter(failed -> failed.call().equals(fencing.abort()))
+                    .map(call::proofOf))
+        .map(proof -> proof == Proof.SEVERAL_FAILURES ? Proof.COMPLETE : proof)
+        .reduce(Proof::or)
+        .orElse(Proof.COMPLETE);
   }
 
   private static Problem problem(SwallowedFencing fencing) {

@@ -1,6 +1,7 @@
 package dev.eoslint.rules.protocol;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.UncheckedSend;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -22,6 +23,7 @@ import java.util.List;
     title = "Failed send does not fail the commit on old clients",
     since = "0.1.0",
     severity = Severity.WARNING,
+    evidence = EvidenceClass.OLD_CLIENT,
     confidence = Confidence.HIGH,
     kafkaVersions = "up to 3.1",
     tags = {"producer", "transactions", "errors"})
@@ -54,6 +56,7 @@ public final class IgnoredSendOnOldClient implements Rule {
             "Upgrade to kafka-clients 3.2 or later, or call get() on every send result"
                 + " before commitTransaction().")
         .withRelated(send.commit(), "the commit")
-        .withPath(send.path());
+        .withPath(send.path())
+        .withEvidence(EvidenceClass.OLD_CLIENT);
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.protocol;
 
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
@@ -21,6 +22,7 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.ERROR,
     warningIf = "the producer is not followed to the call, and no source calls initTransactions()",
+    evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "protocol"})
 public final class InitTransactionsMissing implements Rule {
@@ -28,38 +30,31 @@ public final class InitTransactionsMissing implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     return application.protocol().calls(ProducerCall.Kind.BEGIN).stream()
-        .filter(call -> call.isAlways(ProducerState.Created.class))
         .filter(call -> call.producer().filter(TransactionalIds::isBlank).isEmpty())
         .filter(
             call ->
                 call.producer()
                     .filter(producer -> TransactionalIds.isMissing(producer, application))
                     .isEmpty())
-        .filter(InitTransactionsMissing::isNowhereInitialised)
-        .map(call -> problem(call, application))
+        .flatMap(
+            call ->
+                call
+                    .bestProven(ProducerState.Created.class)
+                    .map(created -> problem(call, created, application))
+                    .stream())
         .toList();
   }
 
-  /** Other methods of the object that holds the producer may have done it. */
-  private static boolean isNowhereInitialised(ProducerCall call) {
-    boolean perhapsUsed =
-        call.before(ProducerState.Created.class).stream()
-            .anyMatch(ProducerState.Created::perhapsUsed);
-    return !perhapsUsed
-        || call.producer().isEmpty()
-        || call.producer()
-            .filter(producer -> !producer.transactionCalls().contains(ProducerCall.Kind.INITIALISE))
-            .isPresent();
-  }
-
-  private static Problem problem(ProducerCall call, KafkaApplication application) {
+  private static Problem problem(
+      ProducerCall call, ProducerState.Created created, KafkaApplication application) {
     return Problem.at(
             call.site(),
             "%s() is called without a prior initTransactions().".formatted(call.kind().method()))
         .withWhy(
             "The call throws %s.".formatted(ForbiddenCalls.exception(call.site(), application)))
         .withFix("Call initTransactions() once, right after creating the producer.")
-        .withRelated(call.before(ProducerState.Created.class).get(0).site(), "the producer")
+        .withRelated(created.site(), "the producer")
+        .withProof(call.proofOf(created))
         .withSeverity(call.producer().isPresent() ? Severity.ERROR : Severity.WARNING)
         .withPath(call.path());
   }

@@ -1,14 +1,17 @@
 package dev.eoslint.rules.protocol;
 
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
+import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A rule that reports a second {@code initTransactions} on the same producer.
@@ -20,6 +23,7 @@ import java.util.List;
     title = "Repeated initTransactions()",
     since = "0.1.0",
     severity = Severity.ERROR,
+    evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "protocol"})
 public final class InitTransactionsRepeated implements Rule {
@@ -27,33 +31,19 @@ public final class InitTransactionsRepeated implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     return application.protocol().calls(ProducerCall.Kind.INITIALISE).stream()
-        .filter(call -> isAlwaysInitialised(call) || isAfterTransaction(call))
-        .filter(call -> !isPerhapsAnother(call))
-        .map(call -> problem(call, application))
+        .flatMap(call -> proof(call).map(problem(call, application)::withProof).stream())
         .toList();
   }
 
-  private static boolean isAlwaysInitialised(ProducerCall call) {
-    return call.isAlways(
-        ProducerState.Ready.class,
-        ProducerState.Initialised.class,
-        ProducerState.InTransaction.class);
-  }
-
-  /** Objects that are made one after the other need not get the same producer from outside. */
-  private static boolean isPerhapsAnother(ProducerCall call) {
-    return call.producer().isEmpty() && !call.before(ProducerState.Initialised.class).isEmpty();
-  }
-
-  /**
-   * A loop comes back to the call when a transaction is over. A commit on only some paths, of a
-   * producer from outside, may be one that a flag rules out.
-   */
-  private static boolean isAfterTransaction(ProducerCall call) {
-    return !call.conditional()
-        && call.before(ProducerState.Unseen.class).isEmpty()
-        && call.before(ProducerState.Ready.class).stream()
-            .anyMatch(ready -> ready.by() != ProducerCall.Kind.INITIALISE);
+  private static Optional<Proof> proof(ProducerCall call) {
+    return call.before().stream()
+        .filter(
+            state ->
+                state instanceof ProducerState.Ready
+                    || state instanceof ProducerState.Initialised
+                    || state instanceof ProducerState.InTransaction)
+        .map(call::proofOf)
+        .reduce(Proof::or);
   }
 
   private static Problem problem(ProducerCall call, KafkaApplication application) {

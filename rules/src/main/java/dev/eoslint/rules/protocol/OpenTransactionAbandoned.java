@@ -1,6 +1,7 @@
 package dev.eoslint.rules.protocol;
 
 import dev.eoslint.analyzer.model.AbandonedTransaction;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
@@ -22,6 +23,7 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "the producer is merely never closed",
+    evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.MEDIUM,
     tags = {"producer", "transactions", "shutdown"})
 public final class OpenTransactionAbandoned implements Rule {
@@ -39,6 +41,7 @@ public final class OpenTransactionAbandoned implements Rule {
         .withFix(fix(abandoned))
         .withRelated(abandoned.begin(), "the transaction begins")
         .withPath(abandoned.path())
+        .withProof(abandoned.proof())
         .withSeverity(
             abandoned.means() == AbandonedTransaction.Means.NEVER_CLOSED
                 ? Severity.INFO

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.protocol;
 
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
@@ -23,6 +24,7 @@ import java.util.Set;
     title = "Producer reused after a fatal error",
     since = "0.1.0",
     severity = Severity.ERROR,
+    evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "errors"})
 public final class ProducerReusedAfterFatalError implements Rule {
@@ -35,19 +37,22 @@ public final class ProducerReusedAfterFatalError implements Rule {
     List<Problem> problems = new ArrayList<>();
     for (ProducerCall call : application.protocol().calls()) {
       if (call.kind() != ProducerCall.Kind.ABORT) {
-        call.before(ProducerState.Failed.class).stream()
-            .filter(failed -> failed.abort().isEmpty())
-            .flatMap(failed -> failed.caught().stream())
-            .filter(caught -> isFatal(caught, application))
-            .map(caught -> problem(call, caught))
-            .forEach(problems::add);
+        for (ProducerState.Failed failed : call.before(ProducerState.Failed.class)) {
+          failed
+              .caught()
+              .filter(caught -> failed.abort().isEmpty() && isFatal(caught, application))
+              .map(caught -> problem(call, caught).withProof(call.proofOf(failed)))
+              .ifPresent(problems::add);
+        }
       }
       if (uses(call)) {
-        call.before(ProducerState.Closed.class).stream()
-            .flatMap(closed -> closed.after().stream())
-            .filter(caught -> isFatal(caught, application))
-            .map(caught -> closed(call, caught))
-            .forEach(problems::add);
+        for (ProducerState.Closed closed : call.before(ProducerState.Closed.class)) {
+          closed
+              .after()
+              .filter(caught -> isFatal(caught, application))
+              .map(caught -> closed(call, caught).withProof(call.proofOf(closed)))
+              .ifPresent(problems::add);
+        }
       }
     }
     return problems;

@@ -1,10 +1,12 @@
 package dev.eoslint.rules.protocol;
 
 import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
+import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
@@ -14,6 +16,7 @@ import dev.eoslint.rules.hazard.HazardText;
 import dev.eoslint.rules.hazard.SendProblems;
 import dev.eoslint.rules.setting.Keys;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -29,8 +32,8 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.ERROR,
     warningIf = "a framework's send runs on another thread than its transaction",
-    infoIf =
-        "such a send goes to a topic that is named for logs, metrics or traces, or code that was not followed may open the transaction of a template",
+    infoIf = "such a send goes to a topic that is named for logs, metrics or traces",
+    evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "protocol"})
 public final class SendOutsideTransaction implements Rule {
@@ -39,10 +42,7 @@ public final class SendOutsideTransaction implements Rule {
   public List<Problem> judge(KafkaApplication application) {
     Stream<Problem> ofClients =
         application.protocol().calls(ProducerCall.Kind.SEND).stream()
-            .filter(
-                call -> call.isAlways(ProducerState.Ready.class) || isBeforeInitialisation(call))
-            .filter(call -> !application.protocol().mayWaitForBegin(call))
-            .map(SendOutsideTransaction::problem);
+            .flatMap(call -> proof(call).map(problem(call)::withProof).stream());
     return Stream.of(
             ofClients,
             SendProblems.stray(application, DeliveryHazard.StraySend.Reason.OTHER_THREAD),
@@ -53,19 +53,24 @@ public final class SendOutsideTransaction implements Rule {
         .toList();
   }
 
+  private static Optional<Proof> proof(ProducerCall send) {
+    return send.bestProven(ProducerState.Ready.class)
+        .map(send::proofOf)
+        .or(
+            () ->
+                send.bestProven(ProducerState.Created.class)
+                    .filter(created -> !created.perhapsUsed() && hasTransactions(send))
+                    .map(send::proofOf));
+  }
+
   /**
-   * A producer that is not initialised is known to be transactional by what else it is used for.
+   * A producer that is not initialized is known to be transactional by what else it is used for.
    */
-  private static boolean isBeforeInitialisation(ProducerCall call) {
-    boolean unused =
-        call.isAlways(ProducerState.Created.class)
-            && call.before(ProducerState.Created.class).stream()
-                .noneMatch(ProducerState.Created::perhapsUsed);
-    return unused
-        && call.producer()
-            .filter(producer -> producer.transactionCalls().contains(ProducerCall.Kind.BEGIN))
-            .filter(SendOutsideTransaction::isTransactional)
-            .isPresent();
+  private static boolean hasTransactions(ProducerCall call) {
+    return call.producer()
+        .filter(producer -> producer.transactionCalls().contains(ProducerCall.Kind.INITIALISE))
+        .filter(SendOutsideTransaction::isTransactional)
+        .isPresent();
   }
 
   private static boolean isTransactional(Producer producer) {
@@ -105,6 +110,6 @@ public final class SendOutsideTransaction implements Rule {
             .at(send)
             .withRelated(send.entry(), "opens no transaction")
             .withPath(send.path());
-    return HazardText.inDoubt(problem, send.doubt());
+    return HazardText.provenUnless(send.doubt(), problem);
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.rules.protocol;
 
 import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
@@ -26,6 +27,7 @@ import java.util.Optional;
     since = "0.1.0",
     severity = Severity.ERROR,
     warningIf = "only some paths reach the call in the wrong state",
+    evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "protocol"})
 public final class TransactionCallOutOfOrder implements Rule {
@@ -36,11 +38,10 @@ public final class TransactionCallOutOfOrder implements Rule {
     for (ProducerCall call : application.protocol().calls()) {
       switch (call.kind()) {
         case BEGIN -> begunTwice(call, application).ifPresent(problems::add);
-        case COMMIT ->
-            withoutTransaction(call, application)
-                .or(() -> onSomeWay(call, application))
+        case COMMIT, ABORT, SEND_OFFSETS ->
+            call.bestProven(ProducerState.Ready.class)
+                .map(ready -> withoutTransaction(ready, call, application))
                 .ifPresent(problems::add);
-        case ABORT, SEND_OFFSETS -> withoutTransaction(call, application).ifPresent(problems::add);
         default -> {
           // Other rules judge these.
         }
@@ -55,7 +56,8 @@ public final class TransactionCallOutOfOrder implements Rule {
     boolean again = open.stream().anyMatch(each -> isSame(each, call));
     boolean swallowed = open.stream().anyMatch(each -> each.caught().isPresent());
     return call.isAlways(ProducerState.InTransaction.class) && !again && !swallowed
-        ? Optional.of(begunTwice(open.get(0), call, application))
+        ? call.bestProven(ProducerState.InTransaction.class)
+            .map(first -> begunTwice(first, call, application).withProof(call.proofOf(first)))
         : Optional.empty();
   }
 
@@ -97,35 +99,43 @@ public final class TransactionCallOutOfOrder implements Rule {
     return inner == 0 ? begin : path.get(path.size() - inner).site();
   }
 
-  private static Optional<Problem> withoutTransaction(
-      ProducerCall call, KafkaApplication application) {
-    if (!call.isAlways(ProducerState.Ready.class)
-        || isOnlySometimes(call, application)
-        || application.protocol().mayWaitForBegin(call)) {
-      return Optional.empty();
-    }
-    ProducerState.Ready ready = call.before(ProducerState.Ready.class).get(0);
-    return Optional.of(
-        Problem.at(
-                call.site(),
-                "%s() is called with no open transaction%s."
-                    .formatted(call.kind().method(), after(ready)))
-            .withWhy(
-                "The call throws %s, which can hide an earlier error."
-                    .formatted(ForbiddenCalls.exception(call.site(), application)))
-            .withFix(
-                "Call %s() only after beginTransaction() and before the transaction has ended."
-                    .formatted(call.kind().method()))
-            .withRelated(ready.since(), "%s() was called".formatted(ready.by().method()))
-            .withPath(call.path()));
+  private static Problem withoutTransaction(
+      ProducerState.Ready ready, ProducerCall call, KafkaApplication application) {
+    String exception = ForbiddenCalls.exception(call.site(), application);
+    Problem problem =
+        call.before(ProducerState.InTransaction.class).isEmpty()
+            ? onEveryPath(ready, call, exception)
+            : onSomePath(ready, call, exception);
+    return problem
+        .withRelated(ready.since(), "%s() was called".formatted(ready.by().method()))
+        .withPath(call.path())
+        .withProof(call.proofOf(ready));
   }
 
-  /** A handler can get some exceptions inside of a transaction, and others before it begins. */
-  private static boolean isOnlySometimes(ProducerCall call, KafkaApplication application) {
-    boolean unaborted =
-        call.before(ProducerState.Ready.class).stream()
-            .anyMatch(ready -> ready.by() != ProducerCall.Kind.ABORT);
-    return call.handling() && unaborted && !application.protocol().inTransaction(call).isEmpty();
+  private static Problem onEveryPath(
+      ProducerState.Ready ready, ProducerCall call, String exception) {
+    String method = call.kind().method();
+    return Problem.at(
+            call.site(),
+            "%s() is called with no open transaction%s.".formatted(method, after(ready)))
+        .withWhy("The call throws %s, which can hide an earlier error.".formatted(exception))
+        .withFix(
+            "Call %s() only after beginTransaction() and before the transaction has ended."
+                .formatted(method));
+  }
+
+  private static Problem onSomePath(
+      ProducerState.Ready ready, ProducerCall call, String exception) {
+    String method = call.kind().method();
+    return Problem.at(
+            call.site(),
+            "%s() can be reached with no open transaction%s.".formatted(method, after(ready)))
+        .withWhy("On that path the call throws %s.".formatted(exception))
+        .withFix(
+            ready.by() == ProducerCall.Kind.ABORT && call.kind() == ProducerCall.Kind.COMMIT
+                ? "Rethrow or retry after abortTransaction(), so that this path skips the commit."
+                : "Call %s() only on the paths that began a transaction.".formatted(method))
+        .withSeverity(Severity.WARNING);
   }
 
   private static String after(ProducerState.Ready ready) {
@@ -134,44 +144,5 @@ public final class TransactionCallOutOfOrder implements Rule {
       case ABORT -> ": it was already aborted";
       default -> "";
     };
-  }
-
-  /** Some path to the commit has aborted the transaction, or never begun one. */
-  private static Optional<Problem> onSomeWay(ProducerCall call, KafkaApplication application) {
-    // With an unknown history, the fields that guard the begin may rule such a path out.
-    boolean unknown = !call.before(ProducerState.Unseen.class).isEmpty();
-    if (unknown || call.conditional() || call.before(ProducerState.InTransaction.class).isEmpty()) {
-      return Optional.empty();
-    }
-    return call.before(ProducerState.Ready.class).stream()
-        .filter(ready -> isUnnoticed(ready, call))
-        .findFirst()
-        .map(
-            ready ->
-                Problem.at(
-                        call.site(),
-                        "commitTransaction() can be reached with no open transaction%s."
-                            .formatted(after(ready)))
-                    .withWhy(
-                        "On that path the call throws %s."
-                            .formatted(ForbiddenCalls.exception(call.site(), application)))
-                    .withFix(
-                        ready.by() == ProducerCall.Kind.ABORT
-                            ? "Rethrow or retry after abortTransaction(), so that this path skips"
-                                + " the commit."
-                            : "Call commitTransaction() only on the paths that began a"
-                                + " transaction.")
-                    .withRelated(ready.since(), "%s() was called".formatted(ready.by().method()))
-                    .withPath(call.path())
-                    .withSeverity(Severity.WARNING));
-  }
-
-  /** Whether nothing that the code does on this path could keep it from the commit. */
-  private static boolean isUnnoticed(ProducerState.Ready ready, ProducerCall call) {
-    if (ready.by() == ProducerCall.Kind.ABORT) {
-      return ready.caught().map(ProducerState.Caught::onlyReports).orElse(true);
-    }
-    return call.before(ProducerState.InTransaction.class).stream()
-        .allMatch(ProducerState.InTransaction::beginIsConditional);
   }
 }

@@ -2,10 +2,12 @@ package dev.eoslint.rules.protocol;
 
 import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
+import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
@@ -32,8 +34,8 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.ERROR,
     warningIf =
-        "a condition decides on a call of a plain producer, or an environment variable can still supply the id, as for Spring Boot's factory",
-    infoIf = "code that was not followed may give a producer factory its prefix",
+        "the call may never run although the producer has no other use, or an environment variable can still supply the id, as for Spring Boot's factory",
+    evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "protocol"})
 public final class TransactionalApiWithoutId implements Rule {
@@ -61,7 +63,9 @@ public final class TransactionalApiWithoutId implements Rule {
               producer -> !call.conditional() || !hasTransactionalVariant(producer, application))
           .filter(producer -> isMade(call, producer, calls, application))
           .ifPresent(
-              producer -> firstOfEach.putIfAbsent(producer.creation(), problem(call, producer)));
+              producer ->
+                  firstOfEach.putIfAbsent(
+                      producer.creation(), problem(call, producer, application)));
     }
     application.jobs().stream()
         .flatMap(job -> job.sinks().stream())
@@ -90,10 +94,16 @@ public final class TransactionalApiWithoutId implements Rule {
                     || (!initializes && isInitialisation(other, producer)))) {
       return false;
     }
-    return !call.conditional()
+    return proof(call).isComplete()
         || (initializes
             ? onlySendsInTransactions(producer, application)
             : call.kind() == ProducerCall.Kind.BEGIN);
+  }
+
+  /** A condition may be the mode that has an id, and so may the caller of an unused method. */
+  private static Proof proof(ProducerCall call) {
+    Proof reached = call.before().stream().map(call::proofOf).reduce(Proof.OTHER_CODE, Proof::or);
+    return call.conditional() ? reached.and(Proof.UNKNOWN_PATH) : reached;
   }
 
   /** The condition may tell apart the producers that one constructor call creates. */
@@ -129,13 +139,16 @@ public final class TransactionalApiWithoutId implements Rule {
     return call.producer().filter(each -> each.creation().equals(producer.creation())).isPresent();
   }
 
-  private static Problem problem(ProducerCall call, Producer producer) {
+  private static Problem problem(
+      ProducerCall call, Producer producer, KafkaApplication application) {
+    Proof reached = proof(call);
     return Problem.at(
             call.site(),
             "%s() is called on a producer without transactional.id."
                 .formatted(call.kind().method()))
         .withWhy("The call throws IllegalStateException.")
-        .withSeverity(call.conditional() ? Severity.WARNING : Severity.ERROR)
+        .withSeverity(reached.isComplete() ? Severity.ERROR : Severity.WARNING)
+        .withProof(onlySendsInTransactions(producer, application) ? Proof.COMPLETE : reached)
         .withFix(
             SettingFix.set(
                     producer,
@@ -159,7 +172,7 @@ public final class TransactionalApiWithoutId implements Rule {
             .withFix(use.fix())
             .withSeverity(use.overridable() ? Severity.WARNING : Severity.ERROR)
             .withRelated(use.configuration(), "the producer's configuration");
-    return HazardText.inDoubt(problem, use.doubt());
+    return HazardText.provenUnless(use.doubt(), problem);
   }
 
   private static Problem ofSink(CheckpointedJob.Sink sink) {
@@ -168,6 +181,7 @@ public final class TransactionalApiWithoutId implements Rule {
         .withFix(
             "Add %s, unique on the cluster and stable across restarts."
                 .formatted(sink.spelling().prefix()))
-        .withRelated(sink.creation(), "the sink");
+        .withRelated(sink.creation(), "the sink")
+        .withProof(Proof.COMPLETE);
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.protocol;
 
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.ProducerCall;
@@ -27,6 +28,7 @@ import java.util.Set;
     title = "Transactional producer never begins a transaction",
     since = "0.1.0",
     severity = Severity.ERROR,
+    evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "protocol"})
 public final class TransactionalIdWithoutTransactions implements Rule {
@@ -65,6 +67,7 @@ public final class TransactionalIdWithoutTransactions implements Rule {
                 .formatted(id.spelling()))
         .withRelated(id.site(), "sets %s".formatted(id.spelling()))
         .withRelated(producer.creation(), "the producer")
-        .withPath(send.path());
+        .withPath(send.path())
+        .withProof(send.proofOf(send.before().get(0)));
   }
 }

@@ -2,6 +2,7 @@ package dev.eoslint.rules.protocol;
 
 import dev.eoslint.analyzer.model.ConcurrentTransaction;
 import dev.eoslint.analyzer.model.ConcurrentTransaction.Threads;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
@@ -22,7 +23,7 @@ import java.util.List;
     title = "Threads share a transactional producer",
     since = "0.1.0",
     severity = Severity.ERROR,
-    infoIf = "the loop that starts the tasks asks whether one has ended, so they may never overlap",
+    evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "threads"})
 public final class TransactionalProducerSharedAcrossThreads implements Rule {
@@ -35,7 +36,7 @@ public final class TransactionalProducerSharedAcrossThreads implements Rule {
   }
 
   private static Problem problem(ConcurrentTransaction transaction) {
-    Problem overlap =
+    Problem problem =
         new HazardText(
                 begins(transaction.threads()) + " begin transactions on the same producer.",
                 "A producer has one transaction at a time, so one thread can commit or abort"
@@ -43,15 +44,8 @@ public final class TransactionalProducerSharedAcrossThreads implements Rule {
                 "Hold a lock from beginTransaction() to the commit or abort, or give each"
                     + " thread its own producer and transactional.id.")
             .at(transaction.begin(), transaction.explanation())
-            .withRelated(transaction.started(), role(transaction.threads()));
-    Problem problem =
-        transaction.mayTakeTurns()
-            ? overlap
-                .withSeverity(Severity.INFO)
-                .withWhy(
-                    overlap.why()
-                        + " This is only an info because the loop may wait for each task to end.")
-            : overlap;
+            .withRelated(transaction.started(), role(transaction.threads()))
+            .withProof(transaction.proof());
     return transaction
         .producer()
         .map(creation -> problem.withRelated(creation, "the producer"))

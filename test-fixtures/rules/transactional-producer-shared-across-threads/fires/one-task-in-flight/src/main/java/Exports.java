@@ -29,7 +29,7 @@ public class Exports {
   }
 
   private void export() {
-    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (info)
+    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (unproven)
     producer.send(new ProducerRecord<>("exports", "due"));
     producer.commitTransaction();
   }

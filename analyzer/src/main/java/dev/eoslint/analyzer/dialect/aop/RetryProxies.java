@@ -72,8 +72,8 @@ public final class RetryProxies implements Adviser, CallObserver, FrameworkModel
 
   /** No code calls a recovery method, so it runs here, when no other call is in progress. */
   @Override
-  public void executionEnds(State state, Optional<String> exception, int detachments) {
-    if (detachments > 0 || pending.isEmpty()) {
+  public void executionEnds(State state, Optional<String> exception, Frame frame) {
+    if (frame.detachments() > 0 || pending.isEmpty()) {
       return;
     }
     List<Pending> due = List.copyOf(pending.values());

@@ -15,11 +15,13 @@ import dev.eoslint.analyzer.dialect.kafka.offsets.OffsetSemantics;
 import dev.eoslint.analyzer.dialect.kafka.producer.BeanMethods;
 import dev.eoslint.analyzer.dialect.kafka.producer.ClosingMethods;
 import dev.eoslint.analyzer.dialect.kafka.producer.HeldRecords;
+import dev.eoslint.analyzer.dialect.kafka.producer.LibraryHooks;
 import dev.eoslint.analyzer.dialect.kafka.producer.ProducerFailures;
 import dev.eoslint.analyzer.dialect.kafka.producer.Resends;
 import dev.eoslint.analyzer.dialect.kafka.producer.UnclosedProducers;
 import dev.eoslint.analyzer.dialect.kafka.transaction.Abandonment;
 import dev.eoslint.analyzer.dialect.kafka.transaction.ExecutionEnds;
+import dev.eoslint.analyzer.dialect.kafka.transaction.ForbiddenCalls;
 import dev.eoslint.analyzer.dialect.kafka.transaction.RedundantWaits;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -139,6 +141,7 @@ public final class KafkaClientSemantics implements LibrarySemantics {
       return otherFailures(invocation);
     } else if (KafkaTypes.isProducer(invocation.type())) {
       startFollowing(invocation);
+      ForbiddenCalls.note(invocation);
       return Optional.of(ProducerFailures.of(invocation));
     } else if (KafkaTypes.isConsumer(invocation.type())) {
       consumers.attempts(invocation);
@@ -192,17 +195,18 @@ public final class KafkaClientSemantics implements LibrarySemantics {
   }
 
   @Override
-  public void executionEnds(State state, Optional<String> exception, int detachments) {
-    new ExecutionEnds(facts).executionEnds(state, exception, detachments);
-    new UnclosedProducers(facts).executionEnds(state, exception.isEmpty(), detachments);
+  public void executionEnds(State state, Optional<String> exception, Frame frame) {
+    new ExecutionEnds(facts, state, frame).note(exception);
+    new UnclosedProducers(facts).executionEnds(state, exception.isEmpty(), frame.detachments());
     if (exception.isEmpty()) {
-      held.executionEnds(state, detachments);
+      held.executionEnds(state, frame.detachments());
     }
   }
 
   @Override
   public void onEscape(AbstractValue value, State state, Frame frame, Engine engine) {
     new UnclosedProducers(facts).onEscape(value);
+    LibraryHooks.handedOver(value, state);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
 import dev.eoslint.analyzer.dialect.kafka.offsets.OffsetOwners;
+import dev.eoslint.analyzer.dialect.kafka.transaction.UnvisitedCalls;
 import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
@@ -35,6 +36,7 @@ public final class KafkaDialect implements Dialect {
     @Override
     public void finish() {
       new OffsetOwners(module.facts()).joinRemaining();
+      UnvisitedCalls.note(module.project(), module.facts());
     }
   }
 }

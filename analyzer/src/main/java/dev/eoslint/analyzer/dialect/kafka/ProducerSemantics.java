@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.kafka.offsets.OffsetTransfers;
 import dev.eoslint.analyzer.dialect.kafka.producer.Callbacks;
 import dev.eoslint.analyzer.dialect.kafka.producer.HeldRecords;
 import dev.eoslint.analyzer.dialect.kafka.producer.ProducerCreation;
+import dev.eoslint.analyzer.dialect.kafka.producer.Twins;
 import dev.eoslint.analyzer.dialect.kafka.producer.UnclosedProducers;
 import dev.eoslint.analyzer.dialect.kafka.transaction.Abandonment;
 import dev.eoslint.analyzer.dialect.kafka.transaction.ProtocolRecord;
@@ -15,6 +16,7 @@ import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.state.Witnesses;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
@@ -75,12 +77,14 @@ final class ProducerSemantics {
       case "initTransactions" -> initialise(producer, invocation);
       case "beginTransaction" -> {
         record.call(producer, ProducerCall.Kind.BEGIN, invocation);
+        new Twins(facts).used(producer, invocation);
         unclosed.begins(producer, invocation);
         RedundantWaits.begins(producer, state);
         transactions.begin(producer, invocation);
       }
       case "commitTransaction" -> {
         record.call(producer, ProducerCall.Kind.COMMIT, invocation);
+        new Twins(facts).used(producer, invocation);
         results.commit(producer, invocation);
         waits.commits(producer, state);
         transactions.commit(producer, invocation);
@@ -114,11 +118,13 @@ final class ProducerSemantics {
   private void initialise(int producer, Invocation invocation) {
     record.call(producer, ProducerCall.Kind.INITIALISE, invocation);
     State state = invocation.state();
+    new Twins(facts).initializes(producer, invocation);
     new ProducerCreation(facts).initializes(producer, state);
     state.setStatus(
         producer,
         new ProducerTypestate.Ready(
             invocation.site(), ProducerCall.Kind.INITIALISE, Optional.empty()));
+    Witnesses.establish(producer, state, invocation.frame());
   }
 
   /** Every call on a producer that failed for good throws. */

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.exception;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Locals;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.state.Witnesses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,10 +78,14 @@ public final class Exits {
               && kindsLike(exception) >= MOST_KINDS;
       Thrown kind = tooMany ? exception.vaguely() : exception;
       State known = thrown.get(kind);
+      State failed = state.fork();
+      if (exception.isVague()) {
+        Witnesses.guessedFailure(failed);
+      }
       if (known == null) {
-        thrown.put(kind, state.fork());
+        thrown.put(kind, failed);
       } else {
-        known.joinWith(state);
+        known.joinWith(failed);
       }
     }
   }

@@ -1,16 +1,22 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.ConditionInputs;
 import dev.eoslint.analyzer.engine.query.Decisions;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.state.Witnesses;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Expression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Splits a path at a condition, following {@code !}, {@code &&} and {@code ||} inside of it. */
-record Branching(Interpreter interpreter) {
+/**
+ * Splits a path at a condition, following {@code !}, {@code &&} and {@code ||} inside of it.
+ *
+ * @param ofLoop whether the conditions are those of a loop, which tells the witnesses itself
+ */
+record Branching(Interpreter interpreter, boolean ofLoop) {
 
   /**
    * The ways behind a condition.
@@ -105,6 +111,9 @@ record Branching(Interpreter interpreter) {
     Decisions.note(condition.site(), value, false, otherwise);
     Conditions.assume(condition, true, at);
     Conditions.assume(condition, false, at.with(otherwise));
+    if (!ofLoop) {
+      Witnesses.branch(ConditionInputs.of(condition, at.frame()), state, otherwise);
+    }
     return new Ways(List.of(state), List.of(otherwise), value);
   }
 

@@ -70,10 +70,6 @@ final class ChangedProperties {
   }
 
   private static void forgetIf(Predicate<Flag> changed, State state) {
-    state.protocol().assumptions().keySet().stream()
-        .filter(flag -> flag.name().endsWith("()"))
-        .filter(changed)
-        .toList()
-        .forEach(state.protocol()::doubt);
+    state.protocol().forgetIf(flag -> flag.name().endsWith("()") && changed.test(flag));
   }
 }

@@ -14,6 +14,8 @@ import dev.eoslint.analyzer.engine.state.MethodReferences;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.state.Widening;
+import dev.eoslint.analyzer.engine.state.Witnesses;
+import dev.eoslint.analyzer.engine.witness.Condition;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -100,6 +102,11 @@ record Closures(Interpreter interpreter) {
         timing == Timing.MAYBE ? at.with(at.frame().inScope(new Frame.PerhapsRun())) : at;
     List<AbstractValue> given =
         timing == Timing.REPEATEDLY ? orGuessed(arguments, closure, at) : arguments;
+    if (timing == Timing.REPEATEDLY) {
+      Witnesses.firstTest(Condition.hidden(), false, at.state());
+    } else {
+      Witnesses.branch(Condition.hidden(), path, at.state());
+    }
     AbstractValue result = apply(closure, given, perhaps.with(path));
     if (timing == Timing.REPEATEDLY) {
       result = repeat(closure, given, result, at.state(), at.with(path));
@@ -122,8 +129,15 @@ record Closures(Interpreter interpreter) {
         && ((results.size() == 1 && interpreter.rounds().repeat(at.state()))
             || (Widening.widen(start, at.state()) && interpreter.isThorough(at)))) {
       start = at.state().fork();
+      Witnesses.laterTest(Condition.hidden(), false, () -> true, start);
+      if (!(first instanceof AbstractValue.Opaque || first instanceof AbstractValue.Null)) {
+        // A stream may stop at such an answer, as allMatch does.
+        Witnesses.doubt(at.state());
+      }
+      Witnesses.laterTest(Condition.hidden(), true, () -> true, at.state());
       results.add(interpreter.rounds().again(() -> apply(closure, arguments, at)));
     }
+    Witnesses.laterTest(Condition.hidden(), false, () -> true, at.state());
     if (results.size() > 1) {
       at.goOn(List.of(at.state().fork(), start));
     }

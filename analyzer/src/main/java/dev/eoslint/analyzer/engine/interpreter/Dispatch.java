@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.state.Witnesses;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -145,11 +146,12 @@ record Dispatch(Interpreter interpreter) {
       List<T> receivers, BiFunction<T, ExecutionContext, AbstractValue> call, ExecutionContext at) {
     List<State> ends = new ArrayList<>();
     List<AbstractValue> results = new ArrayList<>();
+    State rest = at.state().fork();
     for (T receiver : receivers) {
       if (!interpreter.takeStep(at)) {
         return AbstractValue.opaque();
       }
-      State path = at.state().fork();
+      State path = ends.size() == receivers.size() - 1 ? rest : Witnesses.forkUndecided(rest);
       results.add(call.apply(receiver, at.with(path)));
       ends.add(path);
     }

@@ -21,16 +21,15 @@ record Endings(Interpreter interpreter) {
       // The code that would have gone on from these states did not run.
       return;
     }
-    int detachments = frame.detachments();
     for (LibrarySemantics each : interpreter.semantics().parts()) {
       if (normal.isReachable()) {
-        each.executionEnds(view.apply(normal), Optional.empty(), detachments);
+        each.executionEnds(view.apply(normal), Optional.empty(), frame);
       }
       exits
           .thrown()
           .forEach(
               (thrown, state) ->
-                  each.executionEnds(view.apply(state), Optional.of(thrown.type()), detachments));
+                  each.executionEnds(view.apply(state), Optional.of(thrown.type()), frame));
     }
   }
 

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.query.Decisions;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.state.Witnesses;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.model.Value;
@@ -151,7 +152,7 @@ record Expressions(Interpreter interpreter) {
     if (left.isKnown(decisive)) {
       return left;
     }
-    State skipped = at.state().fork();
+    State skipped = left.isKnown(!decisive) ? at.state() : Witnesses.forkUndecided(at.state());
     Decisions.note(binary.left().site(), left, !decisive, at.state());
     AbstractValue right = interpreter.evaluate(binary.right(), at);
     if (left.isKnown(!decisive)) {

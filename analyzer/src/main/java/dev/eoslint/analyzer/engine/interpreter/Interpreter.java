@@ -67,7 +67,7 @@ public final class Interpreter {
   private final LibraryCalls libraryCalls = new LibraryCalls(this);
 
   private final MethodRuns methodRuns;
-  private final Branching branching = new Branching(this);
+  private final Branching branching = new Branching(this, /* ofLoop= */ false);
   private final Closures closures = new Closures(this);
   private final ExceptionTypes exceptionTypes = new ExceptionTypes(this);
   private final TypeQuestions typeQuestions = new TypeQuestions(this);

@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.LibraryParts;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.state.Witnesses;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
@@ -132,6 +133,7 @@ record LibraryCalls(Interpreter interpreter) {
         .ifPresentOrElse(
             known -> known.forEach(failure -> fail(failure, invocation, at)),
             () -> failSomehow(invocation, at));
+    new UnseenControl(interpreter.relevance()).note(invocation);
     concerned.forEach(each -> each.observe(invocation));
     for (LibrarySemantics semantics : concerned) {
       Optional<AbstractValue> result = semantics.call(invocation);
@@ -161,7 +163,7 @@ record LibraryCalls(Interpreter interpreter) {
             .filter(type -> !isBasic(type.name()) && !(type.symbol().isPresent() && reads))
             .isEmpty();
     if (!basic && LibraryMethod.INTERRUPTIBLE.has(invocation.method())) {
-      at.exits().throwsFrom(new Thrown(ExceptionTypes.INTERRUPTED, true), at.state());
+      fail(Failure.of(ExceptionTypes.INTERRUPTED), invocation, at);
     }
     Thrown vague = basic ? Thrown.UNCHECKED : Thrown.ANYTHING;
     at.exits().throwsFrom(thrownBy(invocation, vague), at.state());
@@ -182,6 +184,9 @@ record LibraryCalls(Interpreter interpreter) {
   private static void fail(Failure failure, Invocation call, ExecutionContext at) {
     State failed = at.state().fork();
     List<Integer> receivers = call.receivers();
+    if (!Thrown.by(failure).isVague()) {
+      Witnesses.knownFailure(receivers, failed, call.frame());
+    }
     for (int receiver : receivers) {
       if (!failed.moveStatuses(receiver, failure.effect())) {
         return;

@@ -4,6 +4,8 @@ import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.exception.Exits;
+import dev.eoslint.analyzer.engine.query.ChangedVariables;
+import dev.eoslint.analyzer.engine.query.ConditionInputs;
 import dev.eoslint.analyzer.engine.query.ExitFlags;
 import dev.eoslint.analyzer.engine.query.LoopVariables;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
@@ -12,6 +14,8 @@ import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.state.Widening;
+import dev.eoslint.analyzer.engine.state.Witnesses;
+import dev.eoslint.analyzer.engine.witness.Condition;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
@@ -155,7 +159,7 @@ final class LoopRun {
     }
     boolean testsFirst = loop.kind() != Statement.LoopKind.DO && count >= apart.size();
     if (testsFirst) {
-      test();
+      test(count);
       if (!round.state().isReachable()) {
         return false;
       }
@@ -176,16 +180,24 @@ final class LoopRun {
     round.state().leaveScope(around);
     loop.updates().forEach(update -> interpreter.evaluate(update, round));
     if (loop.kind() == Statement.LoopKind.DO) {
-      test();
+      test(count + 1);
     }
     variables.forget(round.state());
     return true;
   }
 
-  /** Evaluates the condition, which may end the loop. */
-  private void test() {
+  /** Evaluates the condition after {@code done} rounds, which may end the loop. */
+  private void test(int done) {
     if (loop.kind() == Statement.LoopKind.FOR_EACH) {
-      leaving.add(round.state().fork());
+      State exhausted = round.state().fork();
+      leaving.add(exhausted);
+      if (apart.isEmpty()) {
+        witness(done, false, exhausted);
+        witness(done, true, round.state());
+      } else {
+        // All known elements have had their round.
+        Witnesses.doubt(round.state());
+      }
       loop.iterable()
           .flatMap(items -> TestedFlags.emptiness(items, round))
           .ifPresent(empty -> round.state().protocol().exclude(empty, true));
@@ -195,7 +207,12 @@ final class LoopRun {
       return;
     }
     Branching.Ways ways =
-        interpreter.branching().split(loop.condition().get(), round.with(round.state().fork()));
+        new Branching(interpreter, /* ofLoop= */ true)
+            .split(loop.condition().get(), round.with(round.state().fork()));
+    if (ways.isOpen()) {
+      ways.whenTrue().forEach(state -> witness(done, true, state));
+      ways.whenFalse().forEach(state -> witness(done, false, state));
+    }
     ways.whenFalse().forEach(this::leaveByCondition);
     ways.whenTrue().forEach(state -> Conditions.doubt(loop.condition().get(), round.with(state)));
     State.join(ways.whenTrue())
@@ -225,11 +242,33 @@ final class LoopRun {
   /** Further rounds would be like the last one; what is left is how the loop ends. */
   private void leaveAfterLastRound() {
     if (loop.kind() != Statement.LoopKind.DO) {
-      test();
+      test(Math.max(ROUNDS, apart.size()));
     }
     if (leftByJumpsOnly
         && loop.condition().filter(each -> Conditions.isSetElsewhere(each, round)).isPresent()) {
-      leaving.add(round.state().fork());
+      State stopped = round.state().fork();
+      witness(ROUNDS, false, stopped);
+      leaving.add(stopped);
+    }
+  }
+
+  /** Notes the outcome of a test that could have had the other one. */
+  private void witness(int done, boolean outcome, State state) {
+    Condition condition =
+        loop.condition()
+            .or(loop::iterable)
+            .map(tested -> ConditionInputs.of(tested, round.frame()))
+            .orElseGet(Condition::hidden);
+    if (done == 0) {
+      Witnesses.firstTest(condition, outcome, state);
+    } else {
+      Witnesses.laterTest(
+          condition,
+          outcome,
+          () ->
+              loop.iterable().isPresent()
+                  || condition.reads(ChangedVariables.in(loop.body(), round.frame().type())),
+          state);
     }
   }
 

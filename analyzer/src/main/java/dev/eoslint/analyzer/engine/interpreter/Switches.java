@@ -4,10 +4,12 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.state.Witnesses;
 import dev.eoslint.analyzer.ir.Expression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Executes {@code switch} statements and expressions. */
 record Switches(Interpreter interpreter) {
@@ -16,11 +18,12 @@ record Switches(Interpreter interpreter) {
   boolean execute(Expression.Switch choice, ExecutionContext at) {
     CaseLabels labels = labels(choice, at);
     Exits inner = at.exits().nested();
-    List<State> ends = executeCases(choice, labels, at.with(inner));
+    Optional<State> passing = labels.passing(at.state());
+    List<State> ends = executeCases(choice, labels, passing, at.with(inner));
     ends.addAll(inner.takeBreaks(Exits.NEAREST));
 
     inner.passTo(at.exits());
-    labels.passing(at.state()).ifPresent(ends::add);
+    passing.ifPresent(ends::add);
     return at.goOn(ends);
   }
 
@@ -28,7 +31,7 @@ record Switches(Interpreter interpreter) {
   Optional<AbstractValue> evaluate(Expression.Switch choice, ExecutionContext at) {
     CaseLabels labels = labels(choice, at);
     Exits inner = at.exits().nested();
-    List<State> ends = executeCases(choice, labels, at.with(inner));
+    List<State> ends = executeCases(choice, labels, Optional.empty(), at.with(inner));
     List<AbstractValue> values = List.copyOf(inner.yieldResults());
     ends.addAll(inner.yielded());
     inner.forgetYields();
@@ -47,11 +50,13 @@ record Switches(Interpreter interpreter) {
 
   /** Executes the cases that can be taken; returns the states behind those that come to an end. */
   private List<State> executeCases(
-      Expression.Switch choice, CaseLabels labels, ExecutionContext at) {
+      Expression.Switch choice, CaseLabels labels, Optional<State> passing, ExecutionContext at) {
     List<State> ends = new ArrayList<>();
     Optional<State> falling = Optional.empty();
     List<Optional<State>> chosen =
         choice.cases().stream().map(each -> labels.entering(each, at.state())).toList();
+    Witnesses.choose(
+        Stream.concat(chosen.stream(), Stream.of(passing)).flatMap(Optional::stream).toList());
     boolean open = chosen.stream().filter(Optional::isPresent).count() > 1;
     for (int index = 0; index < chosen.size(); index++) {
       Expression.Case each = choice.cases().get(index);

@@ -6,16 +6,19 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.exception.Thrown;
 import dev.eoslint.analyzer.engine.interpreter.ExceptionTypes.Match;
+import dev.eoslint.analyzer.engine.query.ChangedVariables;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.spi.Failure;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.state.Witnesses;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -137,6 +140,11 @@ final class Tries {
       List<State> ends,
       ExecutionContext at) {
     Map<Thrown, State> left = new LinkedHashMap<>(thrown);
+    List<State> guessed =
+        thrown.entrySet().stream()
+            .filter(it -> it.getKey().isVague())
+            .map(Map.Entry::getValue)
+            .toList();
     for (Statement.Catch handler : attempt.handlers()) {
       Typestate.Handler described = describe(handler, attempt, at);
       Map<Thrown, List<State>> caught = new LinkedHashMap<>();
@@ -153,6 +161,11 @@ final class Tries {
               (exception, states) -> {
                 State start = State.join(states).orElseThrow();
                 start.changeAllStatuses(status -> status.whenCaught(described));
+                enter(
+                    handler,
+                    caught.size() == 1 && isExpected(handler, at) ? guessed : List.of(),
+                    start,
+                    at);
                 run(handler, exception, start, ends, at);
               });
       if (caught.isEmpty()) {
@@ -171,11 +184,30 @@ final class Tries {
             .ifPresent(
                 state -> {
                   state.changeAllStatuses(status -> status.whenPerhapsCaught(described));
+                  Witnesses.guessedFailure(state);
+                  enter(handler, List.of(), state, at);
                   run(handler, Thrown.ANYTHING, state, ends, at);
                 });
       }
     }
     left.forEach(at.exits()::throwsFrom);
+  }
+
+  private static void enter(
+      Statement.Catch handler, List<State> throwers, State start, ExecutionContext at) {
+    TypeSymbol type = at.frame().type();
+    Witnesses.handler(() -> ChangedVariables.in(handler.body(), type), throwers, start);
+  }
+
+  /**
+   * {@code catch (IOException e)} shows that the block can throw it. A catch-all, or a defensive
+   * handler of {@code NullPointerException}, shows nothing.
+   */
+  private static boolean isExpected(Statement.Catch handler, ExecutionContext at) {
+    return handled(List.of(handler), at).stream()
+        .allMatch(
+            type ->
+                !type.startsWith("java.lang.") || type.equals("java.lang.NumberFormatException"));
   }
 
   /** The kind of an exception only decides what becomes of a client that is left unfinished. */

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.state.Witnesses;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +93,7 @@ final class OptionalAnswers implements LibrarySemantics {
   private static AbstractValue branch(
       Opaque optional, boolean present, AbstractValue closure, Invocation invocation) {
     State state = invocation.state();
-    State taken = state.fork();
+    State taken = Witnesses.forkUndecided(state);
     Decisions.note(invocation.site(), optional, present, taken);
     Decisions.note(invocation.site(), optional, !present, state);
     AbstractValue result =

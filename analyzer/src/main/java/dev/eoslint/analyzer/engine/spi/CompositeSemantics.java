@@ -83,8 +83,8 @@ public final class CompositeSemantics implements LibrarySemantics {
   }
 
   @Override
-  public void executionEnds(State state, Optional<String> exception, int detachments) {
-    parts.forEach(part -> part.executionEnds(state, exception, detachments));
+  public void executionEnds(State state, Optional<String> exception, Frame frame) {
+    parts.forEach(part -> part.executionEnds(state, exception, frame));
   }
 
   @Override

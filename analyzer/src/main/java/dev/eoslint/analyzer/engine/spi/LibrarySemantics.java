@@ -74,9 +74,9 @@ public interface LibrarySemantics {
    * @param state what it leaves behind
    * @param exception qualified name of the exception that ends it, as far as that is known; absent
    *     when it ends normally
-   * @param detachments how often execution moved to another thread before it began
+   * @param frame that of the root, or the one in which the task began
    */
-  default void executionEnds(State state, Optional<String> exception, int detachments) {}
+  default void executionEnds(State state, Optional<String> exception, Frame frame) {}
 
   /**
    * Says that a statement consists of a call and nothing else, so that its result is dropped.

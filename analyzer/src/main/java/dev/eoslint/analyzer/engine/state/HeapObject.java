@@ -364,7 +364,7 @@ public sealed interface HeapObject
     }
 
     /** Returns whether the same code made this object and {@code other} in the same way. */
-    boolean isMadeLike(LibraryObject other) {
+    public boolean isMadeLike(LibraryObject other) {
       return type.equals(other.type)
           && creation.isPresent()
           && creation.equals(other.creation)

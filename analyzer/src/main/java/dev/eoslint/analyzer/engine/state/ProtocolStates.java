@@ -5,6 +5,9 @@ import dev.eoslint.analyzer.engine.domain.SharedMap;
 import dev.eoslint.analyzer.engine.typestate.Flag;
 import dev.eoslint.analyzer.engine.typestate.GuardedTypestates;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.witness.Step;
+import dev.eoslint.analyzer.engine.witness.Trail;
+import dev.eoslint.analyzer.engine.witness.Witness;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -28,6 +32,9 @@ public final class ProtocolStates {
   /** What this path takes flags to be, whatever values say. */
   private SharedMap<Flag, Boolean> assumptions;
 
+  /** The conditions and handlers that all paths to this point have passed. */
+  private Trail way = Trail.EMPTY;
+
   private ProtocolStates(IdMap<GuardedTypestates> statuses, SharedMap<Flag, Boolean> assumptions) {
     this.statuses = statuses;
     this.assumptions = assumptions;
@@ -39,7 +46,35 @@ public final class ProtocolStates {
   }
 
   ProtocolStates copy() {
-    return new ProtocolStates(statuses, assumptions.copy());
+    ProtocolStates copy = new ProtocolStates(statuses, assumptions.copy());
+    copy.way = way;
+    return copy;
+  }
+
+  Trail way() {
+    return way;
+  }
+
+  void takeStep(Step step) {
+    way = way.then(step);
+  }
+
+  /** Returns the ids of the objects whose protocol states have witnesses. */
+  List<Integer> witnessed() {
+    if (!statuses.anyMatch(GuardedTypestates::hasWitnesses)) {
+      return List.of();
+    }
+    return ids().stream()
+        .filter(id -> statuses.get(id).filter(GuardedTypestates::hasWitnesses).isPresent())
+        .toList();
+  }
+
+  Witness witnessOf(int id, Typestate status) {
+    return statuses.get(id).map(possible -> possible.witnessOf(status)).orElse(Witness.NONE);
+  }
+
+  void changeWitnesses(int id, BiFunction<Typestate, Witness, Witness> change) {
+    statuses.get(id).ifPresent(possible -> set(id, possible.withWitnesses(change)));
   }
 
   Set<Typestate> of(int id) {
@@ -122,6 +157,10 @@ public final class ProtocolStates {
     statuses = statuses.without(id);
   }
 
+  void remove(int id) {
+    statuses = statuses.without(id);
+  }
+
   public Map<Flag, Boolean> assumptions() {
     return assumptions.view();
   }
@@ -153,6 +192,12 @@ public final class ProtocolStates {
   void forget(Flag flag) {
     assumptions.removeKeysIf(assumed -> assumed.dependsOn(flag));
     statuses = statuses.replaceAll(possible -> possible.without(flag));
+  }
+
+  /** Says that some flags may have changed. */
+  public void forgetIf(Predicate<Flag> changed) {
+    assumptions.removeKeysIf(changed);
+    statuses = statuses.replaceAll(possible -> possible.withoutFlags(changed));
   }
 
   void forgetCallsAfter(int activation) {
@@ -197,7 +242,10 @@ public final class ProtocolStates {
         statuses.join(
             other.statuses,
             (known, possible) ->
-                known.equals(possible) ? known : known.or(possible, flags.here(), flags.there()));
+                known.equals(possible)
+                    ? known.withWitnessesOf(possible)
+                    : known.or(possible, flags.here(), flags.there()));
+    way = way.commonWith(other.way);
   }
 
   /**

@@ -80,10 +80,11 @@ public final class State {
     reachable = other.reachable;
   }
 
-  /** Goes on where the reachable ones of {@code ends} meet. */
+  /** Goes on where the reachable ones of {@code ends} meet, between which a library chooses. */
   public void meet(List<State> ends) {
-    join(ends.stream().filter(State::isReachable).toList())
-        .ifPresentOrElse(this::become, this::markUnreachable);
+    List<State> reachable = ends.stream().filter(State::isReachable).toList();
+    Witnesses.doubtDifferences(reachable);
+    join(reachable).ifPresentOrElse(this::become, this::markUnreachable);
   }
 
   /**

@@ -1,17 +1,21 @@
 package dev.eoslint.analyzer.engine.typestate;
 
+import dev.eoslint.analyzer.engine.witness.Witness;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The protocol states that an object can be in, each with the flags that hold when it is in it. */
@@ -26,9 +30,20 @@ public final class GuardedTypestates {
   /** All flags of the conditions, which each call and assignment looks through. */
   private Flag @Nullable [] flags;
 
-  /** Takes conditions that nobody changes afterwards. */
+  /**
+   * How runs come to each protocol state. It is no part of equality, and most objects have none.
+   */
+  private final Map<Typestate, Witness> witnesses;
+
   GuardedTypestates(Map<Typestate, Map<Flag, Boolean>> conditions) {
+    this(conditions, Map.of());
+  }
+
+  /** Takes maps that nobody changes afterwards. */
+  private GuardedTypestates(
+      Map<Typestate, Map<Flag, Boolean>> conditions, Map<Typestate, Witness> witnesses) {
     this.conditions = conditions;
+    this.witnesses = witnesses;
     this.statuses = conditions.keySet().toArray(new Typestate[conditions.size()]);
   }
 
@@ -69,7 +84,7 @@ public final class GuardedTypestates {
       GuardedTypestates other, Map<Flag, Boolean> here, Map<Flag, Boolean> there) {
 
     if (equals(other)) {
-      return this;
+      return withWitnessesOf(other);
     }
     Map<Typestate, Map<Flag, Boolean>> joined = new LinkedHashMap<>();
     conditions.forEach(
@@ -84,7 +99,33 @@ public final class GuardedTypestates {
             joined.put(status, with(when, there));
           }
         });
-    return new GuardedTypestates(withCommonAnswer(joined));
+    return new GuardedTypestates(withCommonAnswer(joined), witnesses).withWitnessesOf(other);
+  }
+
+  /** Returns these protocol states, which the paths of {@code other} lead to as well. */
+  public GuardedTypestates withWitnessesOf(GuardedTypestates other) {
+    if (other.witnesses.isEmpty() || witnesses.equals(other.witnesses)) {
+      return this;
+    }
+    Map<Typestate, Witness> joined = new HashMap<>(witnesses);
+    other.witnesses.forEach((status, witness) -> joined.merge(status, witness, Witness::or));
+    return new GuardedTypestates(conditions, joined);
+  }
+
+  public boolean hasWitnesses() {
+    return !witnesses.isEmpty();
+  }
+
+  public Witness witnessOf(Typestate status) {
+    return witnesses.getOrDefault(status, Witness.NONE);
+  }
+
+  public GuardedTypestates withWitnesses(BiFunction<Typestate, Witness, Witness> change) {
+    Map<Typestate, Witness> changed = new HashMap<>();
+    for (Typestate status : statuses) {
+      changed.put(status, change.apply(status, witnessOf(status)));
+    }
+    return new GuardedTypestates(conditions, changed);
   }
 
   private static Map<Flag, Boolean> onBoth(
@@ -138,11 +179,18 @@ public final class GuardedTypestates {
 
   public GuardedTypestates move(Function<Typestate, Optional<Typestate>> step) {
     Map<Typestate, Map<Flag, Boolean>> moved = new LinkedHashMap<>();
+    Map<Typestate, Witness> followed = new HashMap<>();
     conditions.forEach(
         (status, when) ->
             step.apply(status)
-                .ifPresent(next -> moved.merge(next, when, GuardedTypestates::inCommon)));
-    return new GuardedTypestates(moved);
+                .ifPresent(
+                    next -> {
+                      moved.merge(next, when, GuardedTypestates::inCommon);
+                      if (hasWitnesses()) {
+                        followed.merge(next, witnessOf(status), Witness::or);
+                      }
+                    }));
+    return new GuardedTypestates(moved, followed);
   }
 
   /**
@@ -181,7 +229,9 @@ public final class GuardedTypestates {
     }
     Map<Typestate, Map<Flag, Boolean>> left = new LinkedHashMap<>(conditions);
     left.values().removeIf(when -> Boolean.valueOf(!value).equals(when.get(flag)));
-    return left.isEmpty() || left.size() == conditions.size() ? this : new GuardedTypestates(left);
+    return left.isEmpty() || left.size() == conditions.size()
+        ? this
+        : move(status -> Optional.of(status).filter(left::containsKey));
   }
 
   /** Returns the same without what depends on a flag that may have changed. */
@@ -231,14 +281,15 @@ public final class GuardedTypestates {
   /** Replaces the protocol states that do not depend on which constant something is. */
   public GuardedTypestates mapNotToldApartBy(
       Collection<Flag> flags, UnaryOperator<Typestate> change) {
-    Map<Typestate, Map<Flag, Boolean>> changed = new LinkedHashMap<>();
-    conditions.forEach(
-        (status, when) -> {
-          boolean toldApart = flags.stream().anyMatch(flag -> tellsConstant(flag, when));
-          Typestate now = toldApart ? status : change.apply(status);
-          changed.merge(now, when, GuardedTypestates::inCommon);
-        });
-    return changed.equals(conditions) ? this : new GuardedTypestates(changed);
+    GuardedTypestates changed =
+        map(
+            status -> {
+              Map<Flag, Boolean> when = conditions.getOrDefault(status, Map.of());
+              return flags.stream().anyMatch(flag -> tellsConstant(flag, when))
+                  ? status
+                  : change.apply(status);
+            });
+    return changed.equals(this) ? this : changed;
   }
 
   private static boolean tellsConstant(Flag flag, Map<Flag, Boolean> when) {
@@ -247,8 +298,10 @@ public final class GuardedTypestates {
             .anyMatch(told -> told.isAbout(flag) && told.aspect() instanceof Flag.IsConstant);
   }
 
-  private GuardedTypestates withoutFlags(Predicate<Flag> gone) {
-    return withConditions((when, kept) -> kept.keySet().removeIf(gone));
+  public GuardedTypestates withoutFlags(Predicate<Flag> gone) {
+    return Stream.of(flags()).noneMatch(gone)
+        ? this
+        : withConditions((when, kept) -> kept.keySet().removeIf(gone));
   }
 
   /** Gives {@code edit} the flags of each protocol state, and a copy of them to change. */
@@ -258,7 +311,7 @@ public final class GuardedTypestates {
     conditions.forEach(
         (status, when) ->
             edit.accept(when, changed.computeIfAbsent(status, key -> new LinkedHashMap<>(when))));
-    return new GuardedTypestates(changed);
+    return new GuardedTypestates(changed, witnesses);
   }
 
   /** Returns whether a flag of the conditions tells something of a variable or field. */

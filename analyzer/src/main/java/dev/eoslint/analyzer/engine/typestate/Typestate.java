@@ -16,6 +16,11 @@ public interface Typestate {
     return false;
   }
 
+  /** Returns whether every call on the object fails, so that a failure needs no new fault. */
+  default boolean isBroken() {
+    return false;
+  }
+
   /** Returns whether all that happens in {@code frame} counts while an object is in this state. */
   default boolean watches(Frame frame) {
     return isUnfinished();

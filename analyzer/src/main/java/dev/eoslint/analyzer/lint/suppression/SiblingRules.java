@@ -3,15 +3,19 @@ package dev.eoslint.analyzer.lint.suppression;
 import java.util.Map;
 
 /**
- * The rules that take over a finding once its code is known to be in a transactional pipeline. The
- * mistake and its place stay the same, so whatever accepted it before still does.
+ * The rules that take over a finding once its code is known to be in a transactional pipeline, or
+ * where a shared id is not proven. The mistake and its place stay the same, so whatever accepted it
+ * before still does.
  */
 public final class SiblingRules {
   private static final Map<String, String> GENERAL =
       Map.of(
           "external-effect-in-transaction", "external-effect-without-idempotency-key",
           "database-commit-in-transaction", "external-effect-without-idempotency-key",
-          "pipeline-reads-uncommitted", "transactional-topic-read-uncommitted");
+          "pipeline-reads-uncommitted", "transactional-topic-read-uncommitted",
+          "hardcoded-transactional-id", "transactional-id-shared-in-process",
+          "fixed-transactional-id-with-replicas", "transactional-id-shared-in-process",
+          "transactional-id-reused-across-files", "transactional-id-shared-in-process");
 
   private SiblingRules() {}
 

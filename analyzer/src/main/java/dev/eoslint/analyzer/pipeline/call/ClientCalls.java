@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
 import dev.eoslint.analyzer.dialect.kafka.typestate.OpenTransactions;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
+import dev.eoslint.analyzer.dialect.kafka.typestate.Sightings;
 import dev.eoslint.analyzer.engine.exception.Failures;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -74,7 +75,8 @@ public record ClientCalls(FactCollector facts) {
 
   private static Grounds begunWrongly(int producer, Invocation begin) {
     Set<Typestate> statuses = begin.state().statuses(producer);
-    if (statuses(producer, InTransaction.class, begin).anyMatch(open -> open.isLeftIn(statuses))) {
+    Sightings sightings = Sightings.before(begin, producer);
+    if (statuses(producer, InTransaction.class, begin).anyMatch(sightings::isLeftOpen)) {
       return Grounds.open(
               Doubt.LOSS_AND_DUPLICATE,
               begin.site(),

@@ -11,6 +11,6 @@ public class Door {
 
   @PostMapping("/orders")
   public void accept(String order) {
-    kafka.send("orders", order); // expect: send-outside-transaction (info)
+    kafka.send("orders", order); // expect: send-outside-transaction (unproven)
   }
 }

@@ -12,6 +12,6 @@ public class Door {
   @PostMapping("/orders")
   @com.vendor.KafkaUnitOfWork
   public void accept(String order) {
-    kafka.send("orders", order); // expect: send-outside-transaction (info)
+    kafka.send("orders", order); // expect: send-outside-transaction (unproven)
   }
 }

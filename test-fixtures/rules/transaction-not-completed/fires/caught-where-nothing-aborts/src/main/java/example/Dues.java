@@ -13,7 +13,7 @@ public class Dues {
 
   public void charge(String ferry) {
     try {
-      producer.beginTransaction(); // expect: transaction-not-completed
+      producer.beginTransaction(); // expect: transaction-not-completed (unproven)
       producer.send(new ProducerRecord<>("dues", ferry));
       producer.commitTransaction();
     } catch (KafkaException failure) { // expect: unchecked-send (info)

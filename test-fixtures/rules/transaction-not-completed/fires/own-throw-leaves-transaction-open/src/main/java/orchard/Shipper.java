@@ -12,7 +12,7 @@ public class Shipper {
   }
 
   public void ship(List<String> crates) {
-    writer.beginTransaction(); // expect: transaction-not-completed
+    writer.beginTransaction(); // expect: transaction-not-completed (unproven)
     for (String crate : crates) {
       if (crate.isBlank()) {
         throw new IllegalArgumentException("a crate without a label");

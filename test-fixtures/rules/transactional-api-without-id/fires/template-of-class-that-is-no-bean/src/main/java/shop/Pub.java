@@ -10,6 +10,6 @@ public class Pub {
   }
 
   public void p(String o) {
-    k.executeInTransaction(t -> t.send("o", o)); // expect: transactional-api-without-id (info)
+    k.executeInTransaction(t -> t.send("o", o)); // expect: transactional-api-without-id (unproven)
   }
 }

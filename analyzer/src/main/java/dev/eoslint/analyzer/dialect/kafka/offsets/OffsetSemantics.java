@@ -6,12 +6,15 @@ import dev.eoslint.analyzer.dialect.kafka.typestate.OffsetTypestate;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Reply;
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Handling;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.source.Numerals;
@@ -106,13 +109,28 @@ public record OffsetSemantics(FactCollector facts) {
     AbstractValue content = AbstractValue.derivedFrom(Sources.ofAll(invocation.arguments(), state));
     int object =
         invocation.newObject(KafkaTypes.OFFSET_AND_METADATA, Map.of(CONTENT, content)).id();
-    if (invocation.argument(0).filter(offset -> isOffsetOfRecord(offset, state)).isPresent()) {
+    if (invocation.argument(0).filter(offset -> isOffsetOfRecord(offset, state)).isPresent()
+        && !isSoughtAgain(invocation)) {
       state.setStatus(object, new OffsetTypestate.LastOffset(invocation.site()));
 
     } else if (invocation.argument(0).filter(offset -> skips(offset, state)).isPresent()) {
       state.setStatus(object, new OffsetTypestate.SkippingOffset(invocation.site()));
     }
     return new AbstractValue.Reference(object);
+  }
+
+  /** Code that seeks back to a record has not processed it, so its offset is the next one. */
+  private static boolean isSoughtAgain(Invocation creation) {
+    return CallStack.around(creation.site(), creation.frame()).stream()
+        .map(CallStack.Enclosing::statement)
+        .filter(Statement.Block.class::isInstance)
+        .limit(1)
+        .flatMap(block -> ((Statement.Block) block).statements().stream())
+        .anyMatch(
+            each ->
+                each instanceof Statement.ExpressionStatement only
+                    && only.expression() instanceof Expression.Call call
+                    && call.name().equals("seek"));
   }
 
   private static boolean isOffsetOfRecord(AbstractValue value, State state) {

@@ -2,11 +2,13 @@ package dev.eoslint.analyzer.dialect.kafka.producer;
 
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
+import dev.eoslint.analyzer.dialect.kafka.typestate.Sightings;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.state.Witnesses;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ConfigView;
@@ -15,9 +17,11 @@ import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Copies;
+import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,21 +57,47 @@ public record ProducerCreation(FactCollector facts) {
     ClientConfig config = ConfigView.of(ClientRole.PRODUCER, invocation);
     ClientFact fact = facts.newClient(invocation, config);
     Optional<Setting> id = config.lastSetting(TRANSACTIONAL_ID);
-    Optional<Setting> servers = config.lastSetting(BOOTSTRAP_SERVERS);
+    Optional<Value> servers = config.lastSetting(BOOTSTRAP_SERVERS).map(Setting::value);
     Map<String, AbstractValue> attributes = surroundings(invocation);
     id.ifPresent(setting -> attributes.put(IDENTITY, AbstractValue.of(setting.value())));
-    servers.ifPresent(setting -> attributes.put(SERVERS, AbstractValue.of(setting.value())));
+    servers.ifPresent(value -> attributes.put(SERVERS, AbstractValue.of(value)));
     id.ifPresent(fact::addIdentity);
-    fact.setCopies(copies(id, servers, invocation));
+    LibraryObject made =
+        new LibraryObject(
+            JavaType.library(KafkaTypes.KAFKA_PRODUCER),
+            Optional.of(invocation.site()),
+            attributes);
+    Optional<Integer> memoized = memoized(made, invocation);
+    fact.setCopies(memoized.isPresent() ? new Copies.One() : copies(id, servers, invocation));
     id.map(setting -> twins(setting.value(), servers, state))
         .filter(twins -> twins.size() == 1 && !invocation.frame().repeatedElsewhere())
         .map(twins -> AbstractValue.known(twins.iterator().next().toString(), invocation.site()))
         .ifPresent(twin -> attributes.put(TWIN, twin));
-    int object = invocation.newObject(KafkaTypes.KAFKA_PRODUCER, attributes).id();
+    int object =
+        memoized.orElseGet(() -> invocation.newObject(KafkaTypes.KAFKA_PRODUCER, attributes).id());
     state.setStatus(object, new ProducerTypestate.Created(invocation.site(), false));
+    Witnesses.establish(object, state, invocation.frame());
     facts.addProducer(object, fact);
     facts.createdIn(object, invocation.frame());
     return new AbstractValue.Reference(object);
+  }
+
+  /**
+   * Returns the producer that this code has made and stored before, if a test of the program's own
+   * state stands between. Whether that is a null check, a flag or a cache, the code runs again only
+   * on paths where the first producer does not exist, so both are one object.
+   */
+  private static Optional<Integer> memoized(LibraryObject made, Invocation creation) {
+    State state = creation.state();
+    return state.protocol().idsOf(ProducerTypestate.class::isInstance).stream()
+        .filter(id -> state.object(id, LibraryObject.class).filter(made::isMadeLike).isPresent())
+        .filter(id -> state.isReferenced(id))
+        .filter(
+            id ->
+                state.statuses(id).stream()
+                    .filter(status -> !(status instanceof ProducerTypestate.Closed))
+                    .anyMatch(status -> Sightings.before(creation, id).of(status).isGuarded()))
+        .findFirst();
   }
 
   /** Returns the attributes that say in which loop, call and thread a producer is obtained. */
@@ -129,13 +159,16 @@ public record ProducerCreation(FactCollector facts) {
    * the new one takes its place: the others that the state holds come from other ways here.
    */
   private static Copies copies(
-      Optional<Setting> id, Optional<Setting> servers, Invocation invocation) {
+      Optional<Setting> id, Optional<Value> servers, Invocation invocation) {
     Optional<Value> value = id.map(Setting::value).filter(Value::isConstantInProcess);
     if (value.isEmpty()) {
       return new Copies.One();
     } else if (invocation.frame().repeatedElsewhere()) {
       List<Site> loops = invocation.frame().loops();
-      return new Copies.Several(loops.get(0), "several threads each create one");
+      return new Copies.Several(
+          loops.get(0),
+          "several threads each create one",
+          Twins.runsAtOnce(invocation) ? Proof.COMPLETE : Proof.UNKNOWN_THREADS);
     }
     Set<Integer> twins = twins(value.get(), servers, invocation.state());
     boolean replaces =
@@ -147,8 +180,37 @@ public record ProducerCreation(FactCollector facts) {
         : several(twins.iterator().next(), invocation);
   }
 
+  /** Returns the producers with the id of {@code producer} that are known to use its cluster. */
+  static Set<Integer> twinsOf(int producer, State state) {
+    Optional<Value> servers = state.attribute(producer, SERVERS).map(AbstractValue::asValue);
+    Set<Integer> twins =
+        state
+            .attribute(producer, IDENTITY)
+            .map(id -> twins(id.asValue(), servers, state))
+            .orElseGet(TreeSet::new);
+    twins.removeIf(twin -> !shareCluster(producer, twin, state));
+    return twins;
+  }
+
+  /**
+   * Two unknown addresses may differ, unless one loop makes both producers. A constant id has to
+   * change either way.
+   */
+  private static boolean shareCluster(int one, int other, State state) {
+    Optional<Value> here = state.attribute(one, SERVERS).map(AbstractValue::asValue);
+    Optional<Value> there = state.attribute(other, SERVERS).map(AbstractValue::asValue);
+    if (here.isEmpty() || there.isEmpty()) {
+      return here.equals(there);
+    }
+    if (here.get().isConstantInProcess() || there.get().isConstantInProcess()) {
+      return here.get().sameMeaning(there.get());
+    }
+    return (here.equals(there) && state.attribute(one, LOOP).isPresent())
+        || state.attribute(one, IDENTITY).flatMap(AbstractValue::text).isPresent();
+  }
+
   /** Returns the producers with the same identity, the eldest first. */
-  private static Set<Integer> twins(Value id, Optional<Setting> servers, State state) {
+  private static Set<Integer> twins(Value id, Optional<Value> servers, State state) {
     Set<Integer> twins = new TreeSet<>();
     for (int other : state.objectsWithStatus()) {
       if (hasIdentity(other, id, state) && !isElsewhere(other, servers, state)) {
@@ -193,27 +255,32 @@ public record ProducerCreation(FactCollector facts) {
   }
 
   /** Ids of different clusters do not meet. */
-  private static boolean isElsewhere(int object, Optional<Setting> servers, State state) {
-    Optional<String> here = servers.flatMap(setting -> setting.value().text());
+  private static boolean isElsewhere(int object, Optional<Value> servers, State state) {
+    Optional<String> here = servers.flatMap(Value::text);
     Optional<String> there = state.attribute(object, SERVERS).flatMap(AbstractValue::text);
     return here.isPresent() && there.isPresent() && !here.equals(there);
   }
 
+  /** The proof is complete once {@link Twins} sees the earlier one used. */
   private static Copies several(int other, Invocation invocation) {
     Optional<Site> earlier =
         invocation.state().object(other, LibraryObject.class).flatMap(LibraryObject::creation);
     List<Site> loops = invocation.frame().loops();
     if (earlier.filter(invocation.site()::equals).isEmpty()) {
-      return new Copies.Several(
+      return unproven(
           earlier.orElse(invocation.site()), "an earlier producer with the same id is still open");
     } else if (!loops.isEmpty()) {
-      return new Copies.Several(
+      return unproven(
           loops.get(loops.size() - 1),
           "a loop creates the producer again while the earlier ones stay open");
     }
     List<CallStep> path = invocation.frame().path();
-    return new Copies.Several(
+    return unproven(
         path.isEmpty() ? invocation.site() : path.get(path.size() - 1).site(),
         "a second call creates the producer again while the earlier one stays open");
+  }
+
+  private static Copies unproven(Site site, String explanation) {
+    return new Copies.Several(site, explanation, Proof.UNKNOWN_LIFETIME);
   }
 }

@@ -110,14 +110,23 @@ public final class ProducerFailures {
         status ->
             status instanceof FatalError
                 ? Optional.empty()
-                : Optional.of(
-                    status instanceof InTransaction open ? open.whenFailed(site) : status));
+                : Optional.of(whenFailed(status, site)));
+  }
+
+  /** A repeated call that fails for certain is the answer that had been missing. */
+  private static Typestate whenFailed(Typestate status, Site site) {
+    if (status instanceof ProducerTypestate.Unanswered unanswered
+        && unanswered.call().equals(site)) {
+      return new ProducerTypestate.Unseen();
+    }
+    return status instanceof InTransaction open ? open.whenFailed(site) : status;
   }
 
   private static Function<Typestate, Optional<Typestate>> unanswered(
       ProducerCall.Kind kind, Site site, int loops) {
     return status -> {
-      if (status instanceof FatalError) {
+      if (status instanceof FatalError || status instanceof ProducerTypestate.Ready) {
+        // The call throws at once, without waiting for an answer.
         return Optional.empty();
       } else if (status instanceof InTransaction open) {
         boolean repeated = loops > open.loops().size();

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.facts.ClosingFacts;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.AbandonedTransaction.Means;
+import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -38,7 +39,12 @@ public record UnclosedProducers(FactCollector facts) {
       Optional<Site> begin = Optional.of(invocation.site());
       AbandonedFact driven =
           new AbandonedFact(
-              client.get().creation(), Means.NEVER_CLOSED, begin, client, client.get().path());
+              client.get().creation(),
+              Means.NEVER_CLOSED,
+              begin,
+              client,
+              client.get().path(),
+              Proof.OTHER_CODE);
       closings().addDriven(driven, invocation.frame().detachments());
     }
   }

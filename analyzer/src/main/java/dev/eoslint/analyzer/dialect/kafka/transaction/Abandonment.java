@@ -4,16 +4,19 @@ import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.kafka.producer.ProducerCreation;
 import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
+import dev.eoslint.analyzer.dialect.kafka.typestate.Sightings;
 import dev.eoslint.analyzer.engine.jdk.Durations;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.witness.Sighting;
 import dev.eoslint.analyzer.facts.AbandonedFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.AbandonedTransaction.Means;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
+import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +64,12 @@ public record Abandonment(FactCollector facts) {
             .filter(timeout -> Durations.isZero(timeout, invocation.state()))
             .isPresent();
     if (atOnce && isClosedByOther(producer, invocation)) {
-      note(Means.CLOSED_AT_ONCE_BY_OTHER_THREAD, Optional.empty(), producer, invocation);
+      note(
+          Means.CLOSED_AT_ONCE_BY_OTHER_THREAD,
+          Optional.empty(),
+          Proof.UNKNOWN_THREADS,
+          producer,
+          invocation);
     } else if (atOnce) {
       noteOpen(producer, Means.CLOSED_AT_ONCE, invocation);
     }
@@ -101,7 +109,12 @@ public record Abandonment(FactCollector facts) {
       if (open.detachments() == invocation.frame().detachments()
           && (certain || open.isOnlyAfterFailureIn(statuses))
           && open.caught().filter(Abandonment::isOfOtherLibrary).isEmpty()) {
-        note(means, Optional.of(open.scope().begin()), producer, invocation);
+        Sighting seen = Sightings.before(invocation, producer).of(open);
+        // After a failure, code drops the producer for a new one, whose start aborts the
+        // transaction.
+        boolean mayBeReplaced = means == Means.CLOSED_AT_ONCE && !seen.straight();
+        Proof proof = mayBeReplaced ? seen.proof().and(Proof.OTHER_CODE) : seen.proof();
+        note(means, Optional.of(open.scope().begin()), proof, producer, invocation);
       }
     }
   }
@@ -111,10 +124,16 @@ public record Abandonment(FactCollector facts) {
     return OWN_PACKAGES.stream().noneMatch(caught.exception()::startsWith);
   }
 
-  private void note(Means means, Optional<Site> begin, int producer, Invocation invocation) {
+  private void note(
+      Means means, Optional<Site> begin, Proof proof, int producer, Invocation invocation) {
     facts.see(
         new AbandonedFact(
-            invocation.site(), means, begin, facts.client(producer), invocation.frame().path()));
+            invocation.site(),
+            means,
+            begin,
+            facts.client(producer),
+            invocation.frame().path(),
+            proof));
   }
 
   /** Stands for code on a thread of its own that may have waited for other threads. */

@@ -5,26 +5,23 @@ import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.dialect.kafka.producer.ProducerCreation;
 import dev.eoslint.analyzer.dialect.kafka.producer.SharedProducers;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.Overlap;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.typestate.HeldLock;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
-import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.ConcurrentTransaction;
 import dev.eoslint.analyzer.model.ConcurrentTransaction.Threads;
 import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Sees transactions that several threads begin on one producer. */
 record ConcurrentBegins(FactCollector facts) {
-
-  private static final Set<String> END_TESTS = Set.of("isDone", "isAlive");
 
   /**
    * Looks at a transaction that no lock is seen to protect.
@@ -58,6 +55,8 @@ record ConcurrentBegins(FactCollector facts) {
 
   private void add(Site begin, Threads threads, Site started, int producer, Frame frame) {
     Optional<Site> creation = facts.client(producer).map(ClientFact::creation);
+    boolean overlaps =
+        threads == Threads.TASKS ? Overlap.ofTasks(begin, frame) : Overlap.ofHandlers(begin, frame);
     facts.see(
         new ConcurrentTransaction(
             begin,
@@ -66,19 +65,7 @@ record ConcurrentBegins(FactCollector facts) {
             creation,
             frame.path(),
             Explanation.NONE,
-            threads == Threads.TASKS && watchesTasks(started, frame)));
-  }
-
-  /**
-   * A poll loop may keep one task in flight, and pause until it is done. The innermost loop of the
-   * method must ask: an outer one only waits for a whole batch of concurrent tasks.
-   */
-  private static boolean watchesTasks(Site starter, Frame frame) {
-    Site loop =
-        frame.loops().stream().filter(starter::contains).reduce(starter, (outer, inner) -> inner);
-    return frame.entered().stream()
-        .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))
-        .anyMatch(call -> loop.contains(call.site()) && END_TESTS.contains(call.name()));
+            overlaps ? Proof.COMPLETE : Proof.UNKNOWN_THREADS));
   }
 
   /**

@@ -1,9 +1,13 @@
 package dev.eoslint.analyzer.dialect.kafka.transaction;
 
+import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.dialect.kafka.producer.HeldRecords;
+import dev.eoslint.analyzer.dialect.kafka.producer.ProducerCreation;
 import dev.eoslint.analyzer.dialect.kafka.typestate.FatalError;
 import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
+import dev.eoslint.analyzer.dialect.kafka.typestate.Sightings;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Failure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
@@ -11,54 +15,52 @@ import dev.eoslint.analyzer.engine.state.Pools;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.witness.Origin;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ScopeFact;
+import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.TransactionEnd;
 import dev.eoslint.analyzer.model.TransactionEnd.Outcome;
 import java.util.Optional;
 import java.util.Set;
 
 /** What is left open or broken when code ends that nothing in view goes on from. */
-public record ExecutionEnds(FactCollector facts) {
+public record ExecutionEnds(FactCollector facts, State state, Frame frame) {
 
-  public void executionEnds(State state, Optional<String> exception, int detachments) {
+  public void note(Optional<String> exception) {
     for (int object : state.objectsWithStatus()) {
-      Set<Typestate> statuses = state.statuses(object);
-      for (Typestate status : statuses) {
-        if (status instanceof InTransaction open && open.detachments() == detachments) {
+      for (Typestate status : state.statuses(object)) {
+        if (status instanceof InTransaction open && open.detachments() == frame.detachments()) {
           boolean left =
               exception.isPresent()
-                  ? saysMore(exception.get()) && !isFromOutside(object, state)
-                  : open.isLeftIn(statuses);
-          if (left && !isHandedOn(open, object, state)) {
+                  ? saysMore(exception.get()) && !isFromOutside(object)
+                  : Sightings.atEnd(object, state, frame).isLeftOpen(open);
+          if (left && !isHandedOn(open, object)) {
             Outcome outcome = exception.isEmpty() ? Outcome.LEFT_OPEN : Outcome.LEFT_BY_EXCEPTION;
-            noteLeft(open, outcome, object, state);
+            noteLeft(open, outcome, object);
           }
-          if (open.thrown() && !isFromOutside(object, state) && !isClosedByAnotherThread(object)) {
-            noteLeft(open, Outcome.LEFT_BY_THROW, object, state);
+          if (open.thrown() && !isFromOutside(object) && !isClosedByAnotherThread(object)) {
+            noteLeft(open, Outcome.LEFT_BY_THROW, object);
           }
         } else if (status instanceof ProducerTypestate.Closed closed && exception.isEmpty()) {
-          closed
-              .discarded()
-              .filter(scope -> !PendingCallbacks.mayCommit(scope, object, state))
-              .ifPresent(ExecutionEnds::noteDiscarded);
+          closed.discarded().ifPresent(ExecutionEnds::noteDiscarded);
         } else if (status instanceof FatalError failed
             && exception.filter(ExecutionEnds::isVague).isEmpty()) {
           // A guarded abort hides nothing from a caller that gets the failure anyway.
           if (exception.isEmpty() || !failed.swallowed()) {
             facts.see(ProtocolRecord.stateOf(failed));
           }
-          noteKept(failed, object, state);
+          noteKept(failed, object);
         }
       }
     }
   }
 
   /** Who calls the code again goes on with the same producer, unless it stood in a loop. */
-  private void noteKept(FatalError failed, int producer, State state) {
+  private void noteKept(FatalError failed, int producer) {
     boolean called = failed.fallback().filter(fallback -> !fallback.inLoop()).isPresent();
-    if (called && livesOn(producer, state)) {
+    if (called && livesOn(producer)) {
       ProtocolRecord.noteSwallowedFencing(Set.of(failed), Optional.empty(), facts);
     }
   }
@@ -73,13 +75,60 @@ public record ExecutionEnds(FactCollector facts) {
     return !isVague(exception) && !exception.equals("java.lang.InterruptedException");
   }
 
-  private void noteLeft(InTransaction open, Outcome outcome, int producer, State state) {
-    if (PendingCallbacks.mayCommit(open.scope(), producer, state)) {
-      open.scope().leaveToCallback();
+  private void noteLeft(InTransaction open, Outcome outcome, int producer) {
+    boolean own = !isFromOutside(producer) && !isLent(producer);
+    boolean kept = isLent(producer) || livesOn(producer);
+    Proof proof = Sightings.atEnd(producer, state, frame).of(open).proof();
+    open.scope()
+        .endsWith(
+            new TransactionEnd(
+                outcome,
+                Optional.empty(),
+                open.caught(),
+                own,
+                kept,
+                mayBeEndedByCaller(open, outcome, producer) ? proof.and(Proof.OTHER_CODE) : proof));
+  }
+
+  /**
+   * A caller can end the transaction of a producer that it has passed in. It can also close or
+   * replace one that outlives the call, but only if it learns of the failure. A shutdown hook, or
+   * the code that has started a task, may close it anyway.
+   */
+  private boolean mayBeEndedByCaller(InTransaction open, Outcome outcome, int producer) {
+    if (isFromOutside(producer) && !Sources.isHeld(producer, state)) {
+      return true;
     }
-    boolean own = !isFromOutside(producer, state) && !isLent(producer, state);
-    boolean kept = isLent(producer, state) || livesOn(producer, state);
-    open.scope().endsWith(new TransactionEnd(outcome, Optional.empty(), open.caught(), own, kept));
+    boolean inOwnThread =
+        ProducerCreation.threadOf(producer, state).equals(Optional.of(frame.detachments()));
+    boolean outlives = !inOwnThread || (livesOn(producer) && !Origin.isOnMainThread(frame));
+    boolean ofStarter = !inOwnThread && !isFromOutside(producer) && frame.detachments() > 0;
+    boolean mayBeClosed =
+        isClosedByAnotherThread(producer) || ofStarter || isInCollection(producer);
+    if (outcome != Outcome.LEFT_OPEN) {
+      return outlives || mayBeClosed;
+    }
+    return open.caught()
+        .filter(caught -> mayBeClosed || (outlives && (!caught.onlyReports() || answersCaller())))
+        .isPresent();
+  }
+
+  /** {@code producers.values().forEach(Producer::close)} closes objects that are not followed. */
+  private boolean isInCollection(int producer) {
+    return state.objectIds().stream()
+        .flatMap(id -> state.object(id).stream())
+        .filter(holder -> !(holder instanceof Instance))
+        .flatMap(holder -> Sources.parts(holder).stream())
+        .anyMatch(part -> Sources.reachable(part, state).contains(producer));
+  }
+
+  /** The result of a request handler goes to a client, which cannot reach the producer. */
+  private boolean answersCaller() {
+    return frame
+        .method()
+        .filter(method -> !method.declaration().returnType().name().equals("void"))
+        .filter(method -> !Handlers.isOne(method))
+        .isPresent();
   }
 
   private static void noteDiscarded(ScopeFact scope) {
@@ -92,8 +141,8 @@ public record ExecutionEnds(FactCollector facts) {
   }
 
   /** Whether something that lives longer than the execution holds the producer or closes it. */
-  private boolean livesOn(int producer, State state) {
-    return isFromOutside(producer, state)
+  private boolean livesOn(int producer) {
+    return isFromOutside(producer)
         || isClosedByAnotherThread(producer)
         || state.objectIds().stream()
             .flatMap(id -> state.object(id, Instance.class).stream())
@@ -103,18 +152,16 @@ public record ExecutionEnds(FactCollector facts) {
   }
 
   /** What holds a producer that a pool lends may complete the transaction and give it back. */
-  private static boolean isHandedOn(InTransaction open, int producer, State state) {
-    return open.caught().isEmpty()
-        && isLent(producer, state)
-        && HeldRecords.isHeld(producer, state);
+  private boolean isHandedOn(InTransaction open, int producer) {
+    return open.caught().isEmpty() && isLent(producer) && HeldRecords.isHeld(producer, state);
   }
 
-  private static boolean isLent(int producer, State state) {
+  private boolean isLent(int producer) {
     return state.object(producer, LibraryObject.class).filter(Pools::isLent).isPresent();
   }
 
   /** Who made the producer can also close it when an exception comes out of this code. */
-  private static boolean isFromOutside(int producer, State state) {
+  private boolean isFromOutside(int producer) {
     return state.object(producer, LibraryObject.class).flatMap(LibraryObject::creation).isEmpty();
   }
 }

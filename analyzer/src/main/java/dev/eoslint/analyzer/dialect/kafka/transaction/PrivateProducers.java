@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Tells when no other method can have left a transaction open on the producer in a field. */
 final class PrivateProducers {
@@ -59,7 +60,7 @@ final class PrivateProducers {
                     .flatMap(method -> method.body().stream())
                     .anyMatch(
                         body ->
-                            TransactionBlocks.isCommitted(begin.site(), body)
+                            isCommitted(begin.site(), body)
                                 && staysInside(begin.site(), body, field)));
   }
 
@@ -86,5 +87,31 @@ final class PrivateProducers {
 
   private static boolean names(Expression expression, String field) {
     return expression.lastName().filter(field::equals).isPresent();
+  }
+
+  /** Returns whether a commit follows {@code begin} under no further condition. */
+  private static boolean isCommitted(Site begin, Statement code) {
+    return code.site().contains(begin)
+        && TreeWalk.find(Expression.Call.class, code)
+            .filter(call -> call.name().equals(ProducerCall.Kind.COMMIT.method()))
+            .map(Expression.Call::site)
+            .filter(commit -> begin.compareTo(commit) < 0)
+            .anyMatch(
+                commit ->
+                    branches(code)
+                        .allMatch(branch -> branch.contains(begin) == branch.contains(commit)));
+  }
+
+  private static Stream<Site> branches(Statement code) {
+    return Stream.of(
+            TreeWalk.find(Statement.If.class, code)
+                .flatMap(it -> Stream.concat(Stream.of(it.whenTrue()), it.whenFalse().stream()))
+                .map(Statement::site),
+            TreeWalk.find(Statement.Loop.class, code).map(Statement::site),
+            TreeWalk.find(Expression.Switch.class, code)
+                .flatMap(it -> it.cases().stream())
+                .map(Expression.Case::site),
+            TreeWalk.find(Expression.Lambda.class, code).map(Expression::site))
+        .flatMap(sites -> sites);
   }
 }

@@ -4,12 +4,16 @@ import dev.eoslint.analyzer.dialect.kafka.api.KafkaExceptions;
 import dev.eoslint.analyzer.dialect.kafka.typestate.FatalError;
 import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
-import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.dialect.kafka.typestate.Sightings;
+import dev.eoslint.analyzer.engine.query.UncalledMethods;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.witness.Sighting;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ProducerCallFact;
+import dev.eoslint.analyzer.facts.ProtocolSite;
+import dev.eoslint.analyzer.facts.ProtocolSite.Timing;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.ProducerCall;
@@ -17,12 +21,17 @@ import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.SwallowedFencing;
 import dev.eoslint.analyzer.symbols.JavaProject;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /** Notes the calls of producers with the protocol states that they are made in. */
 public record ProtocolRecord(FactCollector facts) {
+  private static final Map<ProducerState, Sighting> UNSEEN =
+      Map.of(new ProducerState.Unseen(), Sighting.NONE);
 
   public void call(int producer, ProducerCall.Kind kind, Invocation invocation) {
     if (facts
@@ -35,21 +44,45 @@ public record ProtocolRecord(FactCollector facts) {
     if (kind != ProducerCall.Kind.ABORT) {
       noteSwallowedFencing(statuses, Optional.of(invocation.site()), facts);
     }
-    List<ProducerState> before = statesBefore(producer, kind, invocation);
+    Map<ProducerState, Sighting> before = statesBefore(producer, kind, invocation);
     facts.see(
         new ProducerCallFact(
             invocation.site(),
             kind,
             before,
             facts.client(producer),
-            isConditional(kind, invocation),
+            invocation.frame().isConditionalInLoop()
+                || (kind == ProducerCall.Kind.INITIALISE
+                    && IdGuards.exitBefore(invocation.site(), invocation.frame())),
             invocation.frame().handlesException(),
             invocation.frame().path()));
-    if (ends(kind) && !endsOwn(before, invocation.frame()) && !followsBegin(invocation)) {
-      facts
-          .protocol()
-          .addCompleting(invocation.frame().type().qualifiedName(), methodName(invocation.frame()));
+    facts.see(
+        new ProtocolSite(
+            invocation.site(),
+            kind,
+            facts.client(producer).map(ClientFact::creation),
+            timingOf(kind, before, invocation)));
+  }
+
+  /**
+   * A call has a known place in the protocol if the same task has set the state that it finds. A
+   * commit that finds no transaction may mean one that other code has begun. A begin has none until
+   * its transaction turns out to be committed.
+   */
+  private static Timing timingOf(
+      ProducerCall.Kind kind, Map<ProducerState, Sighting> before, Invocation call) {
+    boolean own =
+        before.entrySet().stream()
+            .filter(seen -> !ends(kind) || !(seen.getKey() instanceof ProducerState.Ready))
+            .anyMatch(seen -> seen.getValue().ownState());
+    if (kind != ProducerCall.Kind.BEGIN
+        && (own || (kind == ProducerCall.Kind.ABORT && followsBegin(call)))) {
+      return Timing.KNOWN;
     }
+    if (call.frame().entered().stream().limit(1).anyMatch(UncalledMethods::isOne)) {
+      return Timing.UNCALLED;
+    }
+    return !own && call.frame().detachments() > 0 ? Timing.DEFERRED : Timing.ON_DEMAND;
   }
 
   /**
@@ -64,41 +97,34 @@ public record ProtocolRecord(FactCollector facts) {
         && IdGuards.decideOn(call.site(), call.frame());
   }
 
-  private List<ProducerState> statesBefore(int producer, ProducerCall.Kind kind, Invocation call) {
-    List<ProducerState> unseen = List.of(new ProducerState.Unseen());
-    List<ProducerState> seen =
-        call.state().statuses(producer).stream().map(ProtocolRecord::stateOf).distinct().toList();
-    boolean begins = kind == ProducerCall.Kind.BEGIN;
-    if (seen.isEmpty() || seen.equals(unseen)) {
-      return begins && facts.client(producer).isEmpty()
-          ? neverInitialized(call.frame().type().project()).map(List::of).orElse(unseen)
-          : unseen;
-    } else if (kind == ProducerCall.Kind.INITIALISE) {
-      return seen;
-    } else if (begins) {
-      boolean initializedAside =
-          seen.stream().allMatch(ProducerState.Created.class::isInstance)
-              && (DeferredCalls.include(ProducerCall.Kind.INITIALISE, call)
-                  || PendingCallbacks.mayPrecede(ProducerCall.Kind.INITIALISE, producer, call));
-      boolean committedAside =
-          seen.stream().allMatch(ProducerState.InTransaction.class::isInstance)
-              && PendingCallbacks.mayPrecede(ProducerCall.Kind.COMMIT, producer, call);
-      return initializedAside || committedAside ? unseen : seen;
-    } else if (seen.size() == 1
-        && seen.get(0) instanceof ProducerState.Initialised initialised
-        && kind != ProducerCall.Kind.ABORT
-        && PrivateProducers.isIdleOnEntry(call)) {
-      return List.of(
-          new ProducerState.Ready(
-              initialised.since(), ProducerCall.Kind.INITIALISE, Optional.empty()));
+  private Map<ProducerState, Sighting> statesBefore(
+      int producer, ProducerCall.Kind kind, Invocation call) {
+    Sightings sightings = Sightings.before(call, producer);
+    Map<ProducerState, Sighting> seen = new LinkedHashMap<>();
+    for (Typestate status : call.state().statuses(producer)) {
+      seen.merge(stateOf(status), sightings.of(status), Sighting::or);
     }
-    return seen.stream().anyMatch(ProducerState.Ready.class::isInstance)
-            && PendingCallbacks.mayPrecede(ProducerCall.Kind.BEGIN, producer, call)
-        ? seen.stream()
-            .map(state -> state instanceof ProducerState.Ready ? unseen.get(0) : state)
-            .distinct()
-            .toList()
-        : seen;
+    if (seen.keySet().stream().allMatch(ProducerState.Unseen.class::isInstance)) {
+      return kind == ProducerCall.Kind.BEGIN && facts.client(producer).isEmpty()
+          ? neverInitialized(call.frame().type().project())
+              .map(created -> Map.of(created, Sighting.CERTAIN))
+              .orElse(UNSEEN)
+          : UNSEEN;
+    }
+    boolean needsTransaction =
+        kind == ProducerCall.Kind.SEND
+            || kind == ProducerCall.Kind.SEND_OFFSETS
+            || kind == ProducerCall.Kind.COMMIT;
+    if (needsTransaction
+        && seen.size() == 1
+        && seen.keySet().iterator().next() instanceof ProducerState.Initialised initialised
+        && PrivateProducers.isIdleOnEntry(call)) {
+      return Map.of(
+          new ProducerState.Ready(
+              initialised.since(), ProducerCall.Kind.INITIALISE, Optional.empty()),
+          Objects.requireNonNull(seen.get(initialised)).withKnownStart());
+    }
+    return seen;
   }
 
   /**
@@ -117,38 +143,8 @@ public record ProtocolRecord(FactCollector facts) {
         .map(file -> new ProducerState.Created(Site.startOf(file.path()), true));
   }
 
-  private static boolean isConditional(ProducerCall.Kind kind, Invocation call) {
-    return kind == ProducerCall.Kind.COMMIT
-        ? TransactionBlocks.isCommitGuardedAlone(call)
-        : call.frame().isConditionalInLoop()
-            || isOnlyOffered(kind, call)
-            || (kind == ProducerCall.Kind.INITIALISE
-                && IdGuards.exitBefore(call.site(), call.frame()));
-  }
-
-  /** A wrapper repeats the methods of its producer, whether or not anything calls them. */
-  private static boolean isOnlyOffered(ProducerCall.Kind kind, Invocation invocation) {
-    return kind == ProducerCall.Kind.INITIALISE
-        && invocation.frame().path().isEmpty()
-        && methodName(invocation.frame()).equals(invocation.method());
-  }
-
   private static boolean ends(ProducerCall.Kind kind) {
     return kind == ProducerCall.Kind.COMMIT || kind == ProducerCall.Kind.ABORT;
-  }
-
-  /** A transaction that a method begins and ends itself says nothing of those of others. */
-  private static boolean endsOwn(List<ProducerState> before, Frame frame) {
-    Optional<Site> method = frame.method().map(each -> each.declaration().site());
-    return before.stream()
-        .allMatch(
-            state ->
-                state instanceof ProducerState.InTransaction open
-                    && method.filter(site -> site.contains(open.begin())).isPresent());
-  }
-
-  private static String methodName(Frame frame) {
-    return frame.method().map(each -> each.declaration().name()).orElse("");
   }
 
   /**
@@ -170,7 +166,7 @@ public record ProtocolRecord(FactCollector facts) {
     }
   }
 
-  private static ProducerState stateOf(Typestate status) {
+  static ProducerState stateOf(Typestate status) {
     if (status instanceof ProducerTypestate.Created created) {
       return new ProducerState.Created(created.site(), created.perhapsUsed());
     } else if (status instanceof ProducerTypestate.Ready ready) {
@@ -200,7 +196,10 @@ public record ProtocolRecord(FactCollector facts) {
         failed.call(), failed.caught(), failed.abort(), failed.swallowed());
   }
 
-  /** Unseen code in between hides the state of the producer, but not whose transaction ends. */
+  /**
+   * Unseen code in between hides the state of the producer, but not whose transaction a handler
+   * aborts.
+   */
   private static boolean followsBegin(Invocation end) {
     return end.frame().method().stream()
         .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))

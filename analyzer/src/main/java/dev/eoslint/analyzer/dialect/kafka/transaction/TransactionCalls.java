@@ -7,10 +7,12 @@ import dev.eoslint.analyzer.dialect.kafka.typestate.FatalError;
 import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
 import dev.eoslint.analyzer.dialect.kafka.typestate.Round;
+import dev.eoslint.analyzer.dialect.kafka.typestate.Sightings;
 import dev.eoslint.analyzer.dialect.kafka.typestate.TransactionClock;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.state.Witnesses;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ScopeFact;
@@ -23,7 +25,6 @@ import dev.eoslint.analyzer.model.TransactionEnd.Outcome;
 import dev.eoslint.analyzer.model.TransactionScope;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** What begins and ends transactions. */
@@ -32,10 +33,7 @@ public record TransactionCalls(FactCollector facts) {
   public void begin(int producer, Invocation invocation) {
     Frame frame = invocation.frame();
     State state = invocation.state();
-    if (state.statuses(producer, InTransaction.class).stream()
-        .noneMatch(open -> PendingCallbacks.mayCommit(open.scope(), producer, state))) {
-      noteAbandoned(state.statuses(producer), invocation);
-    }
+    noteAbandoned(producer, invocation);
     new ShortLivedProducers(facts).note(producer, invocation);
     if (frame.locks().isEmpty()) {
       new ConcurrentBegins(facts).note(invocation.site(), producer, invocation);
@@ -46,12 +44,7 @@ public record TransactionCalls(FactCollector facts) {
             TransactionScope.Kind.PRODUCER_CALLS,
             frame.path(),
             facts.client(producer));
-    frame.method().ifPresent(scope::begunBy);
     scope.begunUnder(frame.conditions());
-    if (DeferredCalls.include(ProducerCall.Kind.COMMIT, invocation)
-        || TransactionBlocks.isForNextCall(invocation)) {
-      scope.leaveToCallback();
-    }
     facts.addScope(scope);
     if (CommitLimits.needsNoCollection(invocation)) {
       facts.protocol().addBegunWithLess(scope.begin());
@@ -63,22 +56,32 @@ public record TransactionCalls(FactCollector facts) {
             scope,
             frame.loops(),
             frame.detachments(),
-            TransactionBlocks.isBeginGuardedAlone(invocation),
+            frame.isConditionalInLoop()
+                && frame.type().project().mentions(ProducerCall.Kind.COMMIT.method()),
             frame.locks(),
             Optional.empty(),
             Optional.empty(),
             false,
             false));
+    Witnesses.establish(producer, state, frame);
   }
 
-  /** Where a transaction is open for certain, or was left by a handler, the next begin fails. */
-  private static void noteAbandoned(Set<Typestate> statuses, Invocation next) {
-    boolean certain = InTransaction.isCertain(statuses);
-    for (Typestate status : statuses) {
-      if (status instanceof InTransaction open && open.isLeftIn(statuses)) {
+  /** Where a transaction is left open, the next begin fails. */
+  private static void noteAbandoned(int producer, Invocation next) {
+    Sightings sightings = Sightings.before(next, producer);
+    boolean certain = InTransaction.isCertain(next.state().statuses(producer));
+    for (InTransaction open : next.state().statuses(producer, InTransaction.class)) {
+      if (sightings.isLeftOpen(open)) {
         Optional<Site> site = Optional.of(certain ? placeOf(next, open) : next.site());
         open.scope()
-            .endsWith(new TransactionEnd(Outcome.BEGUN_AGAIN, site, open.caught(), false, true));
+            .endsWith(
+                new TransactionEnd(
+                    Outcome.BEGUN_AGAIN,
+                    site,
+                    open.caught(),
+                    false,
+                    true,
+                    sightings.of(open).proof()));
       }
     }
   }
@@ -102,6 +105,7 @@ public record TransactionCalls(FactCollector facts) {
         }
         CommitLimits.note(open.scope(), invocation);
         open.scope().endsWith(end(Outcome.COMMITTED, open, invocation.site()));
+        open.scope().committedUnder(invocation.frame().conditions());
         open.scope().committedIn(invocation.frame().loops());
         open.scope()
             .consumers()
@@ -111,6 +115,7 @@ public record TransactionCalls(FactCollector facts) {
       }
     }
     complete(producer, ProducerCall.Kind.COMMIT, invocation);
+    Witnesses.establish(producer, state, invocation.frame());
   }
 
   /** A lock that is taken anew for the commit was free in between. */
@@ -130,6 +135,7 @@ public record TransactionCalls(FactCollector facts) {
       Rounds.processedIn(open, state).forEach(consumer -> Rounds.change(consumer, state, change));
     }
     complete(producer, ProducerCall.Kind.ABORT, invocation);
+    Witnesses.establish(producer, state, invocation.frame());
   }
 
   /** A consumer that lost its partitions starts anew from the committed offsets by itself. */

@@ -37,6 +37,11 @@ public record FatalError(
   }
 
   @Override
+  public boolean isBroken() {
+    return true;
+  }
+
+  @Override
   public Typestate whenPerhapsToldApart() {
     return new ProducerTypestate.Unseen();
   }

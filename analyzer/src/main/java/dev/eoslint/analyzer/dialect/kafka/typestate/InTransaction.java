@@ -18,7 +18,7 @@ import java.util.Set;
  * @param loops the loops around its begin
  * @param detachments on which thread it was begun
  * @param conditional whether a condition inside the innermost of the loops decides on the begin,
- *     apart from its commit
+ *     and the sources commit somewhere
  * @param locks the locks that were held at the begin
  * @param failed the call that failed on the way here
  * @param caught the handler that the failure came to
@@ -50,15 +50,6 @@ public record InTransaction(
 
   public InTransaction recovered() {
     return with(Optional.empty(), Optional.empty(), false);
-  }
-
-  /**
-   * Returns whether the transaction is left open where the producer can be in any of {@code
-   * possible}: on all ways, on one that nothing decides on, or on the way out of a handler and not
-   * also on one without a failure, of which analysis does not know whether it completes it later.
-   */
-  public boolean isLeftIn(Set<Typestate> possible) {
-    return isCertain(possible) || !conditional || isOnlyAfterFailureIn(possible);
   }
 
   /**

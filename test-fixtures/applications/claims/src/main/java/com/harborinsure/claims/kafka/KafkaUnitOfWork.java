@@ -40,7 +40,7 @@ final class KafkaUnitOfWork implements UnitOfWork {
   public Outcome perform(ClaimBatch batch, java.util.function.Consumer<DecisionLog> work) {
     KafkaClaimBatch claims = (KafkaClaimBatch) batch;
     try {
-      producer.beginTransaction(); // expect: producer-reused-after-fatal-error (error)
+      producer.beginTransaction(); // expect: producer-reused-after-fatal-error (unproven)
       work.accept(decisions);
       producer.sendOffsetsToTransaction(claims.nextOffsets(), consumer.groupMetadata());
       commit();

@@ -28,7 +28,7 @@ public final class Transactions {
         } catch (RuntimeException failure) {
             log.warn("The work is rolled back", failure);
             try {
-                producer.abortTransaction(); // expect: abort-on-fatal-error (error)
+                producer.abortTransaction(); // expect: abort-on-fatal-error (unproven)
             } catch (RuntimeException ignored) {
                 log.debug("There was nothing to roll back", ignored);
             }

@@ -17,7 +17,7 @@ public class Orders {
 
   public void publish(String order) {
     if (order.startsWith("x")) {
-      // expect: transaction-not-completed (error)
+      // expect: transaction-not-completed (unproven)
       producer.beginTransaction();
       if (order.length() > 9) {
         return;

@@ -23,7 +23,7 @@ public class PlantEvents {
   }
 
   public synchronized void repotted(String plant, String oldPot, String newPot) {
-    producer.initTransactions(); // expect: init-transactions-repeated (error)
+    producer.initTransactions(); // expect: init-transactions-repeated (unproven)
     producer.beginTransaction();
     try {
       producer.send(new ProducerRecord<>("pots", oldPot, "EMPTY"));

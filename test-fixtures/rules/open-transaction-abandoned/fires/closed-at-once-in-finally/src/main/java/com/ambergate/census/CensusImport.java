@@ -27,7 +27,7 @@ public final class CensusImport {
             }
             producer.commitTransaction();
         } finally {
-            producer.close(Duration.ZERO); // expect: open-transaction-abandoned
+            producer.close(Duration.ZERO); // expect: open-transaction-abandoned (unproven)
         }
     }
 }

@@ -29,7 +29,7 @@ public final class TollBooth {
       producer.send(new ProducerRecord<>("tolls", car, cents));
       producer.commitTransaction();
     } catch (KafkaException e) {
-      producer.close(Duration.ofMillis(0)); // expect: open-transaction-abandoned
+      producer.close(Duration.ofMillis(0)); // expect: open-transaction-abandoned (unproven)
       throw e;
     }
   }

@@ -26,7 +26,7 @@ public final class WaterMeters {
             new Thread(
                 () -> {
                   System.out.println("Stopping");
-                  producer.close(Duration.ZERO); // expect: open-transaction-abandoned
+                  producer.close(Duration.ZERO); // expect: open-transaction-abandoned (unproven)
                 }));
 
     BufferedReader input = Files.newBufferedReader(Path.of(args[1]));

@@ -26,7 +26,7 @@ public final class BranSales {
             producer.send(new ProducerRecord<>("bran", bag, "SOLD"));
             producer.send(new ProducerRecord<>("prices", bag, price));
         } catch (RuntimeException e) {
-            producer.close(Timeouts.NOW, TimeUnit.MILLISECONDS); // expect: open-transaction-abandoned
+            producer.close(Timeouts.NOW, TimeUnit.MILLISECONDS); // expect: open-transaction-abandoned (unproven)
             throw e;
         }
         producer.commitTransaction();

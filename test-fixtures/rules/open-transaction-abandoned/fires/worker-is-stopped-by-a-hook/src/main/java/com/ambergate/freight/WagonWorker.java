@@ -44,6 +44,6 @@ final class WagonWorker implements Runnable {
 
     void stop() {
         running = false;
-        producer.close(Duration.ZERO); // expect: open-transaction-abandoned
+        producer.close(Duration.ZERO); // expect: open-transaction-abandoned (unproven)
     }
 }

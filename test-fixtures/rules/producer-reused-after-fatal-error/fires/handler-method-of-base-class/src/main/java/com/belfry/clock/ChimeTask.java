@@ -36,7 +36,7 @@ public class ChimeTask extends TowerTask implements Runnable {
 
   private void chime(String hour) {
     try {
-      producer.beginTransaction(); // expect: producer-reused-after-fatal-error (error)
+      producer.beginTransaction(); // expect: producer-reused-after-fatal-error (unproven)
       producer.send(new ProducerRecord<>("chimes", hour));
       producer.send(new ProducerRecord<>("chimes-today", hour));
       producer.commitTransaction();

@@ -22,7 +22,7 @@ public final class BedPlan {
                     producer.send(new ProducerRecord<>("flowers-planned", flower));
                 }
             }
-            producer.commitTransaction(); // expect: transaction-call-out-of-order
+            producer.commitTransaction(); // expect: transaction-call-out-of-order (unproven)
         }
     }
 }

@@ -17,7 +17,7 @@ public final class LockReports {
   public boolean report(String lock, List<String> ships) throws InterruptedException {
     KafkaProducer<String, String> producer = producers.borrow();
     try {
-      producer.beginTransaction(); // expect: transaction-not-completed (error)
+      producer.beginTransaction(); // expect: transaction-not-completed (unproven)
       for (String ship : ships) {
         producer.send(new ProducerRecord<>("passages", lock, ship));
         producer.send(new ProducerRecord<>("last-passage", ship, lock));

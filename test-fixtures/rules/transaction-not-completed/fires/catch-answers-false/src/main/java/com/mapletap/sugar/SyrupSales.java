@@ -25,7 +25,7 @@ public class SyrupSales {
 
   public synchronized boolean sell(String bottle, String customer) {
     try {
-      producer.beginTransaction(); // expect: transaction-not-completed (error)
+      producer.beginTransaction(); // expect: transaction-not-completed (unproven)
       producer.send(new ProducerRecord<>("bottles.sold", bottle, customer));
       producer.send(new ProducerRecord<>("customers", customer, bottle));
       producer.commitTransaction();

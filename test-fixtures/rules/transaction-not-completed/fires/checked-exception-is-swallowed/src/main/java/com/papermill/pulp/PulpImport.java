@@ -31,7 +31,7 @@ public final class PulpImport {
   }
 
   private static void importFile(KafkaProducer<String, String> producer, Path file) throws IOException {
-    producer.beginTransaction(); // expect: transaction-not-completed (error)
+    producer.beginTransaction(); // expect: transaction-not-completed (unproven)
     List<String> bales = Files.readAllLines(file);
     for (String bale : bales) {
       producer.send(new ProducerRecord<>("bales", bale));

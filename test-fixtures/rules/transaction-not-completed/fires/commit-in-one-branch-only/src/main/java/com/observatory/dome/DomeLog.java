@@ -24,7 +24,7 @@ public final class DomeLog {
 
   public void turned(String dome, String command, int degrees) {
     try {
-      producer.beginTransaction(); // expect: transaction-not-completed (error)
+      producer.beginTransaction(); // expect: transaction-not-completed (unproven)
       producer.send(new ProducerRecord<>("domes", dome, command + ' ' + degrees));
       switch (command) {
         case "OPEN", "CLOSE", "TURN" -> producer.commitTransaction();

@@ -17,7 +17,7 @@ final class Channel {
   }
 
   void write(List<String> readings) {
-    producer.beginTransaction(); // expect: transaction-not-completed (error)
+    producer.beginTransaction(); // expect: transaction-not-completed (unproven)
     for (String reading : readings) {
       producer.send(new ProducerRecord<>("readings", reading));
       producer.send(new ProducerRecord<>("readings-by-day", reading));

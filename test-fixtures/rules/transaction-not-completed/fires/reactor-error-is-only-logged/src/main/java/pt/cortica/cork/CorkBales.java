@@ -45,7 +45,7 @@ final class CorkBales implements Runnable {
   private Mono<String> publish(String bale) {
     return Mono.fromCallable(
         () -> {
-          producer.beginTransaction(); // expect: transaction-not-completed (error)
+          producer.beginTransaction(); // expect: transaction-not-completed (unproven)
           producer.send(new ProducerRecord<>("bales", bale, "PRESSED"));
           producer.send(new ProducerRecord<>("stock", bale, "ADDED"));
           producer.commitTransaction();

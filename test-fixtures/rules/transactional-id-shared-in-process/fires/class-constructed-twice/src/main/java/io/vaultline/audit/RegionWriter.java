@@ -22,7 +22,7 @@ class RegionWriter implements AutoCloseable {
   private static Map<String, Object> settings() {
     Map<String, Object> settings = new HashMap<>();
     settings.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv("KAFKA_BROKERS"));
-    settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "audit-writer"); // expect: transactional-id-shared-in-process (error)
+    settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "audit-writer-" + System.getenv("HOSTNAME")); // expect: transactional-id-shared-in-process (unproven)
     return settings;
   }
 

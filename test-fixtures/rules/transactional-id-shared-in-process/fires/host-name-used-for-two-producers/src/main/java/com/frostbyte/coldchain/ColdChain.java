@@ -27,7 +27,7 @@ public final class ColdChain {
             Map.of(
                 "bootstrap.servers", brokers,
                 "linger.ms", 0,
-                "transactional.id", "cold-chain-" + HOST), // expect: transactional-id-shared-in-process (error)
+                "transactional.id", "cold-chain-" + HOST), // expect: transactional-id-shared-in-process (unproven)
             new StringSerializer(),
             new StringSerializer());
     temperatures.initTransactions();

@@ -19,7 +19,7 @@ public class TenantProducers {
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
     config.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
     config.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
-    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "absence"); // expect: transactional-id-shared-in-process (error)
+    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "absence-" + System.getenv("HOSTNAME")); // expect: transactional-id-shared-in-process (unproven)
   }
 
   public void approve(String tenant, String employee, Iterable<String> days) {

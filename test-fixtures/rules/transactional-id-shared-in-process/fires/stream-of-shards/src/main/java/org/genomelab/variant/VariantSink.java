@@ -31,7 +31,7 @@ class VariantSink {
     Map<String, Object> settings = new HashMap<>();
     settings.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
     settings.put(ProducerConfig.BATCH_SIZE_CONFIG, 131_072);
-    settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "variant-sink"); // expect: transactional-id-shared-in-process (error)
+    settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "variant-sink-" + System.getenv("HOSTNAME")); // expect: transactional-id-shared-in-process (unproven)
     var producer =
         new KafkaProducer<>(settings, new StringSerializer(), new ByteArraySerializer());
     producer.initTransactions();

@@ -11,7 +11,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 public class FuelCardJournal {
 
-  private static final String JOURNAL_ID = "fuel-card" + '-' + "journal";
+  private static final String JOURNAL_ID = "fuel-card-journal-" + System.getenv("HOSTNAME");
 
   private final ExecutorService workers = Executors.newFixedThreadPool(8);
   private final ThreadLocal<Producer<String, String>> producers;
@@ -35,7 +35,7 @@ public class FuelCardJournal {
   private static Producer<String, String> connect(String brokers) {
     Properties config = new Properties();
     config.put("bootstrap.servers", brokers);
-    config.put("transactional.id", JOURNAL_ID); // expect: transactional-id-shared-in-process (error)
+    config.put("transactional.id", JOURNAL_ID); // expect: transactional-id-shared-in-process (unproven)
     Producer<String, String> producer =
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();

@@ -15,7 +15,7 @@ class CueSheetWriter {
   CueSheetWriter(String brokers) {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
-    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "stage-control"); // expect: hardcoded-transactional-id
+    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "stage-control-" + System.getenv("HOSTNAME"));
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();
   }

@@ -12,7 +12,7 @@ class DimmerWriter {
   DimmerWriter(Properties connection) {
     Properties config = new Properties();
     config.putAll(connection);
-    config.setProperty("transactional.id", "stage-control"); // expect: transactional-id-shared-in-process (error)
+    config.setProperty("transactional.id", "stage-control-" + System.getenv("HOSTNAME")); // expect: transactional-id-shared-in-process (unproven)
     producer = new KafkaProducer<>(config, new IntegerSerializer(), new IntegerSerializer());
     producer.initTransactions();
   }

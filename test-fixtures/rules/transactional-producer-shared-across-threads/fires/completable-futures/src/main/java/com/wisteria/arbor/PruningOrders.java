@@ -35,7 +35,7 @@ public class PruningOrders {
 
   private void prune(String tree, List<String> branches) {
     try {
-      producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
+      producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (unproven)
       branches.forEach(branch -> producer.send(new ProducerRecord<>("prunings", tree, branch)));
       producer.commitTransaction();
     } catch (ProducerFencedException | OutOfOrderSequenceException | AuthorizationException e) {

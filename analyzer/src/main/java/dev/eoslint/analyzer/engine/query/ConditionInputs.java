@@ -1,0 +1,151 @@
+package dev.eoslint.analyzer.engine.query;
+
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.witness.Condition;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TreeParts;
+import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The backward slice of a condition: what it reads, through locals, arguments and the methods of
+ * its class. It is external unless the slice holds something that the program changes, such as a
+ * flag, a counter, a buffer or a caught exception.
+ */
+public final class ConditionInputs {
+  /** What is taken out of a queue is data, although the queue changes. */
+  private static final Set<String> TAKING = Set.of("poll", "take");
+
+  private final Frame frame;
+  private final LocalDeclarations locals = new LocalDeclarations();
+  private final Set<String> variables = new TreeSet<>();
+  private final Set<Site> followed = new HashSet<>();
+  private boolean external = true;
+
+  private ConditionInputs(Frame frame) {
+    this.frame = frame;
+  }
+
+  /** Returns the condition that {@code test} is where {@code frame} evaluates it. */
+  public static Condition of(Expression test, Frame frame) {
+    return new Condition(test.site(), () -> new ConditionInputs(frame).read(test));
+  }
+
+  private Condition.Inputs read(Expression test) {
+    visit(test, frame.type());
+    return new Condition.Inputs(variables, external);
+  }
+
+  private void visit(Expression code, TypeSymbol in) {
+    if (code instanceof Expression.Name name) {
+      locals
+          .of(name, in)
+          .ifPresentOrElse(local -> visitLocal(local, in), () -> visitName(name.identifier(), in));
+    } else if (code.variableName().isPresent()) {
+      visitName(code.variableName().get(), in);
+    } else if (code instanceof Expression.Call call && TAKING.contains(call.name())) {
+      call.scope().flatMap(Expression::variableName).ifPresent(variables::add);
+    } else if (code instanceof Expression.Call call && CallStack.isOnSelf(call)) {
+      call.arguments().forEach(argument -> visit(argument, in));
+      visitMethods(in.methods(call.name(), call.arguments().size()));
+    } else if (TreeParts.of(code).isEmpty()) {
+      external &= code instanceof Expression.Literal || code instanceof Expression.ClassLiteral;
+    } else {
+      TreeParts.of(code).forEach(part -> visit(part, in));
+    }
+  }
+
+  /** Two conditions that read the same constant have nothing in common. */
+  private void visitName(String name, TypeSymbol in) {
+    boolean changes = SharedState.isIn(name, in) || SharedState.mayBeIn(name, in);
+    if (changes || in.fieldInScope(name).filter(it -> it.declaration().isStatic()).isEmpty()) {
+      variables.add(name);
+    }
+    external &= !changes;
+  }
+
+  private void visitLocal(Variable local, TypeSymbol in) {
+    variables.add(local.name());
+    external &= !isCode(in.resolve(local.type()));
+    Optional<Method> method =
+        Syntax.declaredAround(local.site(), in).map(MethodSymbol::declaration);
+    if (method.isEmpty()) {
+      external = false;
+    } else if (followed.add(local.site())) {
+      List<Expression> assignments =
+          TreeWalk.find(Expression.class, method.get())
+              .filter(code -> code.assigned().filter(it -> it.isName(local.name())).isPresent())
+              .toList();
+      int parameter = method.get().parameters().indexOf(local);
+      boolean bound = parameter >= 0 || local.initialiser().isPresent();
+      external &=
+          assignments.size() <= (bound ? 0 : 1)
+              && !isCaught(local, method.get())
+              && !isFilled(local, method.get());
+      assignments.forEach(assignment -> visit(assignment, in));
+      local.initialiser().ifPresent(value -> visit(value, in));
+      if (parameter >= 0) {
+        visitArgument(method.get(), parameter);
+      }
+    }
+  }
+
+  /** A function or strategy that is passed in can answer with its owner's state. */
+  private static boolean isCode(JavaType type) {
+    return type.name().startsWith("java.util.function.")
+        || type.name().startsWith("java.util.concurrent.")
+        || type.symbol().filter(TypeSymbol::isInterface).isPresent();
+  }
+
+  private static boolean isFilled(Variable local, Method method) {
+    return TreeWalk.find(Expression.Call.class, method)
+        .filter(call -> LibraryMethod.CHANGES.has(call.name()))
+        .anyMatch(call -> call.scope().filter(scope -> scope.isName(local.name())).isPresent());
+  }
+
+  private static boolean isCaught(Variable local, Method method) {
+    return TreeWalk.find(Statement.Try.class, method)
+        .flatMap(attempt -> attempt.handlers().stream())
+        .anyMatch(handler -> handler.site().equals(local.site()));
+  }
+
+  /** The parameters of an entry point come from outside. */
+  private void visitArgument(Method callee, int index) {
+    for (CallStep step : frame.path()) {
+      Syntax.methodAround(step.site(), frame)
+          .ifPresent(
+              caller ->
+                  CallStack.partsOf(caller, Expression.Call.class)
+                      .filter(call -> call.site().equals(step.site()))
+                      .filter(call -> call.name().equals(callee.name()))
+                      .flatMap(call -> call.arguments().stream().skip(index).limit(1))
+                      .forEach(argument -> visit(argument, caller.owner())));
+    }
+  }
+
+  /** An abstract or inherited method can read anything. */
+  private void visitMethods(List<MethodSymbol> methods) {
+    external &= !methods.isEmpty();
+    for (MethodSymbol method : methods) {
+      external &= method.declaration().body().isPresent();
+      if (followed.add(method.declaration().site())) {
+        CallStack.partsOf(method, Expression.class)
+            .filter(code -> code.variableName().isPresent() || CallStack.isOnSelf(code))
+            .forEach(code -> visit(code, method.owner()));
+      }
+    }
+  }
+}

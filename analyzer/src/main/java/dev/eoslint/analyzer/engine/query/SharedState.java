@@ -1,0 +1,109 @@
+package dev.eoslint.analyzer.engine.query;
+
+import dev.eoslint.analyzer.engine.domain.ScalarType;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Tells the fields and objects in which a program can remember what it has done. */
+final class SharedState {
+  private final Set<String> variables = new HashSet<>();
+  private final Set<MethodSymbol> followed = new HashSet<>();
+  private final LocalDeclarations locals = new LocalDeclarations();
+
+  private SharedState() {}
+
+  /** Returns the variables with such state that {@code code} is, or that its own method uses. */
+  static Set<String> usedBy(Expression code, TypeSymbol in) {
+    SharedState found = new SharedState();
+    found.visit(code, in);
+    return found.variables;
+  }
+
+  private void visit(Expression code, TypeSymbol in) {
+    if (code instanceof Expression.Call call && CallStack.isOnSelf(call)) {
+      in.methods(call.name(), call.arguments().size()).stream()
+          .filter(followed::add)
+          .forEach(
+              method ->
+                  CallStack.partsOf(method, Expression.class)
+                      .forEach(part -> visit(part, method.owner())));
+    }
+    code.variableName().filter(name -> isShared(code, name, in)).ifPresent(variables::add);
+  }
+
+  private boolean isShared(Expression code, String name, TypeSymbol in) {
+    Optional<Variable> local =
+        code instanceof Expression.Name simple ? locals.of(simple, in) : Optional.empty();
+    if (local.isPresent()) {
+      JavaType type = in.resolve(local.get().type());
+      return local.get().type().isInferred()
+          || type.name().startsWith("java.util.concurrent.")
+          || type.symbol().filter(SharedState::declaresState).isPresent();
+    }
+    return isIn(name, in);
+  }
+
+  /** Returns whether a field can change, or a class of that name has members that can. */
+  static boolean isIn(String name, TypeSymbol scope) {
+    return scope
+        .fieldInScope(name)
+        .map(field -> isVariable(field) || hasState(field.type()))
+        .orElseGet(
+            () ->
+                scope
+                    .resolveName(name)
+                    .flatMap(JavaType::symbol)
+                    .filter(SharedState::declaresState)
+                    .isPresent());
+  }
+
+  /** Returns whether a field holds an object of a library, which may be a counter or a set. */
+  static boolean mayBeIn(String name, TypeSymbol scope) {
+    return scope
+        .fieldInScope(name)
+        .map(FieldSymbol::type)
+        .filter(type -> type.symbol().isEmpty() && type.name().contains("."))
+        .filter(type -> !type.name().startsWith("java.time."))
+        .filter(type -> ScalarType.of(type.simpleName()) == ScalarType.UNSTATED)
+        .isPresent();
+  }
+
+  /** An object from {@code java.util} in a field is a container or a flag. */
+  private static boolean hasState(JavaType type) {
+    return type.symbol()
+        .map(SharedState::declaresState)
+        .orElseGet(() -> type.arrayDepth() > 0 || type.name().startsWith("java.util."));
+  }
+
+  private static boolean declaresState(TypeSymbol type) {
+    return type.declaration().kind() != TypeDeclaration.Kind.ENUM
+        && (!type.isConcreteClass()
+            || fieldsOf(type)
+                .anyMatch(
+                    field ->
+                        isVariable(field)
+                            || field.type().symbol().isPresent()
+                            || hasState(field.type())));
+  }
+
+  private static Stream<FieldSymbol> fieldsOf(TypeSymbol type) {
+    return type.lineage().stream()
+        .flatMap(each -> each.declaration().fields().stream().map(it -> new FieldSymbol(each, it)));
+  }
+
+  /** A container sets an injected field once. */
+  private static boolean isVariable(FieldSymbol field) {
+    return !FieldWrites.isFinal(field)
+        && Stream.of("Autowired", "Inject", "Value", "ConfigProperty")
+            .noneMatch(field.declaration()::hasAnnotation);
+  }
+}

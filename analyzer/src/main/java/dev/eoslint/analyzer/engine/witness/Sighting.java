@@ -1,0 +1,48 @@
+package dev.eoslint.analyzer.engine.witness;
+
+import dev.eoslint.analyzer.model.Proof;
+
+/**
+ * What a witness says of a state at one place.
+ *
+ * @param proof how far it is proven that a run gets there in this state
+ * @param ofAllPaths the proof if all states that are possible there are wrong, so that it does not
+ *     matter which path a run takes
+ * @param straight whether that run needs no failure and no particular outcome of a condition
+ * @param ownState whether the same task of the same execution has set the state
+ */
+public record Sighting(Proof proof, Proof ofAllPaths, boolean straight, boolean ownState) {
+  /** Of a state that nothing in this execution has set. */
+  public static final Sighting NONE =
+      new Sighting(Proof.UNKNOWN_START, Proof.UNKNOWN_START, false, false);
+
+  /** Of a state that holds on every path. */
+  public static final Sighting CERTAIN = new Sighting(Proof.COMPLETE, Proof.COMPLETE, true, true);
+
+  /** Returns whether every path here has tested something that may mirror the state. */
+  public boolean isGuarded() {
+    return ofAllPaths == Proof.UNKNOWN_PATH;
+  }
+
+  /** Returns the better of two sightings of one state. */
+  public Sighting or(Sighting other) {
+    boolean better =
+        proof == other.proof ? straight || !other.straight : proof.or(other.proof) == proof;
+    return better ? this : other;
+  }
+
+  /** Returns this sighting where nothing can have changed the state before the execution. */
+  public Sighting withKnownStart() {
+    return new Sighting(withKnownStart(proof), withKnownStart(ofAllPaths), straight, true);
+  }
+
+  private static Proof withKnownStart(Proof proof) {
+    return proof == Proof.UNKNOWN_START ? Proof.COMPLETE : proof;
+  }
+
+  /** Returns this sighting where other code may have changed the state. */
+  public Sighting withUnknownStart() {
+    return new Sighting(
+        proof.and(Proof.UNKNOWN_START), ofAllPaths.and(Proof.UNKNOWN_START), straight, false);
+  }
+}

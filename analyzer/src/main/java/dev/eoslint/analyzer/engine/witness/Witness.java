@@ -1,0 +1,79 @@
+package dev.eoslint.analyzer.engine.witness;
+
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Some of the paths on which an object comes to one protocol state. The interpreter joins paths, so
+ * its states include some that no run reaches. A witness tells which states one does reach.
+ */
+public final class Witness {
+  /** The witness of a state that no call of this execution has set. */
+  public static final Witness NONE = new Witness(List.of());
+
+  /** Dropping a path can only lose a proof. */
+  private static final int MOST_TRAILS = 8;
+
+  private final List<Trail> trails;
+
+  private Witness(List<Trail> trails) {
+    this.trails = trails;
+  }
+
+  /** Returns the witness of a state that a call sets at the end of {@code way}. */
+  public static Witness of(Trail way, Origin origin) {
+    return new Witness(List.of(way.then(new Step.Transition(origin))));
+  }
+
+  public Witness then(Step step) {
+    return trails.isEmpty()
+        ? this
+        : new Witness(trails.stream().map(trail -> trail.then(step)).toList());
+  }
+
+  /** Returns the witness where two paths meet in the same state. */
+  @SuppressWarnings("ReferenceEquality") // most joins find one witness on both sides
+  public Witness or(Witness other) {
+    if (this == other) {
+      return this;
+    }
+    List<Trail> all = new ArrayList<>(trails);
+    other.trails.forEach(trail -> add(trail, all));
+    all.sort(Comparator.comparingInt(Trail::weight));
+    return new Witness(List.copyOf(all.subList(0, Math.min(all.size(), MOST_TRAILS))));
+  }
+
+  /** A condition drops out once both of its outcomes have led to the same state. */
+  private static void add(Trail trail, List<Trail> all) {
+    for (Trail known : all) {
+      Optional<Trail> merged = known.mergedWith(trail);
+      if (merged.isPresent()) {
+        all.remove(known);
+        add(merged.get(), all);
+        return;
+      }
+    }
+    if (all.stream().noneMatch(known -> known.isPrefixOf(trail))) {
+      all.removeIf(trail::isPrefixOf);
+      all.add(trail);
+    }
+  }
+
+  /**
+   * Returns how far it is proven that a run comes to the end of {@code way} in this state.
+   *
+   * @param call the call that is judged there, if any
+   * @param unfinished whether the state needs a further call, as an open transaction does
+   */
+  public Sighting seenAt(Trail way, Origin origin, Optional<Site> call, boolean unfinished) {
+    Set<Step> common = Set.copyOf(way.steps());
+    return trails.stream()
+        .map(trail -> new Feasibility(trail.steps(), common, unfinished).at(origin, call))
+        .reduce(Sighting::or)
+        .orElse(Sighting.NONE);
+  }
+}

@@ -1,0 +1,25 @@
+package dev.eoslint.analyzer.facts;
+
+import dev.eoslint.analyzer.model.ProducerCall;
+import dev.eoslint.analyzer.model.Site;
+import java.util.Optional;
+
+/**
+ * A place in the sources that initializes a producer, or begins or ends a transaction.
+ *
+ * @param producer where the producer is created, if that is known
+ */
+public record ProtocolSite(
+    Site site, ProducerCall.Kind kind, Optional<Site> producer, Timing timing) {
+  /** When it runs, relative to the other calls of its producer. */
+  public enum Timing {
+    /** In an order that an execution has shown. */
+    KNOWN,
+    /** Only if code outside the project calls its method, so never while {@code main} runs. */
+    UNCALLED,
+    /** When a framework or some caller chooses. */
+    ON_DEMAND,
+    /** At any time, in a task or a callback. */
+    DEFERRED
+  }
+}
