@@ -8,8 +8,10 @@ import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.state.Constants;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.ir.AnnotationMembers;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
@@ -173,6 +175,8 @@ record Construction(Interpreter interpreter) {
             new FieldSymbol(type, field),
             AbstractValue.known("false", field.site()),
             at.state());
+      } else if (isLazyClient(field, type, self, at) && !isSet(field, type, self, at)) {
+        Fields.write(self, new FieldSymbol(type, field), new AbstractValue.Null(), at.state());
       } else if (!field.isStatic() && field.initialiser().isPresent()) {
         initials.add(new Initial(field.site(), () -> initialise(field, self, inside)));
       }
@@ -194,6 +198,29 @@ record Construction(Interpreter interpreter) {
         && field.initialiser().isEmpty()
         && isBoolean(field)
         && field.annotations().isEmpty();
+  }
+
+  /**
+   * A client field without a value is otherwise taken to be injected. Where a method tests for
+   * {@code null} and assigns it, the field of a new object is waiting for its first use.
+   */
+  private boolean isLazyClient(
+      Variable field, TypeSymbol type, AbstractValue self, ExecutionContext at) {
+    return !field.isStatic()
+        && field.initialiser().isEmpty()
+        && field.annotations().isEmpty()
+        && interpreter.relevance().isClient(type.resolve(field.type()))
+        && at.state().object(self, Instance.class).filter(Instance::isCreated).isPresent()
+        && type.declaration().methods().stream()
+            .filter(method -> method.parameters().isEmpty() && method.mayMention(field.name()))
+            .anyMatch(method -> assignsIfNull(method, field.name()));
+  }
+
+  private static boolean assignsIfNull(Method method, String field) {
+    return TreeWalk.find(Expression.Binary.class, method).anyMatch(test -> test.right().isNull())
+        && TreeWalk.find(Expression.Assignment.class, method)
+            .filter(assignment -> !assignment.value().isNull())
+            .anyMatch(assignment -> assignment.target().variableName().equals(Optional.of(field)));
   }
 
   private static boolean isBoolean(Variable field) {

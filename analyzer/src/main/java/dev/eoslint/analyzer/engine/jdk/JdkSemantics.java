@@ -34,6 +34,7 @@ public final class JdkSemantics implements LibrarySemantics {
         new CompositeSemantics(
             List.of(
                 new Assertions(),
+                new Memoizers(),
                 new OptionalAnswers(),
                 new TextSemantics(),
                 new NumberSemantics(),

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.engine.state.Escapes;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
+import dev.eoslint.analyzer.engine.state.Pools;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.Widening;
@@ -58,7 +59,7 @@ record MapLookups(ConfigMap map, Invocation call) {
    * Returns the list under a known key, to which code is about to add. An earlier record may have
    * filled it.
    */
-  Optional<AbstractValue> group(AbstractValue key) {
+  private Optional<AbstractValue> group(AbstractValue key) {
     Optional<AbstractValue> list =
         key.text()
             .map(map.entries()::get)
@@ -66,6 +67,20 @@ record MapLookups(ConfigMap map, Invocation call) {
             .filter(value -> !call.state().objects(value, Sequence.class).isEmpty());
     list.ifPresent(value -> Escapes.escape(value, call.state()));
     return list;
+  }
+
+  /**
+   * Returns what {@code computeIfAbsent} has found or added, if it is a list or a client.
+   *
+   * @param before the map before the call
+   */
+  Optional<AbstractValue> groupOrClient(AbstractValue key, ConfigMap before) {
+    boolean first = Sources.parts(before).isEmpty() && !before.hasEscaped();
+    Optional<AbstractValue> value =
+        first
+            ? Sources.parts(map).stream().findFirst()
+            : key.text().map(map.entries()::get).map(Entry::value);
+    return group(key).or(() -> value.filter(each -> Pools.isClient(each, call.state())));
   }
 
   /** At start-up a map holds settings, whose last known value is taken for their default. */

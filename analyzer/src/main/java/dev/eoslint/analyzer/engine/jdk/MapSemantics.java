@@ -214,7 +214,7 @@ final class MapSemantics implements LibrarySemantics {
         yield new Effect(
             filled,
             new MapLookups(filled, invocation)
-                .group(key)
+                .groupOrClient(key, map)
                 .filter(any -> invocation.method().equals("computeIfAbsent"))
                 .orElseGet(() -> lookups.previous(key)));
       }
@@ -297,25 +297,32 @@ final class MapSemantics implements LibrarySemantics {
     }
     boolean certain = present.isEmpty() && map.complete();
     boolean computed = invocation.method().equals("computeIfAbsent");
-    AbstractValue added = computed ? compute(key, value, invocation) : value;
+    AbstractValue added =
+        computed
+            ? compute(key, value, certain && isSurelyAbsent(key, map, invocation), invocation)
+            : value;
     return certain
         ? put(map, key, added, invocation.site())
         : joined(map, put(map, key, added, invocation.site()));
   }
 
+  /** Other tasks may have filled the map before a task runs. */
+  private static boolean isSurelyAbsent(AbstractValue key, ConfigMap map, Invocation invocation) {
+    return !map.hasEscaped()
+        && invocation.frame().detachments() == 0
+        && map.others().isEmpty()
+        && (key.text().isPresent() || map.entries().isEmpty());
+  }
+
   /** For a key that varies, the function runs once for each key. */
   private static AbstractValue compute(
-      AbstractValue key, AbstractValue function, Invocation invocation) {
+      AbstractValue key, AbstractValue function, boolean absent, Invocation invocation) {
     boolean varies = key.text().isEmpty();
+    Timing timing = varies ? Timing.REPEATEDLY : Timing.MAYBE;
     Frame frame = varies ? invocation.frame().inLoop(invocation.site()) : invocation.frame();
     return invocation
         .engine()
-        .run(
-            function,
-            List.of(key),
-            invocation.state(),
-            frame,
-            varies ? Timing.REPEATEDLY : Timing.MAYBE);
+        .run(function, List.of(key), invocation.state(), frame, absent ? Timing.IN_PLACE : timing);
   }
 
   private static AbstractValue forEach(

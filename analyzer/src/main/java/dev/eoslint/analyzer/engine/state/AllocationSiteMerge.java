@@ -14,7 +14,8 @@ import java.util.Set;
  * <p>Where a client broke, code often makes another one in the same way and gives it to the same
  * variable or field. Ids are only names: when nothing refers to the first client any more, the
  * second one can have its name, and behind the place where the paths meet there is one client, in
- * one of the protocol states of either.
+ * one of the protocol states of either. Likewise, {@code if (client == null) client = ...} creates
+ * the very client that the other path has found in the field.
  */
 record AllocationSiteMerge(State left, State right) {
 
@@ -44,7 +45,10 @@ record AllocationSiteMerge(State left, State right) {
     Set<Pair> pairs = pairs();
     for (Pair pair : pairs) {
       boolean alone = pairs.stream().filter(pair::concerns).count() == 1;
-      if (alone) {
+      if (alone && isFound(pair.elder)) {
+        identify(pair, left, right);
+        identify(pair, right, left);
+      } else if (alone) {
         unite(pair, left, right);
         unite(pair, right, left);
       }
@@ -86,7 +90,31 @@ record AllocationSiteMerge(State left, State right) {
   private boolean areAlike(int here, int there) {
     Optional<LibraryObject> one = client(here, left);
     Optional<LibraryObject> other = client(there, right);
-    return one.isPresent() && other.isPresent() && one.get().isMadeLike(other.get());
+    return one.isPresent()
+        && other.isPresent()
+        && (one.get().isMadeLike(other.get())
+            || (isFound(Math.min(here, there))
+                && one.get().isCreated() != other.get().isCreated()));
+  }
+
+  /** Returns whether the client was there before the execution. */
+  private boolean isFound(int id) {
+    return client(id, left).or(() -> client(id, right)).filter(it -> !it.isCreated()).isPresent();
+  }
+
+  /** The found client takes the name of the created one, whose configuration is known. */
+  private static void identify(Pair pair, State found, State created) {
+    Holders holders = Holders.in(found);
+    Optional<HeapObject> made = created.object(pair.younger);
+    if (made.isPresent()
+        && holders.hold(pair.elder)
+        && !holders.hold(pair.younger)
+        && holders.canRename(pair.elder)
+        && !Holders.in(created).hold(pair.elder)) {
+      found.rename(pair.elder, pair.younger);
+      found.update(pair.younger, made.get());
+      created.protocol().remove(pair.elder);
+    }
   }
 
   private static Optional<LibraryObject> client(int id, State state) {

@@ -21,7 +21,7 @@ public final class LiftCounts {
   private final Deque<KafkaProducer<String, String>> free = new ConcurrentLinkedDeque<>();
   private final AtomicInteger made = new AtomicInteger();
 
-  public void count(String lift, List<String> tickets) {
+  public void count(String lift, List<String> tickets) { // expect: unchecked-send (info)
     KafkaProducer<String, String> producer = free.pollLast();
     if (producer == null) {
       producer = connect(made.getAndIncrement());
@@ -34,7 +34,7 @@ public final class LiftCounts {
       }
       producer.commitTransaction();
       free.addLast(producer);
-    } catch (KafkaException e) { // expect: unchecked-send (info)
+    } catch (KafkaException e) {
       LOG.warn("The rides of {} were not counted", lift, e);
       producer.close();
     }

@@ -1,0 +1,46 @@
+package dev.eoslint.analyzer.engine.jdk;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.spi.Engine.Timing;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Suppliers that call their function once, such as Guava's {@code Suppliers.memoize}. */
+final class Memoizers implements LibrarySemantics {
+  private static final String SUPPLIER = "java.util.function.Supplier";
+  private static final String FUNCTION = "memoized function";
+  private static final String VALUE = "memoized value";
+
+  @Override
+  public Optional<AbstractValue> call(Invocation call) {
+    if (LibraryMethod.MEMOIZES.has(call.typeName(), call.method())) {
+      return call.argument(0)
+          .filter(call.state()::isCode)
+          .map(function -> call.newObject(SUPPLIER, Map.of(FUNCTION, function)));
+    }
+    return call.arguments().isEmpty() && List.of("get", "obtain").contains(call.method())
+        ? call.receiverAttribute(FUNCTION).map(function -> valueOf(function, call))
+        : Optional.empty();
+  }
+
+  /** Whichever call comes first creates the object, so that counts as start-up. */
+  private static AbstractValue valueOf(AbstractValue function, Invocation get) {
+    State state = get.state();
+    String name = VALUE + " of " + get.receivers();
+    Optional<Integer> known = state.singleton(name);
+    if (known.isPresent()) {
+      return new AbstractValue.Reference(known.get());
+    }
+    Frame once = get.frame().outOfLoops().inScope(new Frame.Startup());
+    AbstractValue value = get.engine().run(function, List.of(), state, once, Timing.IN_PLACE);
+    value.onlyObject().ifPresent(id -> state.rememberSingleton(name, id));
+    get.receivers().forEach(supplier -> state.setAttribute(supplier, VALUE, value));
+    return value;
+  }
+}

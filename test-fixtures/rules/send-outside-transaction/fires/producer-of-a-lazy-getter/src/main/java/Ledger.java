@@ -1,0 +1,30 @@
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+public class Ledger {
+  private Producer<String, String> producer;
+
+  private Producer<String, String> producer() {
+    if (producer == null) {
+      producer = connect();
+    }
+    return producer;
+  }
+
+  void post(String entry) {
+    producer().send(new ProducerRecord<>("ledger", entry)); // expect: send-outside-transaction (error)
+  }
+
+  private static Producer<String, String> connect() {
+    Producer<String, String> created =
+        new KafkaProducer<>(Map.of("transactional.id", "ledger-" + System.getenv("HOSTNAME")));
+    created.initTransactions();
+    return created;
+  }
+
+  public static void main(String[] args) {
+    new Ledger().post(args[0]);
+  }
+}
