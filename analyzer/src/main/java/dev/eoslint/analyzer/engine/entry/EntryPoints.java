@@ -53,8 +53,10 @@ public final class EntryPoints {
     for (List<TypeSymbol> inJars = ofLibraries(entries.types()); !inJars.isEmpty(); ) {
       inJars = ofLibraries(entries.include(users.virtual(inJars, unseen), filter.withoutHints()));
     }
-    // Callers further out matter only if they add something, such as a transaction around the call.
-    Predicate<SourceFile> hinted = unseen.and(filter.hinted(project));
+    // Callers further out matter only if they add something, such as a transaction around the call,
+    // or the order of calls that a main method shows.
+    Predicate<SourceFile> hinted =
+        unseen.and(filter.hinted(project).or(project.sources().perhapsContaining(List.of("main"))));
     List<TypeSymbol> added =
         entries.include(users.virtual(entries.types(), hinted), filter.withoutHints());
     while (!added.isEmpty()) {
@@ -125,7 +127,8 @@ public final class EntryPoints {
         .filter(
             method ->
                 outer.contains(method.owner())
-                    ? repeatsPoll(method) || (callers.contains(method) && filter.marks(method))
+                    ? repeatsPoll(method)
+                        || (callers.contains(method) && (filter.marks(method) || isMain(method)))
                     : isNearClient(method))
         .toList();
   }

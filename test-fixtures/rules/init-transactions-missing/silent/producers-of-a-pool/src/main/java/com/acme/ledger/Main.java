@@ -10,7 +10,7 @@ public final class Main {
     ProducerPool pool = new ProducerPool(args[0], 4);
     ExecutorService workers = Executors.newFixedThreadPool(4);
     for (int worker = 0; worker < 4; worker++) {
-      workers.submit(() -> pool.publish(List.of("a", "b")));
+      workers.submit(() -> pool.publish(List.of("a", "b"))); // expect: unchecked-send (info)
     }
     workers.shutdown();
   }
