@@ -36,6 +36,7 @@ public final class ScopeFact implements Frame.WatchedScope {
   private boolean committedInSameBranch;
   private boolean sendsOffsets;
   private boolean opensLast;
+  private boolean begunLazily;
   private final Set<Integer> offsetOwners = new TreeSet<>();
   private final Set<Integer> possibleConsumers = new TreeSet<>();
   private final Set<Site> sendingLoops = new LinkedHashSet<>();
@@ -197,6 +198,15 @@ public final class ScopeFact implements Frame.WatchedScope {
   /** Says which conditions decide whether it begins. */
   public void begunUnder(List<Site> deciding) {
     conditions = List.copyOf(deciding);
+  }
+
+  /** Returns whether a flag skips the begin while a transaction is open. */
+  public boolean isBegunLazily() {
+    return begunLazily;
+  }
+
+  public void markBegunLazily() {
+    begunLazily = true;
   }
 
   /** Says which conditions decide on a commit of it. */

@@ -67,6 +67,10 @@ final class ProtocolProofs {
       // The begin before it fails first, unless the path really skips that.
       proof = proof.and(isSometimesRight(call) ? path : Proof.COMPLETE);
     }
+    if (call.kind() == Kind.ABORT && isIdle(state) && seen.isGuarded()) {
+      // Without any begin, the flag that guards an abort may never be set.
+      proof = proof.and(path);
+    }
     boolean explained = isIdle(state) && isSometimesRight(call) && !isSuspicious(call);
     return explained && !proof.isComplete() ? Proof.REFUTED : proof;
   }
@@ -78,13 +82,18 @@ final class ProtocolProofs {
   private Proof ofPath(ProducerCallFact call, ProducerState state, Sighting seen) {
     boolean contested =
         isSometimesRight(call)
-            || (isUnused(state) && (call.conditional() || rightPaths.containsKey(call.site())));
+            || (isUnused(state) && (call.conditional() || rightPaths.containsKey(call.site())))
+            || (state instanceof ProducerState.Created && hasAllowingState(call));
     if (!contested) {
       return isFailed(call) ? seen.proof() : seen.proof().or(seen.ofAllPaths());
     }
     return !isIdle(state) || seen.straight() || followsEnd(call, state)
         ? seen.proof()
         : seen.proof().and(Proof.UNKNOWN_PATH);
+  }
+
+  private static boolean hasAllowingState(ProducerCallFact call) {
+    return call.before().stream().anyMatch(state -> state.allows(call.kind()));
   }
 
   private boolean isSometimesRight(ProducerCallFact call) {
@@ -170,8 +179,9 @@ final class ProtocolProofs {
     if (scope.leftToCallback() || (onlyBegins && isLeftToOwner(scope))) {
       return Proof.REFUTED;
     }
-    // Code that commits by itself can leave only the abort to others.
-    Set<Kind> steps = commits && end.caught().isPresent() ? Set.of(Kind.ABORT) : ENDS;
+    // Code that commits by itself leaves only the abort to others, unless its next call goes on.
+    boolean needsAbort = commits && end.caught().isPresent() && !scope.isBegunLazily();
+    Set<Kind> steps = needsAbort ? Set.of(Kind.ABORT) : ENDS;
     return others
         .weigh(end.proof(), missingEnd(steps, scope, true))
         .and(others.refute(missingEnd(ENDS, scope, true)) ? Proof.OTHER_CODE : Proof.COMPLETE);

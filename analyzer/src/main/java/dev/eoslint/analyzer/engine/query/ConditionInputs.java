@@ -41,11 +41,16 @@ public final class ConditionInputs {
 
   /** Returns the condition that {@code test} is where {@code frame} evaluates it. */
   public static Condition of(Expression test, Frame frame) {
-    return new Condition(test.site(), () -> new ConditionInputs(frame).read(test));
+    return of(test, frame, frame.type());
   }
 
-  private Condition.Inputs read(Expression test) {
-    visit(test, frame.type());
+  /** Returns the condition that {@code test} is in {@code type}, whose code leads to the frame. */
+  public static Condition of(Expression test, Frame frame, TypeSymbol type) {
+    return new Condition(test.site(), () -> new ConditionInputs(frame).read(test, type));
+  }
+
+  private Condition.Inputs read(Expression test, TypeSymbol type) {
+    visit(test, type);
     return new Condition.Inputs(variables, external);
   }
 

@@ -47,6 +47,11 @@ public final class Condition {
     return !Collections.disjoint(inputs().variables(), variables);
   }
 
+  /** Returns whether it tests one of {@code variables}, and not just data from outside. */
+  public boolean readsOwnState(Set<String> variables) {
+    return !isExternal() && reads(variables);
+  }
+
   /** Returns whether the outcome of one may decide the other. */
   boolean mayCorrelate(Condition other) {
     return reads(other.inputs().variables());

@@ -78,7 +78,12 @@ public record ExecutionEnds(FactCollector facts, State state, Frame frame) {
   private void noteLeft(InTransaction open, Outcome outcome, int producer) {
     boolean own = !isFromOutside(producer) && !isLent(producer);
     boolean kept = isLent(producer) || livesOn(producer);
-    Proof proof = Sightings.atEnd(producer, state, frame).of(open).proof();
+    boolean mayGoOn =
+        outcome == Outcome.LEFT_OPEN
+            && open.scope().isBegunLazily()
+            && (isFromOutside(producer) || Sources.isHeld(producer, state));
+    Proof seen = Sightings.atEnd(producer, state, frame).of(open).proof();
+    Proof proof = mayGoOn ? seen.and(Proof.UNKNOWN_PATH) : seen;
     open.scope()
         .endsWith(
             new TransactionEnd(
@@ -106,7 +111,10 @@ public record ExecutionEnds(FactCollector facts, State state, Frame frame) {
     boolean mayBeClosed =
         isClosedByAnotherThread(producer) || ofStarter || isInCollection(producer);
     if (outcome != Outcome.LEFT_OPEN) {
-      return outlives || mayBeClosed;
+      // A task may have created it on first use, for an object that its starter closes.
+      return outlives
+          || mayBeClosed
+          || (frame.detachments() > 0 && Sources.isHeld(producer, state));
     }
     return open.caught()
         .filter(caught -> mayBeClosed || (outlives && (!caught.onlyReports() || answersCaller())))

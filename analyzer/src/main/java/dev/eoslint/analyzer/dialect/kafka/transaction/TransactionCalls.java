@@ -45,6 +45,9 @@ public record TransactionCalls(FactCollector facts) {
             frame.path(),
             facts.client(producer));
     scope.begunUnder(frame.conditions());
+    if (LazyBegins.isOne(invocation.site(), frame)) {
+      scope.markBegunLazily();
+    }
     facts.addScope(scope);
     if (CommitLimits.needsNoCollection(invocation)) {
       facts.protocol().addBegunWithLess(scope.begin());
