@@ -1,9 +1,9 @@
 package dev.eoslint.analyzer.facts;
 
-import dev.eoslint.analyzer.engine.witness.Sighting;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
+import dev.eoslint.analyzer.model.Sighting;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.link;
 
-import dev.eoslint.analyzer.engine.witness.Sighting;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ProducerCallFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
@@ -9,6 +8,7 @@ import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.ProducerCall.Kind;
 import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Proof;
+import dev.eoslint.analyzer.model.Sighting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionEnd;
 import dev.eoslint.analyzer.model.TransactionEnd.Outcome;

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.engine.witness;
 
 import dev.eoslint.analyzer.model.Proof;
+import dev.eoslint.analyzer.model.Sighting;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Optional;

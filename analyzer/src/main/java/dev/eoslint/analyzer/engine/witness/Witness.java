@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.witness;
 
+import dev.eoslint.analyzer.model.Sighting;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,9 +1,7 @@
-package dev.eoslint.analyzer.engine.witness;
-
-import dev.eoslint.analyzer.model.Proof;
+package dev.eoslint.analyzer.model;
 
 /**
- * What a witness says of a state at one place.
+ * How far a protocol state is proven at one place.
  *
  * @param proof how far it is proven that a run gets there in this state
  * @param ofAllPaths the proof if all states that are possible there are wrong, so that it does not
@@ -11,6 +9,7 @@ import dev.eoslint.analyzer.model.Proof;
  * @param straight whether that run needs no failure and no particular outcome of a condition
  * @param ownState whether the same task of the same execution has set the state
  */
+@Internal
 public record Sighting(Proof proof, Proof ofAllPaths, boolean straight, boolean ownState) {
   /** Of a state that nothing in this execution has set. */
   public static final Sighting NONE =
