@@ -67,7 +67,7 @@ final class ProtocolProofs {
       // The begin before it fails first, unless the path really skips that.
       proof = proof.and(isSometimesRight(call) ? path : Proof.COMPLETE);
     }
-    if (call.kind() == Kind.ABORT && isIdle(state) && seen.isGuarded()) {
+    if (call.kind() == Kind.ABORT && isIdle(state) && seen.guarded()) {
       // Without any begin, the flag that guards an abort may never be set.
       proof = proof.and(path);
     }

@@ -11,12 +11,12 @@ public enum Proof {
   COMPLETE,
   /** The producer's state was set at start-up, on another thread or by an earlier call. */
   UNKNOWN_START,
+  /** The path passes a condition that may rule it out. */
+  UNKNOWN_PATH,
   /** The path needs more than one call to fail. */
   SEVERAL_FAILURES,
   /** The path needs an exception from a call that is not known to throw. */
   UNKNOWN_FAILURE,
-  /** The path passes a condition that may rule it out. */
-  UNKNOWN_PATH,
   /** An earlier call on the path is wrong too, and throws first. */
   EARLIER_MISTAKE,
   /** Nothing shows that the threads run at the same time. */

@@ -8,20 +8,18 @@ package dev.eoslint.analyzer.model;
  *     matter which path a run takes
  * @param straight whether that run needs no failure and no particular outcome of a condition
  * @param ownState whether the same task of the same execution has set the state
+ * @param guarded whether every path here has tested something that may mirror the state
  */
 @Internal
-public record Sighting(Proof proof, Proof ofAllPaths, boolean straight, boolean ownState) {
+public record Sighting(
+    Proof proof, Proof ofAllPaths, boolean straight, boolean ownState, boolean guarded) {
   /** Of a state that nothing in this execution has set. */
   public static final Sighting NONE =
-      new Sighting(Proof.UNKNOWN_START, Proof.UNKNOWN_START, false, false);
+      new Sighting(Proof.UNKNOWN_START, Proof.UNKNOWN_START, false, false, false);
 
   /** Of a state that holds on every path. */
-  public static final Sighting CERTAIN = new Sighting(Proof.COMPLETE, Proof.COMPLETE, true, true);
-
-  /** Returns whether every path here has tested something that may mirror the state. */
-  public boolean isGuarded() {
-    return ofAllPaths == Proof.UNKNOWN_PATH;
-  }
+  public static final Sighting CERTAIN =
+      new Sighting(Proof.COMPLETE, Proof.COMPLETE, true, true, false);
 
   /** Returns the better of two sightings of one state. */
   public Sighting or(Sighting other) {
@@ -32,7 +30,7 @@ public record Sighting(Proof proof, Proof ofAllPaths, boolean straight, boolean 
 
   /** Returns this sighting where nothing can have changed the state before the execution. */
   public Sighting withKnownStart() {
-    return new Sighting(withKnownStart(proof), withKnownStart(ofAllPaths), straight, true);
+    return new Sighting(withKnownStart(proof), withKnownStart(ofAllPaths), straight, true, guarded);
   }
 
   private static Proof withKnownStart(Proof proof) {
@@ -42,6 +40,10 @@ public record Sighting(Proof proof, Proof ofAllPaths, boolean straight, boolean 
   /** Returns this sighting where other code may have changed the state. */
   public Sighting withUnknownStart() {
     return new Sighting(
-        proof.and(Proof.UNKNOWN_START), ofAllPaths.and(Proof.UNKNOWN_START), straight, false);
+        proof.and(Proof.UNKNOWN_START),
+        ofAllPaths.and(Proof.UNKNOWN_START),
+        straight,
+        false,
+        guarded);
   }
 }

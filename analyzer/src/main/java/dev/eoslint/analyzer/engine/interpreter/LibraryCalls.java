@@ -187,6 +187,9 @@ record LibraryCalls(Interpreter interpreter) {
     if (!Thrown.by(failure).isVague()) {
       Witnesses.knownFailure(receivers, failed, call.frame());
     }
+    if (!failure.observed()) {
+      Witnesses.doubt(failed);
+    }
     for (int receiver : receivers) {
       if (!failed.moveStatuses(receiver, failure.effect())) {
         return;

@@ -11,9 +11,13 @@ import java.util.function.Function;
  * @param effect what the failed call leaves of the protocol state that its receiver was in; nothing
  *     when it cannot fail like this in that state
  * @param cause what causes the exception, if the library tells
+ * @param observed whether the library is known to fail like this, and is not just said to
  */
 public record Failure(
-    String exception, Function<Typestate, Optional<Typestate>> effect, Optional<Cause> cause) {
+    String exception,
+    Function<Typestate, Optional<Typestate>> effect,
+    Optional<Cause> cause,
+    boolean observed) {
 
   /** The exception of a failure of which nothing is known. */
   public static final String ANYTHING = "java.lang.Throwable";
@@ -23,12 +27,17 @@ public record Failure(
 
   /** Creates a failure of whose cause nothing is known. */
   public Failure(String exception, Function<Typestate, Optional<Typestate>> effect) {
-    this(exception, effect, Optional.empty());
+    this(exception, effect, Optional.empty(), true);
   }
 
   /** Returns this failure with its cause. */
   public Failure with(Cause known) {
-    return new Failure(exception, effect, Optional.of(known));
+    return new Failure(exception, effect, Optional.of(known), observed);
+  }
+
+  /** Returns this failure as one that code prepares for, but that proves nothing. */
+  public Failure unobserved() {
+    return new Failure(exception, effect, cause, false);
   }
 
   /** Returns a failure that leaves its receiver as it was. */

@@ -48,7 +48,8 @@ final class Feasibility {
         proof,
         start.and(failures()).and(isGuarded() ? Proof.UNKNOWN_PATH : Proof.COMPLETE),
         isStraight(),
-        origin.startup() == now.startup() && origin.task() == now.task());
+        origin.startup() == now.startup() && origin.task() == now.task(),
+        isGuarded() && reach(call).isComplete());
   }
 
   /** Returns how far it is proven that no call on the way throws first. */

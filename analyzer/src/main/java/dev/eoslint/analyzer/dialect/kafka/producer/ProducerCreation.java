@@ -96,7 +96,7 @@ public record ProducerCreation(FactCollector facts) {
             id ->
                 state.statuses(id).stream()
                     .filter(status -> !(status instanceof ProducerTypestate.Closed))
-                    .anyMatch(status -> Sightings.before(creation, id).of(status).isGuarded()))
+                    .anyMatch(status -> Sightings.before(creation, id).of(status).guarded()))
         .findFirst();
   }
 

@@ -35,7 +35,10 @@ public final class ProducerFailures {
               new Failure(KafkaExceptions.KAFKA, status -> Optional.of(new FatalError(site))));
       case "beginTransaction" -> List.of(fatal(site));
       case "send" ->
-          List.of(fatalSend(site), wrapped(site), abortable(KafkaExceptions.SERIALIZATION, site));
+          List.of(
+              fatalSend(site).unobserved(),
+              wrapped(site),
+              abortable(KafkaExceptions.SERIALIZATION, site));
       case "sendOffsetsToTransaction" ->
           List.of(fatal(site), wrapped(site), abortable(KafkaExceptions.COMMIT_FAILED, site));
       case "commitTransaction" -> ending(ProducerCall.Kind.COMMIT, invocation);
@@ -56,7 +59,10 @@ public final class ProducerFailures {
         new Failure(KafkaExceptions.INTERRUPT, unanswered(kind, site, loops)));
   }
 
-  /** A send alone does not show that its producer has transactions, and so can be fenced. */
+  /**
+   * A send alone does not show that its producer has transactions, and so can be fenced. On a
+   * broker, a fenced send fails its future and does not throw.
+   */
   private static Failure fatalSend(Site site) {
     return fenced(
         status ->
