@@ -99,7 +99,7 @@ record Proof(
   }
 
   private void confirm(Observation observation) {
-    assertThat(lint(wrong, WRONG).findings())
+    assertThat(lint(wrong, WRONG).unfolded())
         .as("%s", wrong)
         .extracting(Finding::rule)
         .hasSameElementsAs(Stream.concat(Stream.of(rule), consequences.stream()).toList());
