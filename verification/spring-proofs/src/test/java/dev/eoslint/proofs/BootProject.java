@@ -146,7 +146,7 @@ final class BootProject {
   }
 
   private static List<String> warnings(LintResult result) {
-    return result.findings().stream()
+    return result.unfolded().stream()
         .filter(finding -> finding.severity() != Severity.INFO)
         .map(Finding::rule)
         .distinct()
