@@ -7,10 +7,10 @@ import java.util.Optional;
 /**
  * A place in the sources that initializes a producer, or begins or ends a transaction.
  *
- * @param producer where the producer is created, if that is known
+ * @param producer the producer, if its creation was seen
  */
 public record ProtocolSite(
-    Site site, ProducerCall.Kind kind, Optional<Site> producer, Timing timing) {
+    Site site, ProducerCall.Kind kind, Optional<ClientFact> producer, Timing timing) {
   /** When it runs, relative to the other calls of its producer. */
   public enum Timing {
     /** In an order that an execution has shown. */

@@ -60,7 +60,13 @@ final class OtherCalls {
           && !(inMain && other.timing() == Timing.UNCALLED)
           && (producer.isEmpty()
               || other.producer().isEmpty()
-              || other.producer().equals(producer.map(ClientFact::creation)));
+              || other.producer().get().creation().equals(producer.get().creation()));
+    }
+
+    /** One factory method makes different producers for different callers. */
+    private boolean mayMeanAnotherProducer(ProtocolSite other) {
+      return producer.isPresent()
+          && other.producer().filter(it -> !it.path().equals(producer.get().path())).isPresent();
     }
 
     private boolean isNear(ProtocolSite other) {
@@ -94,6 +100,9 @@ final class OtherCalls {
     if ((other.timing() == Timing.KNOWN && !lasting)
         || (other.timing() == Timing.UNCALLED && !missing.betweenCalls())) {
       return Proof.COMPLETE;
+    }
+    if (lasting && missing.mayMeanAnotherProducer(other)) {
+      return Proof.OTHER_CODE;
     }
     boolean same = (lasting && other.producer().isPresent()) || missing.isNear(other);
     return same && (other.timing() == Timing.DEFERRED || missing.betweenCalls())

@@ -71,7 +71,11 @@ final class ProtocolProofs {
       // Without any begin, the flag that guards an abort may never be set.
       proof = proof.and(path);
     }
-    boolean explained = isIdle(state) && isSometimesRight(call) && !isSuspicious(call);
+    // A later round does not explain the first, if the only init in view may be of another
+    // producer.
+    boolean uninitialized = state instanceof ProducerState.Created && proof == Proof.OTHER_CODE;
+    boolean explained =
+        isIdle(state) && isSometimesRight(call) && !isSuspicious(call) && !uninitialized;
     return explained && !proof.isComplete() ? Proof.REFUTED : proof;
   }
 

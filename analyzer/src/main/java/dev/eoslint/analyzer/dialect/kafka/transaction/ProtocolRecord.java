@@ -58,10 +58,7 @@ public record ProtocolRecord(FactCollector facts) {
             invocation.frame().path()));
     facts.see(
         new ProtocolSite(
-            invocation.site(),
-            kind,
-            facts.client(producer).map(ClientFact::creation),
-            timingOf(kind, before, invocation)));
+            invocation.site(), kind, facts.client(producer), timingOf(kind, before, invocation)));
   }
 
   /**

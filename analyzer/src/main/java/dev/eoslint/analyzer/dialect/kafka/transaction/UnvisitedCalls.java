@@ -1,16 +1,18 @@
 package dev.eoslint.analyzer.dialect.kafka.transaction;
 
+import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.engine.query.UncalledMethods;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ProducerCallFact;
 import dev.eoslint.analyzer.facts.ProtocolSite;
 import dev.eoslint.analyzer.facts.ProtocolSite.Timing;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.ProducerCall.Kind;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -41,14 +43,14 @@ public final class UnvisitedCalls {
     }
     project.matteringContaining(STEPS.stream().map(Kind::method).toList()).stream()
         .flatMap(file -> project.typesIn(file).stream())
-        .forEach(type -> note(type.declaration(), visited, facts));
+        .forEach(type -> note(type, visited, facts));
   }
 
-  private static void note(TypeDeclaration type, Set<Site> visited, FactCollector facts) {
-    List<Expression> all = TreeWalk.find(Expression.class, type).toList();
+  private static void note(TypeSymbol type, Set<Site> visited, FactCollector facts) {
+    List<Expression> all = TreeWalk.find(Expression.class, type.declaration()).toList();
     for (Expression code : all) {
       for (Kind kind : STEPS) {
-        if (names(code, kind.method()) && !visited.contains(code.site())) {
+        if (names(code, kind.method()) && !visited.contains(code.site()) && !isDead(code, type)) {
           boolean deferred =
               all.stream().anyMatch(it -> isFunction(it) && it.site().contains(code.site()));
           facts.see(
@@ -60,6 +62,12 @@ public final class UnvisitedCalls {
         }
       }
     }
+  }
+
+  private static boolean isDead(Expression code, TypeSymbol type) {
+    return Syntax.declaredAround(code.site(), type)
+        .filter(method -> method.declaration().isPrivateHelper() && UncalledMethods.isOne(method))
+        .isPresent();
   }
 
   /** A string can name the method for reflection. */
