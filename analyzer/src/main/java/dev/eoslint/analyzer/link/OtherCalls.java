@@ -89,6 +89,11 @@ final class OtherCalls {
     return candidates.stream().map(other -> limit(other, missing)).reduce(seen, Proof::and);
   }
 
+  boolean mayAllMeanOtherProducers(MissingStep missing) {
+    return missing.producer().isPresent()
+        && sites.stream().filter(missing::concerns).allMatch(missing::mayMeanAnotherProducer);
+  }
+
   /** Returns whether the sources show the step. */
   boolean refute(MissingStep missing) {
     return weigh(Proof.COMPLETE, missing) == Proof.REFUTED;

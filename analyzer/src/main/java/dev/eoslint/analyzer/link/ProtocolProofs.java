@@ -56,13 +56,9 @@ final class ProtocolProofs {
       return path;
     }
     Set<Kind> steps = missingSteps(state, call.kind());
-    Proof proof =
-        steps.isEmpty()
-            ? path
-            : others.weigh(
-                path,
-                new MissingStep(
-                    steps, call.producer(), call.site(), call.path(), !seen.ownState()));
+    MissingStep missing =
+        new MissingStep(steps, call.producer(), call.site(), call.path(), !seen.ownState());
+    Proof proof = steps.isEmpty() ? path : others.weigh(path, missing);
     if (state instanceof ProducerState.Created && call.kind() != Kind.BEGIN) {
       // The begin before it fails first, unless the path really skips that.
       proof = proof.and(isSometimesRight(call) ? path : Proof.COMPLETE);
@@ -73,7 +69,9 @@ final class ProtocolProofs {
     }
     // A later round does not explain the first, if the only init in view may be of another
     // producer.
-    boolean uninitialized = state instanceof ProducerState.Created && proof == Proof.OTHER_CODE;
+    boolean uninitialized =
+        state instanceof ProducerState.Created
+            && (proof == Proof.OTHER_CODE || others.mayAllMeanOtherProducers(missing));
     boolean explained =
         isIdle(state) && isSometimesRight(call) && !isSuspicious(call) && !uninitialized;
     return explained && !proof.isComplete() ? Proof.REFUTED : proof;
