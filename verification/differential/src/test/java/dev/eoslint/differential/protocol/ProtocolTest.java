@@ -16,7 +16,7 @@ final class ProtocolTest {
     Batch batch =
         Batch.of(
             Long.getLong("protocol.seed", 1),
-            Integer.getInteger("protocol.programs", 100),
+            Integer.getInteger("protocol.programs", 300),
             scratch);
     Report report = new Report(batch);
     report.writeTo(FOLDER);
