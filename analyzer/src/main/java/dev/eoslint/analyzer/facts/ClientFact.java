@@ -32,6 +32,7 @@ public final class ClientFact {
   private final List<Value> absorbedTopics = new ArrayList<>();
   private Copies copies = new Copies.One();
   private Optional<String> bean = Optional.empty();
+  private Optional<List<CallStep>> firstUse = Optional.empty();
   private boolean identityAssumed;
   private boolean shortLived;
   private boolean readsRecords;
@@ -72,6 +73,23 @@ public final class ClientFact {
 
   public Framework framework() {
     return framework;
+  }
+
+  /** Says that it is made once, by {@code calls}, for whichever code asks for it first. */
+  void markMadeOnFirstUse(List<CallStep> calls) {
+    firstUse = Optional.of(List.copyOf(calls));
+  }
+
+  /** Returns whether {@code other}, which the same code has created, is the same object. */
+  public boolean isSameObject(ClientFact other) {
+    return path.equals(other.path) || isMadeBy(other.path) || other.isMadeBy(path);
+  }
+
+  private boolean isMadeBy(List<CallStep> calls) {
+    return firstUse
+        .filter(own -> own.size() <= calls.size())
+        .filter(own -> calls.subList(calls.size() - own.size(), calls.size()).equals(own))
+        .isPresent();
   }
 
   public List<CallStep> path() {

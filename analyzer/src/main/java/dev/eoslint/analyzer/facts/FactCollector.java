@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.facts;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.LazyGetters;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CallStep;
@@ -79,12 +80,16 @@ public final class FactCollector {
 
   /** Returns a client of kafka-clients that this execution creates. */
   public ClientFact newClient(Invocation creation, ClientConfig config) {
-    return new ClientFact(
-        creation.site(),
-        Framework.KAFKA_CLIENTS,
-        creation.frame().path(),
-        program,
-        List.of(config));
+    ClientFact client =
+        new ClientFact(
+            creation.site(),
+            Framework.KAFKA_CLIENTS,
+            creation.frame().path(),
+            program,
+            List.of(config));
+    LazyGetters.callsSinceFirstUse(creation.site(), creation.frame())
+        .ifPresent(client::markMadeOnFirstUse);
+    return client;
   }
 
   /** Returns what is seen of the protocol of transactions. */

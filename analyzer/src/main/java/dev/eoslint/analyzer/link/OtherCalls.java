@@ -68,7 +68,7 @@ final class OtherCalls {
     /** One factory method makes different producers for different callers. */
     private boolean mayMeanAnotherProducer(ProtocolSite other) {
       return producer.isPresent()
-          && other.producer().filter(it -> !it.path().equals(producer.get().path())).isPresent();
+          && other.producer().filter(it -> !it.isSameObject(producer.get())).isPresent();
     }
 
     private Set<String> files() {

@@ -57,10 +57,8 @@ public final class CommitTimeoutThenAbort implements Rule {
     }
     boolean alone =
         call.kind() == ProducerCall.Kind.ABORT
-            && caught
-                .filter(ProducerState.Caught::onlyCall)
-                .filter(handler -> handler.protectedBlock().contains(state.call()))
-                .isPresent();
+            && caught.filter(ProducerState.Caught::onlyCall).isPresent();
+
     return alone ? Optional.of(problem(call, state, "even if", application)) : Optional.empty();
   }
 

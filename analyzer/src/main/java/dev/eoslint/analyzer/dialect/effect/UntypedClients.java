@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
@@ -58,7 +59,7 @@ final class UntypedClients {
   }
 
   private static Optional<String> byVariable(Invocation call) {
-    return call.frame().method().stream()
+    return Syntax.methodAround(call.site(), call.frame()).stream()
         .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))
         .filter(written -> written.site().equals(call.site()))
         .findFirst()

@@ -101,13 +101,13 @@ record Restatements(Set<MethodSymbol> run) {
         .flatMap(
             method ->
                 TreeWalk.find(Expression.Call.class, method.declaration())
-                    .filter(call -> states(key, call, method.owner())))
+                    .filter(call -> states(key, call, method.owner()))
+                    .filter(
+                        call ->
+                            known.stream()
+                                .filter(setting -> setting.key().equals(key))
+                                .noneMatch(setting -> makes(call, method.owner(), setting))))
         .map(Expression::site)
-        .filter(
-            call ->
-                known.stream()
-                    .filter(setting -> setting.key().equals(key))
-                    .noneMatch(setting -> overlap(call, setting)))
         .min(Comparator.naturalOrder());
   }
 
@@ -128,8 +128,19 @@ record Restatements(Set<MethodSymbol> run) {
             .isPresent();
   }
 
-  private static boolean overlap(Site call, Setting setting) {
-    return setting.site().contains(call) || placesOf(setting).anyMatch(call::contains);
+  /**
+   * The setting of {@code entry(Keys.ID, Values.ID)} has no other place than the declaration of its
+   * value.
+   */
+  private static boolean makes(Expression.Call call, TypeSymbol in, Setting setting) {
+    Optional<String> declared =
+        setting.value().text().filter(any -> setting.value().origins().contains(setting.site()));
+    return setting.site().contains(call.site())
+        || placesOf(setting).anyMatch(call.site()::contains)
+        || (declared.isPresent()
+            && call.arguments().stream()
+                .filter(argument -> argument.lastName().isPresent())
+                .anyMatch(constant -> ConstantTexts.of(constant, in).equals(declared)));
   }
 
   private static Stream<Site> placesOf(Setting setting) {

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.timing;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.ClientFact;
@@ -105,7 +106,7 @@ final class PeriodicCommits implements CallObserver {
   }
 
   private static boolean isBegunHere(Invocation commit) {
-    return commit.frame().method().stream()
+    return Syntax.methodAround(commit.site(), commit.frame()).stream()
         .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))
         .anyMatch(
             call ->

@@ -266,7 +266,7 @@ public record Frame(
 
   /** Returns this frame as if no loop ran. */
   public Frame outOfLoops() {
-    return changed(List.of(), conditions, 0, scopes, handled, detachments, repeatedElsewhere);
+    return changed(List.of(), conditions, 0, scopes, handled, detachments, false);
   }
 
   /** Returns this frame on several threads at once, which {@code site} starts and waits for. */

@@ -141,6 +141,7 @@ record Calls(Interpreter interpreter) {
   EvaluatedCall evaluated(String name, List<Expression> written, Site site, ExecutionContext at) {
     List<AbstractValue> arguments = interpreter.evaluateAll(written, at);
     AtomicFlags.forgetGiven(written, at);
+    PassedFlags.offer(written, site, interpreter, at);
     return new EvaluatedCall(
         name, arguments, site, index -> interpreter.declaredType(written.get(index), at));
   }

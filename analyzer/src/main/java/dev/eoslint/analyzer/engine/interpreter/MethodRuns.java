@@ -235,6 +235,7 @@ final class MethodRuns {
     Locals caller = at.state().locals();
     ExecutionContext inside = at.with(at.exits().nested());
     at.state().enter(bind(method, arguments, inside));
+    PassedFlags.take(method, caller, at);
     List<State> ends = new ArrayList<>();
     if (interpreter.statements().execute(body.get(), inside)) {
       ends.add(at.state().fork());

@@ -82,12 +82,16 @@ final class SymbolicInputs {
     // A project class stays unknown: the elements of a loop would seem to hold one and the same
     // client.
     JavaType known =
-        opaque
-            .type()
-            .filter(first -> !first.isVariable() || type.symbol().isPresent())
-            .orElse(type);
+        opaque.type().filter(first -> !first.isVariable() || hasCode(type)).orElse(type);
     return new AbstractValue.Opaque(
         Optional.of(known), opaque.sources(), opaque.reply(), opaque.lostAt());
+  }
+
+  /** A library implements an interface that no class of the project does. */
+  private static boolean hasCode(JavaType type) {
+    return type.symbol()
+        .filter(own -> !own.isInterface() || own.project().subtypesOf(own).findAny().isPresent())
+        .isPresent();
   }
 
   /** Returns the one instance of {@code type} that a container or unseen caller made. */

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.exception.Thrown;
 import dev.eoslint.analyzer.engine.interpreter.ExceptionTypes.Match;
 import dev.eoslint.analyzer.engine.query.ChangedVariables;
+import dev.eoslint.analyzer.engine.query.OwnHelpers;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.spi.Failure;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
@@ -233,17 +234,21 @@ final class Tries {
         type.name(),
         reporting.isAllOf(handler.body().statements(), at.frame().type()),
         attempt.body().site(),
-        isSingleCall(attempt.body()),
+        singleCallOf(attempt.body(), at.frame().type()),
         leftOut.by(handler, attempt, at),
         handled(attempt.handlers().subList(0, attempt.handlers().indexOf(handler)), at));
   }
 
   /** A call with arguments may run code that it is given. */
-  private static boolean isSingleCall(Statement.Block block) {
-    return block.statements().size() == 1
-        && block.statements().get(0) instanceof Statement.ExpressionStatement statement
-        && statement.expression() instanceof Expression.Call call
-        && call.arguments().isEmpty();
+  private static Optional<Site> singleCallOf(Statement.Block block, TypeSymbol type) {
+    OwnHelpers.Inlined inlined = OwnHelpers.inline(block, type);
+    List<Expression.Call> calls =
+        inlined.calls().stream().filter(call -> !Reporting.isReport(call.name())).toList();
+    return calls.size() == 1
+            && calls.get(0).arguments().isEmpty()
+            && inlined.statements().stream().noneMatch(Statement.Throw.class::isInstance)
+        ? Optional.of(calls.get(0).site())
+        : Optional.empty();
   }
 
   /**

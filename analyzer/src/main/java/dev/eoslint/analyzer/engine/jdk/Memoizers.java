@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.jdk;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Failure;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -16,16 +17,20 @@ import java.util.Optional;
 final class Memoizers implements LibrarySemantics {
   private static final String SUPPLIER = "java.util.function.Supplier";
   private static final String FUNCTION = "memoized function";
-  private static final String VALUE = "memoized value";
+  private static final String REPEATED = "made repeatedly";
 
   @Override
   public Optional<AbstractValue> call(Invocation call) {
     if (LibraryMethod.MEMOIZES.has(call.typeName(), call.method())) {
-      return call.argument(0)
-          .filter(call.state()::isCode)
-          .map(function -> call.newObject(SUPPLIER, Map.of(FUNCTION, function)));
+      return call.argument(0).filter(call.state()::isCode).map(function -> create(function, call));
     }
     return functionAskedBy(call).map(function -> valueOf(function, call));
+  }
+
+  private static AbstractValue create(AbstractValue function, Invocation call) {
+    String repeated = String.valueOf(!call.frame().loops().isEmpty());
+    return call.newObject(
+        SUPPLIER, Map.of(FUNCTION, function, REPEATED, AbstractValue.known(repeated, call.site())));
   }
 
   /** Only the function can throw, and that is run. */
@@ -43,21 +48,31 @@ final class Memoizers implements LibrarySemantics {
         : Optional.empty();
   }
 
-  /** Whichever call comes first creates the object, so that counts as start-up. */
+  /**
+   * Whichever call comes first creates the object, so that counts as start-up. A loop that makes
+   * the supplier gets a new object in each round.
+   */
   private static AbstractValue valueOf(AbstractValue function, Invocation get) {
     State state = get.state();
-    String name = VALUE + " of " + get.receivers();
+    String name = FixedSuppliers.MEMOIZED + " of " + get.receivers();
     Optional<Integer> known =
         state
             .singleton(name)
-            .or(() -> get.receiverAttribute(VALUE).flatMap(AbstractValue::onlyObject));
+            .or(
+                () ->
+                    get.receiverAttribute(FixedSuppliers.MEMOIZED)
+                        .flatMap(AbstractValue::onlyObject));
     if (known.isPresent()) {
       return new AbstractValue.Reference(known.get());
     }
-    Frame once = get.frame().outOfLoops().inScope(new Frame.Startup());
+    Frame once =
+        get.receiverAttribute(REPEATED).filter(it -> it.isKnown(true)).isPresent()
+            ? get.frame()
+            : get.frame().outOfLoops().inScope(new Frame.Startup());
     AbstractValue value = get.engine().run(function, List.of(), state, once, Timing.IN_PLACE);
     value.onlyObject().ifPresent(id -> state.rememberSingleton(name, id));
-    get.receivers().forEach(supplier -> state.setAttribute(supplier, VALUE, value));
+    get.receivers()
+        .forEach(supplier -> state.setAttribute(supplier, FixedSuppliers.MEMOIZED, value));
     return value;
   }
 }

@@ -22,6 +22,8 @@ record Initials(Session session) {
   private static final Set<String> INJECTING =
       LibraryHints.words(
           "Autowired Inject Resource Value ConfigProperty Channel PersistenceContext Property");
+  private static final String LATCH = "java.util.concurrent.CountDownLatch";
+
   private static final Pattern MAKES_EMPTY =
       Pattern.compile("new\\w*(Set|List|Map|Queue|Deque)|newSetFromMap|synchronized\\w+");
 
@@ -52,6 +54,10 @@ record Initials(Session session) {
     all.stream()
         .filter(use -> use.constructs() && use.action().equals(FieldUses.ASSIGNS))
         .forEach(use -> values.add(use.value()));
+    if (field.type().is(LATCH) && !outside.isEmpty()) {
+      // Another thread may count it down at any time.
+      return Optional.empty();
+    }
     if (values.isEmpty() && field.declaration().initialiser().isPresent()) {
       values.add(field.declaration().initialiser());
     }
@@ -148,7 +154,8 @@ record Initials(Session session) {
       String type = field.owner().resolve(creation.type()).name();
       List<Op> constants =
           creation.arguments().stream().flatMap(each -> constant(each, field).stream()).toList();
-      if (LibraryTypes.isAtomic(type) && constants.size() == creation.arguments().size()) {
+      if ((LibraryTypes.isAtomic(type) || type.equals(LATCH))
+          && constants.size() == creation.arguments().size()) {
         return Optional.of(creation(field, type, constants));
       }
       return LibraryTypes.isCollection(type) && !isFilled(creation)

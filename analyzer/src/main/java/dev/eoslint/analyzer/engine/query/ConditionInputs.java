@@ -73,8 +73,8 @@ public final class ConditionInputs {
         && TAKING.contains(origin.name())) {
       visit(origin, in);
     } else if (code instanceof Expression.Call call && CallStack.isOnSelf(call)) {
-      call.arguments().forEach(argument -> visit(argument, in));
-      visitMethods(in.methods(call.name(), call.arguments().size()));
+      OwnHelpers.resultPassedThrough(call, in)
+          .ifPresentOrElse(result -> visit(result, in), () -> visitOwnCall(call, in));
     } else if (TreeParts.of(code).isEmpty()) {
       external &= code instanceof Expression.Literal || code instanceof Expression.ClassLiteral;
     } else {
@@ -83,6 +83,11 @@ public final class ConditionInputs {
       }
       TreeParts.of(code).forEach(part -> visit(part, in));
     }
+  }
+
+  private void visitOwnCall(Expression.Call call, TypeSymbol in) {
+    call.arguments().forEach(argument -> visit(argument, in));
+    visitMethods(in.methods(call.name(), call.arguments().size()));
   }
 
   /** Visits the value that a variable of the slice gets. */

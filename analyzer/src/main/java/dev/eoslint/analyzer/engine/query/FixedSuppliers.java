@@ -1,8 +1,12 @@
 package dev.eoslint.analyzer.engine.query;
 
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -13,7 +17,60 @@ import java.util.stream.Stream;
 
 /** Recognizes suppliers that hand out the same value each time, and so are just a variable. */
 public final class FixedSuppliers {
+  /** Attribute of a library's memoizing supplier: the value that it has computed. */
+  public static final String MEMOIZED = "memoized value";
+
   private FixedSuppliers() {}
+
+  /** Returns the objects that {@code value} is, or hands out as a fixed supplier. */
+  public static List<Integer> objectsBehind(AbstractValue value, State state) {
+    return Stream.concat(
+            Stream.of(value),
+            state.objects(value, HeapObject.class).stream().flatMap(FixedSuppliers::valuesIn))
+        .flatMap(each -> each.references().stream())
+        .toList();
+  }
+
+  /** Returns whether {@code object} is a fixed supplier that has a value. */
+  public static boolean isOne(HeapObject object) {
+    return valuesIn(object).findAny().isPresent();
+  }
+
+  private static Stream<AbstractValue> valuesIn(HeapObject supplier) {
+    if (supplier instanceof HeapObject.Closure function) {
+      return resultOf(function.code())
+          .flatMap(Expression::simpleName)
+          .map(function.captured()::get)
+          .stream();
+    } else if (supplier instanceof HeapObject.Instance holder) {
+      return lazyFieldsOf(holder.type())
+          .flatMap(field -> Stream.ofNullable(holder.fields().get(field.declaration().name())));
+    }
+    return supplier instanceof HeapObject.LibraryObject memoizer
+        ? memoizer.attribute(MEMOIZED).stream()
+        : Stream.empty();
+  }
+
+  private static Stream<FieldSymbol> lazyFieldsOf(TypeSymbol holder) {
+    return holder.methods("get", 0).stream()
+        .flatMap(getter -> LazyGetters.fieldsSetBy(getter).stream());
+  }
+
+  /** Returns whether {@code call} reads a fixed supplier in a local variable or a field. */
+  static boolean isAskedBy(Expression.Call call, TypeSymbol in) {
+    Optional<Expression> supplier = askedBy(call);
+    Optional<Variable> local =
+        supplier.orElse(null) instanceof Expression.Name name
+            ? new LocalDeclarations().of(name, in)
+            : Optional.empty();
+    return local.isPresent()
+        ? local.get().initialiser().flatMap(value -> valueOf(value, in)).isPresent()
+        : supplier
+            .flatMap(Expression::variableName)
+            .flatMap(in::fieldInScope)
+            .filter(field -> !valuesOf(field).isEmpty())
+            .isPresent();
+  }
 
   /** Returns the {@code supplier} of {@code supplier.get()}. */
   public static Optional<Expression> askedBy(Expression code) {
@@ -89,8 +146,9 @@ public final class FixedSuppliers {
   private static boolean memoizes(Expression wrapper, TypeSymbol in) {
     if (wrapper instanceof Expression.Creation creation) {
       return in.resolve(creation.type()).symbol().stream()
-          .flatMap(type -> type.methods("get", 0).stream())
-          .anyMatch(getter -> !LazyGetters.fieldsSetBy(getter).isEmpty());
+          .flatMap(FixedSuppliers::lazyFieldsOf)
+          .findAny()
+          .isPresent();
     }
     return wrapper instanceof Expression.Call call
         && call.scope()

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
@@ -60,14 +61,24 @@ public final class Indirections {
    */
   static Expression originOf(Expression code, TypeSymbol in, Frame frame) {
     Expression origin = code;
+    TypeSymbol owner = in;
     for (int step = 0; step < MOST_STEPS; step++) {
-      Optional<Expression> next = sourceOf(origin, in, frame);
+      Optional<Expression> next = sourceOf(origin, owner, frame);
       if (next.isEmpty()) {
         break;
       }
       origin = next.get();
+      // An argument stands in the class of the caller, and a result may stand in a super class.
+      owner = ownerOf(origin.site(), owner, frame);
     }
     return origin;
+  }
+
+  private static TypeSymbol ownerOf(Site code, TypeSymbol last, Frame frame) {
+    return Stream.concat(last.lineage().stream(), frame.entered().stream().map(MethodSymbol::owner))
+        .filter(type -> type.declaration().site().contains(code))
+        .findFirst()
+        .orElse(last);
   }
 
   private static Optional<Expression> sourceOf(Expression code, TypeSymbol in, Frame frame) {
@@ -88,7 +99,7 @@ public final class Indirections {
         .flatMap(Indirections::supplied);
   }
 
-  /** Returns what a running method of the class has passed for the parameter {@code code}. */
+  /** Returns what a running method has passed for the parameter {@code code}. */
   private static Optional<Expression> argumentFor(Expression code, TypeSymbol in, Frame frame) {
     Optional<Method> callee = Syntax.declaredAround(code.site(), in).map(MethodSymbol::declaration);
     int index =
@@ -109,7 +120,9 @@ public final class Indirections {
     return frame.path().stream()
         .flatMap(
             step ->
-                Syntax.declaredAround(step.site(), in).stream()
+                Syntax.methodAround(step.site(), frame)
+                    .or(() -> Syntax.declaredAround(step.site(), in))
+                    .stream()
                     .flatMap(caller -> CallStack.partsOf(caller, Expression.Call.class))
                     .filter(call -> call.site().equals(step.site())))
         .filter(call -> call.name().equals(callee.get().name()) && CallStack.isOnSelf(call))

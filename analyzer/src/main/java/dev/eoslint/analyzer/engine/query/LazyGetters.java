@@ -1,10 +1,13 @@
 package dev.eoslint.analyzer.engine.query;
 
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
@@ -131,6 +134,24 @@ public final class LazyGetters {
                                 ? asksForNull(test.condition(), "==")
                                 : asksForNull(test.condition(), "!=")))
         .isPresent();
+  }
+
+  /**
+   * Returns the calls that lead to {@code code} from a lazy getter, a memoizing supplier or the
+   * initializer of a static field. Those before them only happen to need the value first.
+   */
+  public static Optional<List<CallStep>> callsSinceFirstUse(Site code, Frame frame) {
+    List<CallStep> path = frame.path();
+    boolean once =
+        frame.isStartup() || frame.entered().stream().anyMatch(it -> !fieldsSetBy(it).isEmpty());
+    for (int index = path.size(); once && index >= 0; index--) {
+      Site place = index == path.size() ? code : path.get(index).site();
+      // An initializer or a stored function stands in none of the running methods.
+      if (Syntax.methodAround(place, frame).filter(it -> fieldsSetBy(it).isEmpty()).isEmpty()) {
+        return Optional.of(path.subList(index, path.size()));
+      }
+    }
+    return Optional.empty();
   }
 
   private static boolean asksForNull(Expression condition, String operator) {

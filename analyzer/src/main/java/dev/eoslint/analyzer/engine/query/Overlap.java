@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Proves that several threads can be at one place at once. Not seeing a lock proves nothing, so the
@@ -87,13 +86,9 @@ public final class Overlap {
   }
 
   private static boolean onlyStarts(Statement round, TypeSymbol in, Frame frame) {
-    List<Site> tasks = TreeWalk.find(Expression.Lambda.class, round).map(Expression::site).toList();
-    return Stream.concat(
-            TreeWalk.find(Statement.If.class, round).map(Statement::site),
-            TreeWalk.find(Expression.Call.class, round)
-                .filter(call -> !neverWaits(call, in, frame))
-                .map(Expression::site))
-        .allMatch(site -> tasks.stream().anyMatch(task -> task.contains(site)));
+    OwnHelpers.Inlined inlined = OwnHelpers.inline(round, in);
+    return inlined.statements().stream().noneMatch(Statement.If.class::isInstance)
+        && inlined.calls().stream().allMatch(call -> neverWaits(call, in, frame));
   }
 
   private static boolean neverWaits(Expression.Call call, TypeSymbol in, Frame frame) {

@@ -4,19 +4,21 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.spi.ReportingMethods;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Recognises handlers that leave no trace in the program, such as a flag, of what happened. */
 public record Reporting(List<LibrarySemantics> semantics) {
 
   /** So many levels of helper methods are looked into. */
-  private static final int DEEPEST = 3;
+  private static final int DEEPEST = 4;
 
   private static final Set<String> FORMATTING = Set.of("format", "formatted", "valueOf", "join");
 
@@ -25,7 +27,9 @@ public record Reporting(List<LibrarySemantics> semantics) {
    * else.
    */
   public boolean isAllOf(List<Statement> statements, TypeSymbol type) {
-    return statements.stream().allMatch(each -> leavesNoTrace(each, type, DEEPEST));
+    Map<String, Expression.Lambda> functions = new HashMap<>();
+    statements.forEach(each -> functions.putAll(OwnHelpers.functionsDeclaredIn(each)));
+    return statements.stream().allMatch(each -> leavesNoTrace(each, type, functions, DEEPEST));
   }
 
   /** Returns whether a method of this name writes logs or counts. */
@@ -33,13 +37,21 @@ public record Reporting(List<LibrarySemantics> semantics) {
     return ReportingMethods.contains(method) || Guess.COUNTING_METHOD.matches(method);
   }
 
-  private boolean leavesNoTrace(Statement statement, TypeSymbol type, int depth) {
+  private boolean leavesNoTrace(
+      Statement statement, TypeSymbol type, Map<String, Expression.Lambda> functions, int depth) {
     if (statement instanceof Statement.Block block) {
-      return block.statements().stream().allMatch(each -> leavesNoTrace(each, type, depth));
+      return block.statements().stream()
+          .allMatch(each -> leavesNoTrace(each, type, functions, depth));
     } else if (statement instanceof Statement.Continue) {
       return true;
-    } else if (statement instanceof Statement.LocalVariables) {
-      return TreeWalk.find(Expression.class, statement).allMatch(Reporting::onlyReads);
+    } else if (statement instanceof Statement.LocalVariables locals) {
+      return locals.variables().stream()
+          .flatMap(local -> local.initialiser().stream())
+          .allMatch(
+              value ->
+                  Syntax.partsOf(value).stream().allMatch(part -> onlyReads(part, type, depth))
+                      || (value instanceof Expression.Lambda function
+                          && leavesNoTrace(function.body(), type, functions, depth)));
     }
     if (!(statement instanceof Statement.ExpressionStatement only
         && only.expression() instanceof Expression.Call call)) {
@@ -49,26 +61,38 @@ public record Reporting(List<LibrarySemantics> semantics) {
         call.scope().isPresent()
             && (isReport(call.name())
                 || semantics.stream().anyMatch(each -> each.takesBack(call.name())));
-    return (reports || (depth > 0 && callsReportingHelper(call, type, depth - 1)))
+    return (reports || (depth > 0 && runsReportingCode(call, type, functions, depth - 1)))
         && call.arguments().stream()
             .flatMap(it -> Syntax.partsOf(it).stream())
             .noneMatch(Reporting::keeps);
   }
 
-  /** A subclass could do more in a method that is not private. */
-  private boolean callsReportingHelper(Expression.Call call, TypeSymbol type, int depth) {
-    List<MethodSymbol> helpers = type.methods(call.name(), call.arguments().size());
-    return CallStack.isOnSelf(call)
-        && !helpers.isEmpty()
+  private boolean runsReportingCode(
+      Expression.Call call, TypeSymbol type, Map<String, Expression.Lambda> functions, int depth) {
+    Optional<Expression.Lambda> function = OwnHelpers.functionRunBy(call, functions);
+    if (function.isPresent()) {
+      return leavesNoTrace(function.get().body(), type, Map.of(), depth);
+    }
+    List<MethodSymbol> helpers = helpersOf(call, type);
+    return !helpers.isEmpty()
         && helpers.stream()
             .allMatch(
-                helper ->
-                    helper.declaration().modifiers().contains("private")
-                        && helper
-                            .declaration()
-                            .body()
-                            .filter(body -> leavesNoTrace(body, helper.owner(), depth))
-                            .isPresent());
+                helper -> {
+                  Statement body = helper.declaration().body().orElseThrow();
+                  Map<String, Expression.Lambda> known =
+                      new HashMap<>(OwnHelpers.functionsPassed(call, helper));
+                  known.putAll(OwnHelpers.functionsDeclaredIn(body));
+                  return leavesNoTrace(body, helper.owner(), known, depth);
+                });
+  }
+
+  /** Returns the overloads that a call may run; none if a subclass could do more in one. */
+  private static List<MethodSymbol> helpersOf(Expression.Call call, TypeSymbol type) {
+    List<MethodSymbol> methods = type.methods(call.name(), call.arguments().size());
+    return CallStack.isOnSelf(call)
+            && methods.stream().allMatch(method -> OwnHelpers.isFixed(method, type))
+        ? methods
+        : List.of();
   }
 
   /** {@code log.warn("Kept: {}", rejected.add(record))} does more than to write a log. */
@@ -79,10 +103,17 @@ public record Reporting(List<LibrarySemantics> semantics) {
   }
 
   /** {@code String key = record.key();} only prepares the text of a log. */
-  private static boolean onlyReads(Expression code) {
-    if (code instanceof Expression.Call call) {
-      return !CallStack.isOnSelf(call)
-          && !LibraryMethod.CHANGES.has(call.name())
+  private static boolean onlyReads(Expression code, TypeSymbol type, int depth) {
+    if (code instanceof Expression.Call call && CallStack.isOnSelf(call)) {
+      List<MethodSymbol> helpers = depth > 0 ? helpersOf(call, type) : List.of();
+      return !helpers.isEmpty()
+          && helpers.stream()
+              .allMatch(
+                  helper ->
+                      CallStack.partsOf(helper, Expression.class)
+                          .allMatch(part -> onlyReads(part, helper.owner(), depth - 1)));
+    } else if (code instanceof Expression.Call call) {
+      return !LibraryMethod.CHANGES.has(call.name())
           && (call.arguments().isEmpty()
               || FORMATTING.contains(call.name())
               || Guess.PROPERTY_GETTER.matches(call.name()));

@@ -8,9 +8,9 @@ import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Basis;
@@ -143,9 +143,11 @@ public record RequestSteps(
   }
 
   private boolean isMethodReference() {
-    return invocation.frame().method().stream()
-        .flatMap(method -> TreeWalk.find(Expression.MethodReference.class, method.declaration()))
-        .anyMatch(reference -> reference.site().equals(invocation.site()));
+    return Syntax.expressionsAround(invocation.site(), invocation.frame()).stream()
+        .anyMatch(
+            code ->
+                code instanceof Expression.MethodReference
+                    && code.site().equals(invocation.site()));
   }
 
   private void body(RowStep step) {

@@ -22,8 +22,7 @@ public final class LibraryHooks {
   public static void handedOver(AbstractValue value, State state) {
     if (state.protocol().isAny(Typestate::isOfClient)
         && state.objects(value, Instance.class).stream().anyMatch(it -> isHook(it.type()))) {
-      Sources.reachable(value, state)
-          .forEach(id -> state.changeStatuses(id, Typestate::afterUnseenUse));
+      Sources.kept(value, state).forEach(id -> state.changeStatuses(id, Typestate::afterUnseenUse));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.kafka.producer;
 import dev.eoslint.analyzer.dialect.inject.SingletonBeans;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.FactCollector;
@@ -61,7 +62,7 @@ public final class SharedProducers {
   }
 
   private static boolean leadsTo(AbstractValue value, int producer, State state, int depth) {
-    return value.references().contains(producer)
+    return FixedSuppliers.objectsBehind(value, state).contains(producer)
         || (depth > 1
             && state.objects(value, Instance.class).stream()
                 .flatMap(held -> held.fields().values().stream())

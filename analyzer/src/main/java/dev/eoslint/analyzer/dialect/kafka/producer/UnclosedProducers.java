@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.kafka.producer;
 
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
@@ -91,8 +92,8 @@ public record UnclosedProducers(FactCollector facts) {
             .allMatch(UnclosedProducers::makesForCode)
         && state.objectIds().stream()
             .flatMap(id -> state.object(id).stream())
-            .allMatch(
-                object -> !HeldRecords.holds(object, producer) || keepsForItself(object, producer));
+            .filter(object -> !FixedSuppliers.isOne(object))
+            .allMatch(object -> keepsForItself(object, producer, state));
   }
 
   private static boolean makesForCode(MethodSymbol method) {
@@ -101,11 +102,13 @@ public record UnclosedProducers(FactCollector facts) {
             .allMatch(annotation -> PLAIN.contains(annotation.name()));
   }
 
-  private static boolean keepsForItself(HeapObject object, int producer) {
+  private static boolean keepsForItself(HeapObject object, int producer, State state) {
     return object instanceof Instance instance
-        && instance.fields().entrySet().stream()
-            .filter(field -> field.getValue().references().contains(producer))
-            .allMatch(field -> isHidden(field.getKey(), instance.type()));
+        ? instance.fields().entrySet().stream()
+            .filter(
+                field -> FixedSuppliers.objectsBehind(field.getValue(), state).contains(producer))
+            .allMatch(field -> isHidden(field.getKey(), instance.type()))
+        : !HeldRecords.holds(object, producer);
   }
 
   private static boolean isHidden(String field, TypeSymbol type) {

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.dialect.kafka.producer.ProducerCreation;
 import dev.eoslint.analyzer.dialect.kafka.producer.SharedProducers;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.query.Overlap;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
@@ -82,6 +83,7 @@ record ConcurrentBegins(FactCollector facts) {
     return self.stream()
         .filter(instance -> instance.creation().isEmpty() && !instance.isHandedOut())
         .flatMap(instance -> instance.fields().values().stream())
-        .anyMatch(value -> value.references().contains(producer));
+        .anyMatch(
+            value -> FixedSuppliers.objectsBehind(value, invocation.state()).contains(producer));
   }
 }

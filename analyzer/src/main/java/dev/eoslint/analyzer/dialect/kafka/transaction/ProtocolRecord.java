@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.kafka.typestate.FatalError;
 import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
 import dev.eoslint.analyzer.dialect.kafka.typestate.Sightings;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.query.UncalledMethods;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
@@ -202,7 +203,7 @@ public record ProtocolRecord(FactCollector facts) {
    * aborts.
    */
   private static boolean followsBegin(Invocation end) {
-    return end.frame().method().stream()
+    return Syntax.methodAround(end.site(), end.frame()).stream()
         .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))
         .filter(call -> call.name().equals("beginTransaction"))
         .anyMatch(begin -> begin.site().compareTo(end.site()) < 0);

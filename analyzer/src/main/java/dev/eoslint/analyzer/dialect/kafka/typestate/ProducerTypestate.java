@@ -105,7 +105,8 @@ public sealed interface ProducerTypestate extends Typestate
 
     @Override
     public Typestate whenCaught(Handler handler) {
-      return new Unanswered(call, kind, repeated, Optional.of(wayInto(handler)));
+      boolean alone = handler.singleCall().equals(Optional.of(call));
+      return new Unanswered(call, kind, repeated, Optional.of(wayInto(handler, alone)));
     }
 
     @Override
@@ -151,12 +152,16 @@ public sealed interface ProducerTypestate extends Typestate
 
   /** Returns the handler that a failure came to, as the model says it. */
   static ProducerState.Caught wayInto(Typestate.Handler handler) {
+    return wayInto(handler, handler.singleCall().isPresent());
+  }
+
+  private static ProducerState.Caught wayInto(Typestate.Handler handler, boolean onlyCall) {
     return new ProducerState.Caught(
         handler.site(),
         handler.exception(),
         handler.onlyReports(),
         handler.protectedBlock(),
-        handler.singleCall() && handler.earlier().stream().noneMatch(KafkaExceptions::isLate),
+        onlyCall && handler.earlier().stream().noneMatch(KafkaExceptions::isLate),
         handler.leftOut());
   }
 }

@@ -4,16 +4,15 @@ import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.engine.query.Reporting;
+import dev.eoslint.analyzer.engine.query.ValueUses;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -78,17 +77,8 @@ record TemplateGuards(SpringBeans beans) {
             .filter(each -> each instanceof Statement.If ? onlyLogs(each, symbol) : isLog(each))
             .map(Statement::site)
             .toList();
-    Stream<Site> reads =
-        TreeWalk.find(Variable.class, type)
-            .filter(local -> local.initialiser().map(Expression::site).equals(Optional.of(asked)))
-            .findFirst()
-            .map(
-                local ->
-                    TreeWalk.find(Expression.Name.class, type)
-                        .filter(name -> name.identifier().equals(local.name()))
-                        .map(Expression::site))
-            .orElseGet(() -> Stream.of(asked));
-    return reads.allMatch(read -> logs.stream().anyMatch(log -> log.contains(read)));
+    return ValueUses.of(asked, symbol).stream()
+        .allMatch(read -> logs.stream().anyMatch(log -> log.contains(read)));
   }
 
   private static boolean onlyLogs(Statement statement, TypeSymbol type) {

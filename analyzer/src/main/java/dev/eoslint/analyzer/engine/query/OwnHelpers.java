@@ -1,0 +1,151 @@
+package dev.eoslint.analyzer.engine.query;
+
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads code as if the helper methods of its class were inlined, so that a question about syntax
+ * has one answer for {@code commit();}, {@code finish();} and {@code timed(() -> commit());}.
+ */
+public final class OwnHelpers {
+  private static final int DEEPEST = 4;
+
+  private static final Set<String> CLOCKS = Set.of("nanoTime", "currentTimeMillis");
+
+  private final TypeSymbol type;
+  private final List<Statement> statements = new ArrayList<>();
+  private final List<Expression.Call> calls = new ArrayList<>();
+
+  private OwnHelpers(TypeSymbol type) {
+    this.type = type;
+  }
+
+  /**
+   * What some code runs on the spot, without the functions that it only stores or hands on.
+   *
+   * @param calls all but those of the helpers themselves, of the clock and of suppliers
+   */
+  public record Inlined(List<Statement> statements, List<Expression.Call> calls) {}
+
+  /** Returns {@code code}, which stands in {@code type}, with its helpers inlined. */
+  public static Inlined inline(Statement code, TypeSymbol type) {
+    OwnHelpers found = new OwnHelpers(type);
+    found.visit(code, Map.of(), DEEPEST);
+    return new Inlined(List.copyOf(found.statements), List.copyOf(found.calls));
+  }
+
+  /** Returns the method that {@code call} runs, if it is of its own class and cannot be another. */
+  static Optional<MethodSymbol> targetOf(Expression.Call call, TypeSymbol in) {
+    List<MethodSymbol> methods =
+        CallStack.isOnSelf(call) ? in.methods(call.name(), call.arguments().size()) : List.of();
+    return methods.size() == 1 && isFixed(methods.get(0), in)
+        ? Optional.of(methods.get(0))
+        : Optional.empty();
+  }
+
+  /** Returns whether no subclass of {@code in} can replace {@code method}. */
+  static boolean isFixed(MethodSymbol method, TypeSymbol in) {
+    return method.declaration().body().isPresent()
+        && (!Collections.disjoint(
+                method.declaration().modifiers(), Set.of("private", "static", "final"))
+            || in.declaration().modifiers().contains("final"));
+  }
+
+  /** Returns the parameter of a helper that gets {@code argument}, if {@code call} passes it. */
+  static Optional<Variable> parameterFor(Site argument, Expression.Call call, TypeSymbol in) {
+    int index = call.arguments().stream().map(Expression::site).toList().indexOf(argument);
+    return index < 0
+        ? Optional.empty()
+        : targetOf(call, in)
+            .flatMap(helper -> helper.declaration().parameters().stream().skip(index).findFirst());
+  }
+
+  /** Returns the lambdas that {@code call} passes to {@code helper}, by their parameters. */
+  static Map<String, Expression.Lambda> functionsPassed(Expression.Call call, MethodSymbol helper) {
+    Map<String, Expression.Lambda> functions = new HashMap<>();
+    List<Variable> parameters = helper.declaration().parameters();
+    for (int index = 0; index < Math.min(parameters.size(), call.arguments().size()); index++) {
+      if (call.arguments().get(index) instanceof Expression.Lambda lambda) {
+        functions.put(parameters.get(index).name(), lambda);
+      }
+    }
+    return functions;
+  }
+
+  /** Returns the one of {@code functions} that {@code call} runs, as {@code step.run()} does. */
+  static Optional<Expression.Lambda> functionRunBy(
+      Expression.Call call, Map<String, Expression.Lambda> functions) {
+    return call.scope().flatMap(Expression::simpleName).map(functions::get);
+  }
+
+  /** Returns the {@code x} of {@code timed(() -> x)}, if that helper returns what it is given. */
+  static Optional<Expression> resultPassedThrough(Expression.Call call, TypeSymbol in) {
+    return targetOf(call, in)
+        .flatMap(
+            helper -> {
+              List<Statement.Return> exits =
+                  CallStack.partsOf(helper, Statement.Return.class).toList();
+              return exits.size() == 1
+                      && exits.get(0).value().orElse(null) instanceof Expression.Call result
+                  ? functionRunBy(result, functionsPassed(call, helper))
+                  : Optional.empty();
+            })
+        .flatMap(FixedSuppliers::resultOf);
+  }
+
+  /** Returns the lambdas that {@code code} keeps in local variables, by their names. */
+  static Map<String, Expression.Lambda> functionsDeclaredIn(Statement code) {
+    Map<String, Expression.Lambda> functions = new HashMap<>();
+    for (Variable local : TreeWalk.find(Variable.class, code).toList()) {
+      if (local.initialiser().orElse(null) instanceof Expression.Lambda lambda) {
+        functions.put(local.name(), lambda);
+      }
+    }
+    return functions;
+  }
+
+  private void visit(Statement code, Map<String, Expression.Lambda> given, int depth) {
+    List<Site> deferred =
+        TreeWalk.find(Expression.Lambda.class, code).map(it -> it.body().site()).toList();
+    Map<String, Expression.Lambda> functions = new HashMap<>(given);
+    functions.putAll(functionsDeclaredIn(code));
+    TreeWalk.find(Statement.class, code)
+        .filter(each -> deferred.stream().noneMatch(body -> body.contains(each.site())))
+        .forEach(statements::add);
+    TreeWalk.find(Expression.Call.class, code)
+        .filter(call -> deferred.stream().noneMatch(body -> body.contains(call.site())))
+        .forEach(call -> visit(call, functions, depth));
+  }
+
+  private void visit(Expression.Call call, Map<String, Expression.Lambda> functions, int depth) {
+    Optional<Expression.Lambda> function = functionRunBy(call, functions);
+    Optional<MethodSymbol> helper = targetOf(call, type);
+    if (depth > 0 && function.isPresent()) {
+      visit(function.get().body(), functions, depth - 1);
+    } else if (depth > 0 && helper.isPresent()) {
+      visit(
+          helper.get().declaration().body().orElseThrow(),
+          functionsPassed(call, helper.get()),
+          depth - 1);
+    } else if (!readsClock(call) && !FixedSuppliers.isAskedBy(call, type)) {
+      calls.add(call);
+    }
+  }
+
+  private static boolean readsClock(Expression.Call call) {
+    return CLOCKS.contains(call.name())
+        && call.scope().filter(it -> it.isName("System")).isPresent();
+  }
+}
