@@ -26,7 +26,10 @@ final class Inlinings {
     return List.of(
         new Rewrite(
             "inline variable",
-            fixture -> Variable.locals(fixture).flatMap(local -> variable(local).stream())),
+            fixture ->
+                Variable.locals(fixture)
+                    .filter(local -> !TellingNames.includes(local))
+                    .flatMap(local -> variable(local).stream())),
         new Rewrite(
             "inline method", fixture -> fixture.find(MethodDeclaration.class, Inlinings::method)));
   }

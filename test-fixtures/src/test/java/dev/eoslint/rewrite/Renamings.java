@@ -16,7 +16,10 @@ final class Renamings {
     return List.of(
         new Rewrite(
             "rename local",
-            fixture -> Variable.locals(fixture).map(local -> renamed(local, "item"))),
+            fixture ->
+                Variable.locals(fixture)
+                    .filter(local -> !TellingNames.includes(local))
+                    .map(local -> renamed(local, "item"))),
         // Spring can choose the bean for an annotated field by its name.
         new Rewrite(
             "rename field",

@@ -3,6 +3,7 @@ package dev.eoslint.rewrite;
 import com.github.javaparser.ast.body.MethodDeclaration;
 import com.github.javaparser.ast.expr.MethodCallExpr;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.SideWork;
 import java.util.HashSet;
@@ -23,6 +24,12 @@ final class TellingNames {
     return SideWork.named(name).isPresent()
         || ((OperationName.of(name).asks() || Guess.LOGIN_METHOD.matches(name))
             && posts(method, file, new HashSet<>()));
+  }
+
+  /** A value that is passed to code without source is an idempotency key by its name alone. */
+  static boolean includes(Variable variable) {
+    String name = variable.name().asString();
+    return IdempotencyNames.isKeyField(name) || Guess.EVENT_ID.matches(name);
   }
 
   private static boolean posts(MethodDeclaration method, JavaFile file, Set<String> seen) {

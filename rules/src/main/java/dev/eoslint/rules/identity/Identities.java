@@ -8,7 +8,6 @@ import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Peers;
 import dev.eoslint.analyzer.model.Producer;
-import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Provenance;
 import dev.eoslint.analyzer.model.Service;
 import dev.eoslint.analyzer.model.Setting;
@@ -18,7 +17,6 @@ import dev.eoslint.rules.setting.Keys;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +48,8 @@ final class Identities {
                     .identities()
                     .forEach(identity -> all.add(new Identified(producer, identity))));
     all.sort(Comparator.comparing(each -> each.identity().site()));
-    this.shared = findShared();
+    this.shared =
+        TwinProducers.among(all.stream().filter(Identified::isConstantInProcess).toList());
     this.ofReplicas =
         all.stream()
             .filter(each -> each.constant().isPresent() || each.hasOnlyCommonParts(application))
@@ -172,38 +171,9 @@ final class Identities {
     return ofReplicas;
   }
 
-  private List<Identified> constantInProcess() {
-    return all.stream().filter(Identified::isConstantInProcess).toList();
-  }
-
   /** Returns the identities that several producers of one process have at the same time. */
   List<Shared> shared() {
     return shared;
-  }
-
-  private List<Shared> findShared() {
-    Map<ApplicationModule, List<Identified>> seen = new HashMap<>();
-    List<Shared> shared = new ArrayList<>();
-    for (Identified each : constantInProcess()) {
-      List<Identified> earlier = seen.computeIfAbsent(each.module(), first -> new ArrayList<>());
-      if (each.producer().copies() instanceof Copies.Several several) {
-        shared.add(new Shared(each, several));
-      } else {
-        twinAmong(earlier, each)
-            .filter(twin -> !isReportedFor(twin, each))
-            .ifPresent(
-                twin ->
-                    shared.add(
-                        new Shared(
-                            each,
-                            new Copies.Several(
-                                twin.identity().site(),
-                                "another producer in the application uses the same id",
-                                proofOfTwins(twin, each)))));
-      }
-      earlier.add(each);
-    }
-    return List.copyOf(shared);
   }
 
   /**
@@ -214,44 +184,6 @@ final class Identities {
    */
   record Shared(Identified identified, Copies.Several several) {}
 
-  /**
-   * Returns whether {@code twin} has the finding on the pair, because it was seen to start later.
-   */
-  private static boolean isReportedFor(Identified twin, Identified first) {
-    return twin.producer().copies() instanceof Copies.Several several
-        && several.site().equals(first.producer().creation());
-  }
-
-  private static Optional<Identified> twinAmong(List<Identified> candidates, Identified later) {
-    return candidates.stream()
-        .filter(earlier -> earlier.identity().value().sameMeaning(later.identity().value()))
-        .filter(earlier -> earlier.identity().prefix() == later.identity().prefix())
-        .filter(earlier -> areDistinct(earlier, later))
-        .filter(earlier -> bothLive(earlier.producer(), later.producer()))
-        .findFirst();
-  }
-
-  /**
-   * A framework creates all of its beans, while plain code may call only one of two factories. An
-   * assumed definition of the id proves nothing.
-   */
-  private static Proof proofOfTwins(Identified one, Identified other) {
-    boolean proven =
-        Stream.of(one, other).allMatch(each -> each.producer().framework().managesClients())
-            && one.identity().assumptions().stream().allMatch(each -> each.definition().isEmpty());
-    return proven ? Proof.COMPLETE : Proof.UNKNOWN_LIFETIME;
-  }
-
-  /** One helper can create the factories of several beans, which then each set a prefix. */
-  private static boolean areDistinct(Identified left, Identified right) {
-    return !left.producer().creation().equals(right.producer().creation())
-        || (left.identity().site().equals(right.identity().site())
-            && !left.producer().equals(right.producer())
-            && left.isSetElsewhere()
-            && right.isSetElsewhere()
-            && !left.identity().assignment().equals(right.identity().assignment()));
-  }
-
   /** Returns the identities of the same module that equal this one, itself included. */
   List<Identified> equalTo(Identified identified) {
     return all.stream()
@@ -260,52 +192,6 @@ final class Identities {
                 each.module().equals(identified.module())
                     && each.identity().value().sameMeaning(identified.identity().value()))
         .toList();
-  }
-
-  /** Producers that their methods close, or that belong to different programs, need not meet. */
-  private static boolean bothLive(Producer left, Producer right) {
-    boolean samePrograms =
-        left.programs().isEmpty()
-            || right.programs().isEmpty()
-            || left.programs().stream().anyMatch(right.programs()::contains);
-    return samePrograms
-        && !(left.copies() instanceof Copies.Unclear)
-        && !(right.copies() instanceof Copies.Unclear)
-        && !onDifferentClusters(left, right)
-        && !left.shortLived()
-        && !right.shortLived()
-        && !isDecidedByExecution(left, right)
-        && !areCopies(left.creation().file(), right.creation().file());
-  }
-
-  /** Exercises and their solutions hold the same file twice, and a build takes one of them. */
-  private static boolean areCopies(String left, String right) {
-    return !left.equals(right) && fileName(left).equals(fileName(right));
-  }
-
-  private static String fileName(String path) {
-    return path.substring(path.lastIndexOf('/') + 1);
-  }
-
-  /** Plain clients of one file were executed together: what lives together was seen there. */
-  private static boolean isDecidedByExecution(Producer left, Producer right) {
-    return !left.framework().managesClients()
-        && !right.framework().managesClients()
-        && left.creation().file().equals(right.creation().file());
-  }
-
-  private static boolean onDifferentClusters(Producer left, Producer right) {
-    Optional<String> a = servers(left);
-    Optional<String> b = servers(right);
-    return a.isPresent() && b.isPresent() && !a.equals(b);
-  }
-
-  private static Optional<String> servers(Producer producer) {
-    return producer
-        .configs()
-        .get(0)
-        .lastSetting(Keys.BOOTSTRAP_SERVERS)
-        .flatMap(setting -> setting.value().text());
   }
 
   /** Returns whether a stronger rule proves that the identity at this place is shared. */
@@ -334,7 +220,9 @@ final class Identities {
             .filter(other -> isAnotherService(other.module(), identified.module()))
             .filter(other -> !Environments.isOnlyShown(other.module()))
             .filter(other -> bothCreate(other, identified))
-            .filter(other -> !onDifferentClusters(other.producer(), identified.producer()))
+            .filter(
+                other ->
+                    !TwinProducers.onDifferentClusters(other.producer(), identified.producer()))
             .findFirst();
   }
 
@@ -356,7 +244,8 @@ final class Identities {
             other ->
                 !Environments.isOnlyShown(other.module())
                     && !Environments.isOnlyShown(identified.module()))
-        .filter(other -> !onDifferentClusters(other.producer(), identified.producer()))
+        .filter(
+            other -> !TwinProducers.onDifferentClusters(other.producer(), identified.producer()))
         .filter(other -> areOfDifferentJobs(other, identified))
         .findFirst();
   }

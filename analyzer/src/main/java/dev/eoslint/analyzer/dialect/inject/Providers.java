@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.inject;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
@@ -25,8 +26,6 @@ public final class Providers implements LibrarySemantics {
   private static final Set<String> NAMES =
       Set.of("Provider", "ObjectProvider", "ObjectFactory", "Instance", "BeanProvider", "Lazy");
 
-  private static final String BEAN = "provided bean";
-
   /**
    * Returns what is injected for the type {@code wanted}: the bean that {@code beans} finds, in a
    * provider if one is asked for.
@@ -47,7 +46,9 @@ public final class Providers implements LibrarySemantics {
             bean ->
                 state.reference(
                     new LibraryObject(
-                        owner.resolve(wanted), Optional.empty(), Map.of(BEAN, bean))));
+                        owner.resolve(wanted),
+                        Optional.empty(),
+                        Map.of(FixedSuppliers.VALUE, bean))));
   }
 
   @Override
@@ -57,7 +58,7 @@ public final class Providers implements LibrarySemantics {
 
   @Override
   public Optional<AbstractValue> call(Invocation call) {
-    Optional<AbstractValue> bean = call.receiverAttribute(BEAN);
+    Optional<AbstractValue> bean = call.receiverAttribute(FixedSuppliers.VALUE);
     return switch (call.method()) {
       case "get", "getObject", "getIfAvailable", "getIfUnique" -> bean;
       case "ifAvailable", "ifUnique", "ifPresent" ->

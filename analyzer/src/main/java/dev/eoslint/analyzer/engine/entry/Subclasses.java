@@ -1,11 +1,16 @@
 package dev.eoslint.analyzer.engine.entry;
 
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds the objects on which an entry point of an abstract class runs. */
 public final class Subclasses {
@@ -40,6 +45,19 @@ public final class Subclasses {
             .anyMatch(call -> call.toSuper() && !call.arguments().isEmpty())
         || TreeWalk.find(Expression.Assignment.class, heir.declaration())
             .flatMap(assignment -> assignment.target().variableName().flatMap(heir::field).stream())
-            .anyMatch(field -> base.lineage().contains(field.owner()));
+            .anyMatch(field -> base.lineage().contains(field.owner()))
+        || heir.declaredMethods(Method::isConstructor)
+            .flatMap(constructor -> TreeWalk.find(Expression.Call.class, constructor.declaration()))
+            .anyMatch(call -> isOnInherited(call, heir, base));
+  }
+
+  /** {@code settings.put(key, id)} and {@code configure(id)} fill the base class too. */
+  private static boolean isOnInherited(Expression.Call call, TypeSymbol heir, TypeSymbol base) {
+    Stream<TypeSymbol> owners =
+        CallStack.isOnSelf(call)
+            ? heir.methods(call.name(), call.arguments().size()).stream().map(MethodSymbol::owner)
+            : call.scope().flatMap(Expression::variableName).flatMap(heir::field).stream()
+                .map(FieldSymbol::owner);
+    return owners.anyMatch(base.lineage()::contains);
   }
 }

@@ -80,6 +80,11 @@ final class CallSummaries {
                     known.reach() == Relevance.Reach.NOTHING
                         || interpreter.budget().taken() > EXACT_STEPS)
             .filter(known -> known.fits(surroundings, frame, at.state()))
+            // A flag may have kept the earlier run from the client, as in "if (!open) begin();".
+            .filter(
+                known ->
+                    !interpreter.relevance().leadsToClient(method)
+                        || known.hasAssumptionsOf(at.state()))
             .toList();
     return reuse(fitting, inputs, frame, at)
         .map(result -> result.withSources(AbstractValue.union(arguments)))

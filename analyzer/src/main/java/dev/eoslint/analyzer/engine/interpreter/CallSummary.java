@@ -79,6 +79,15 @@ record CallSummary(
         && (reach != Relevance.Reach.CLIENT || frame.loops().equals(there.loops()));
   }
 
+  /** Returns whether the fields that it took to be true or false are so in {@code state} too. */
+  boolean hasAssumptionsOf(State state) {
+    return before.protocol().assumptions().entrySet().stream()
+        .filter(assumed -> !assumed.getKey().local())
+        .allMatch(
+            assumed ->
+                state.protocol().assumed(assumed.getKey()).equals(Optional.of(assumed.getValue())));
+  }
+
   /** Does what the run did, to the {@code counterparts} of its inputs; returns its result. */
   AbstractValue replay(Map<Integer, Integer> counterparts, ExecutionContext at) {
     State state = at.state();

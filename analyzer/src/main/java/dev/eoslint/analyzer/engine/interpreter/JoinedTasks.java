@@ -1,6 +1,9 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.engine.query.OwnHelpers;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
@@ -11,8 +14,10 @@ import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Tells, from the syntax around it, whether the code that starts a task waits for its end. */
 final class JoinedTasks {
@@ -36,7 +41,8 @@ final class JoinedTasks {
       Method method = stack.get(depth).declaration();
       if (!method.site().contains(call)) {
         continue;
-      } else if (waitsAfter(call, method) || closesExecutor(call, method)) {
+      } else if (waitsAfter(call, method, stack.get(depth).owner())
+          || closesExecutor(call, method)) {
         return true;
       }
       String name = stack.get(depth).displayName();
@@ -66,14 +72,14 @@ final class JoinedTasks {
                         && call.name().matches("new\\w+(Executor|Pool)")));
   }
 
-  private static boolean waitsAfter(Site start, Method method) {
+  private static boolean waitsAfter(Site start, Method method, TypeSymbol in) {
     return TreeWalk.find(Expression.class, method)
         .filter(
             code ->
                 code.site().contains(start)
                     || code.site().startLine() > start.endLine()
                     || isReference(code, start))
-        .anyMatch(code -> isWait(code, start, method));
+        .anyMatch(code -> isWait(code, start, method, in));
   }
 
   /** {@code map(this::start).forEach(CompletableFuture::join)} can stand on one line. */
@@ -81,12 +87,16 @@ final class JoinedTasks {
     return code instanceof Expression.MethodReference && code.site().startLine() == start.endLine();
   }
 
-  private static boolean isWait(Expression code, Site start, Method method) {
+  private static boolean isWait(Expression code, Site start, Method method, TypeSymbol in) {
     if (code instanceof Expression.MethodReference reference) {
       return reference.name().equals("join");
     }
-    if (!(code instanceof Expression.Call call) || call.scope().isEmpty()) {
+    if (!(code instanceof Expression.Call call)) {
       return false;
+    } else if (call.scope().isEmpty()) {
+      return call.arguments().stream()
+          .anyMatch(
+              argument -> isFuture(argument, start, method) && isAwaitedBy(call, argument, in));
     }
     Expression receiver = call.scope().get();
     return switch (call.name()) {
@@ -99,6 +109,19 @@ final class JoinedTasks {
     };
   }
 
+  /** {@code awaitAll(charged, shipped)} waits if that helper does so for its parameter. */
+  private static boolean isAwaitedBy(Expression.Call call, Expression argument, TypeSymbol in) {
+    Optional<Variable> parameter = OwnHelpers.parameterFor(argument.site(), call, in);
+    Optional<Method> helper = OwnHelpers.targetOf(call, in).map(MethodSymbol::declaration);
+    return parameter.filter(it -> namesFuture(it.type())).isPresent()
+        && TreeWalk.find(Expression.class, helper.orElseThrow())
+            .filter(code -> !CallStack.isOnSelf(code))
+            .filter(
+                code ->
+                    Syntax.partsOf(code).stream().anyMatch(it -> it.isName(parameter.get().name())))
+            .anyMatch(code -> isWait(code, parameter.get().site(), helper.get(), in));
+  }
+
   private static boolean isFuture(Expression receiver, Site start, Method method) {
     if (receiver.site().contains(start)
         || (receiver instanceof Expression.Call all && all.name().equals("allOf"))) {
@@ -106,7 +129,11 @@ final class JoinedTasks {
     } else if (receiver instanceof Expression.Call link) {
       return link.scope().filter(scope -> isFuture(scope, start, method)).isPresent();
     }
-    List<Variable> variables = TreeWalk.find(Variable.class, method).toList();
+    List<Variable> variables =
+        Stream.concat(
+                method.parameters().stream().filter(it -> it.site().equals(start)),
+                TreeWalk.find(Variable.class, method))
+            .toList();
     // The variable of a loop or lambda over futures is declared nowhere else.
     return receiver
         .simpleName()
@@ -121,7 +148,10 @@ final class JoinedTasks {
 
   private static boolean holdsFutures(Variable variable, Site start) {
     return namesFuture(variable.type())
-        || variable.initialiser().filter(value -> value.site().contains(start)).isPresent();
+        || variable
+            .initialiser()
+            .filter(value -> value.site().contains(start) && !(value instanceof Expression.Lambda))
+            .isPresent();
   }
 
   private static boolean namesFuture(TypeName type) {

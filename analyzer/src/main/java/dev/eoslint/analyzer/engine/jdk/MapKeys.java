@@ -75,8 +75,13 @@ final class MapKeys {
 
   /** Returns the literal, or its constant: that is also the place of a plain {@code put} of it. */
   private static Optional<Site> declarationOf(List<Site> origins) {
-    return origins.stream()
-        .filter(site -> site.contains(origins.get(0)))
-        .reduce((inner, outer) -> outer);
+    // The parts of a constant such as GROUP + "-tx" come before the declaration that joins them.
+    Optional<Site> declaration =
+        origins.stream()
+            .filter(
+                site ->
+                    origins.stream().anyMatch(part -> !part.equals(site) && site.contains(part)))
+            .reduce((part, whole) -> whole);
+    return declaration.or(() -> origins.stream().findFirst());
   }
 }

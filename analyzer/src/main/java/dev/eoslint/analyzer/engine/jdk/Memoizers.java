@@ -54,14 +54,13 @@ final class Memoizers implements LibrarySemantics {
    */
   private static AbstractValue valueOf(AbstractValue function, Invocation get) {
     State state = get.state();
-    String name = FixedSuppliers.MEMOIZED + " of " + get.receivers();
+    String name = FixedSuppliers.VALUE + " of " + get.receivers();
     Optional<Integer> known =
         state
             .singleton(name)
             .or(
                 () ->
-                    get.receiverAttribute(FixedSuppliers.MEMOIZED)
-                        .flatMap(AbstractValue::onlyObject));
+                    get.receiverAttribute(FixedSuppliers.VALUE).flatMap(AbstractValue::onlyObject));
     if (known.isPresent()) {
       return new AbstractValue.Reference(known.get());
     }
@@ -71,8 +70,7 @@ final class Memoizers implements LibrarySemantics {
             : get.frame().outOfLoops().inScope(new Frame.Startup());
     AbstractValue value = get.engine().run(function, List.of(), state, once, Timing.IN_PLACE);
     value.onlyObject().ifPresent(id -> state.rememberSingleton(name, id));
-    get.receivers()
-        .forEach(supplier -> state.setAttribute(supplier, FixedSuppliers.MEMOIZED, value));
+    get.receivers().forEach(supplier -> state.setAttribute(supplier, FixedSuppliers.VALUE, value));
     return value;
   }
 }

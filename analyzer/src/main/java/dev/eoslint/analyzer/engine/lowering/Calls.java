@@ -42,6 +42,14 @@ record Calls(Session session) {
     if (holder.isPresent()) {
       return session.expressions.lower(holder.get(), scope);
     }
+    Optional<Expression> memoizer =
+        FixedSuppliers.askedBy(call)
+            .filter(it -> fieldOf(it, scope).flatMap(new Initials(session)::memoized).isPresent());
+    if (memoizer.isPresent()) {
+      // The field starts as a holder of its value, also if a class of the project memoizes it.
+      Op field = session.expressions.lower(memoizer.get(), scope);
+      return Parts.call(call.site(), Initials.HOLDER, call.name(), field, List.of());
+    }
     Optional<Visit> visit = session.recording.visit(call.site(), call.name(), scope.path());
     Optional<JavaType> type = call.scope().flatMap(each -> session.names.typeMeant(each, scope));
     Op receiver = null;
@@ -66,11 +74,7 @@ record Calls(Session session) {
    * The search does not know the holder's state, and would make a new client at any call.
    */
   private static boolean holdsClient(Expression supplier, Scope scope) {
-    Optional<FieldSymbol> field =
-        supplier
-            .variableName()
-            .filter(name -> !scope.locals().containsKey(name))
-            .flatMap(scope.type()::fieldInScope);
+    Optional<FieldSymbol> field = fieldOf(supplier, scope);
     List<Expression> values = field.map(FixedSuppliers::valuesOf).orElseGet(List::of);
     return !values.isEmpty()
         && values.stream()
@@ -79,6 +83,12 @@ record Calls(Session session) {
                     value instanceof Expression.Creation creation
                         && creation.body().isEmpty()
                         && isOfLibrary(field.orElseThrow().owner().resolve(creation.type())));
+  }
+
+  private static Optional<FieldSymbol> fieldOf(Expression code, Scope scope) {
+    return code.variableName()
+        .filter(name -> !scope.locals().containsKey(name))
+        .flatMap(scope.type()::fieldInScope);
   }
 
   private static boolean isOfLibrary(JavaType type) {

@@ -161,9 +161,9 @@ final class Constructors {
     }
     for (Variable field : declaration.fields()) {
       if (!field.isStatic() && components.isEmpty()) {
-        field
-            .initialiser()
-            .map(value -> session.expressions.lower(value, scope))
+        new Initials(session)
+            .memoized(new TypeSymbol.FieldSymbol(type, field))
+            .or(() -> field.initialiser().map(value -> session.expressions.lower(value, scope)))
             .or(() -> field.isFinal() ? Optional.empty() : Initials.byDefault(field))
             .ifPresent(value -> parts.add(store(type, field, value)));
       }

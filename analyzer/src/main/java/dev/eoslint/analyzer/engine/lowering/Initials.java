@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.engine.lowering;
 
 import dev.eoslint.analyzer.checker.program.Op;
-import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
@@ -22,6 +22,8 @@ record Initials(Session session) {
   private static final Set<String> INJECTING =
       LibraryHints.words(
           "Autowired Inject Resource Value ConfigProperty Channel PersistenceContext Property");
+  static final String HOLDER = "java.util.concurrent.atomic.AtomicReference";
+
   private static final String LATCH = "java.util.concurrent.CountDownLatch";
 
   private static final Pattern MAKES_EMPTY =
@@ -94,30 +96,16 @@ record Initials(Session session) {
     return field
         .declaration()
         .initialiser()
-        .filter(value -> field.declaration().isFinal() && memoizes(value, field))
-        .flatMap(value -> supplied(Syntax.argumentsOf(value).get(0), field))
+        .filter(value -> field.declaration().isFinal())
+        .flatMap(value -> FixedSuppliers.memoizedBy(value, field.owner()))
+        .flatMap(function -> supplied(function, field))
         .filter(Op.Call.class::isInstance)
         .map(value -> holder(field.declaration().site(), value));
   }
 
   /** Returns an object whose {@code get()} always gives {@code value}. */
   static Op holder(Site site, Op value) {
-    return Parts.call(
-        site,
-        "java.util.concurrent.atomic.AtomicReference",
-        Method.CONSTRUCTOR,
-        null,
-        List.of(value));
-  }
-
-  private static boolean memoizes(Expression value, FieldSymbol field) {
-    return value instanceof Expression.Call call
-        && call.arguments().size() == 1
-        && call.scope()
-            .flatMap(Expression::dottedName)
-            .flatMap(field.owner()::resolveName)
-            .filter(type -> LibraryMethod.MEMOIZES.has(type.name(), call.name()))
-            .isPresent();
+    return Parts.call(site, HOLDER, Method.CONSTRUCTOR, null, List.of(value));
   }
 
   private Optional<Op> supplied(Expression function, FieldSymbol field) {

@@ -2,12 +2,12 @@ package dev.eoslint.analyzer.engine.lowering;
 
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Step;
-import dev.eoslint.analyzer.engine.spi.ReportingMethods;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.library.LibraryNames;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.knowledge.library.ReactiveOperator;
+import dev.eoslint.analyzer.knowledge.library.ReportingMethods;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import java.util.Set;
 import java.util.regex.Pattern;

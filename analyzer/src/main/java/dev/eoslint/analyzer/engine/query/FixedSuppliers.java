@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /** Recognizes suppliers that hand out the same value each time, and so are just a variable. */
 public final class FixedSuppliers {
-  /** Attribute of a library's memoizing supplier: the value that it has computed. */
-  public static final String MEMOIZED = "memoized value";
+  /** Attribute of a library's memoizing supplier or provider of a bean: what it hands out. */
+  public static final String VALUE = "supplied value";
 
   private FixedSuppliers() {}
 
@@ -38,16 +38,13 @@ public final class FixedSuppliers {
 
   private static Stream<AbstractValue> valuesIn(HeapObject supplier) {
     if (supplier instanceof HeapObject.Closure function) {
-      return resultOf(function.code())
-          .flatMap(Expression::simpleName)
-          .map(function.captured()::get)
-          .stream();
+      return function.supplied().stream();
     } else if (supplier instanceof HeapObject.Instance holder) {
       return lazyFieldsOf(holder.type())
           .flatMap(field -> Stream.ofNullable(holder.fields().get(field.declaration().name())));
     }
     return supplier instanceof HeapObject.LibraryObject memoizer
-        ? memoizer.attribute(MEMOIZED).stream()
+        ? memoizer.attribute(VALUE).stream()
         : Stream.empty();
   }
 
@@ -57,7 +54,7 @@ public final class FixedSuppliers {
   }
 
   /** Returns whether {@code call} reads a fixed supplier in a local variable or a field. */
-  static boolean isAskedBy(Expression.Call call, TypeSymbol in) {
+  public static boolean isAskedBy(Expression.Call call, TypeSymbol in) {
     Optional<Expression> supplier = askedBy(call);
     Optional<Variable> local =
         supplier.orElse(null) instanceof Expression.Name name
@@ -141,6 +138,14 @@ public final class FixedSuppliers {
     return values.stream().allMatch(Optional::isPresent)
         ? values.stream().flatMap(Optional::stream).toList()
         : List.of();
+  }
+
+  /** Returns the function of a memoizing supplier that {@code code} makes. */
+  public static Optional<Expression> memoizedBy(Expression code, TypeSymbol in) {
+    List<Expression> arguments = Syntax.argumentsOf(code);
+    return arguments.size() == 1 && memoizes(code, in)
+        ? Optional.of(arguments.get(0))
+        : Optional.empty();
   }
 
   private static boolean memoizes(Expression wrapper, TypeSymbol in) {

@@ -47,7 +47,7 @@ public final class OwnHelpers {
   }
 
   /** Returns the method that {@code call} runs, if it is of its own class and cannot be another. */
-  static Optional<MethodSymbol> targetOf(Expression.Call call, TypeSymbol in) {
+  public static Optional<MethodSymbol> targetOf(Expression.Call call, TypeSymbol in) {
     List<MethodSymbol> methods =
         CallStack.isOnSelf(call) ? in.methods(call.name(), call.arguments().size()) : List.of();
     return methods.size() == 1 && isFixed(methods.get(0), in)
@@ -60,11 +60,17 @@ public final class OwnHelpers {
     return method.declaration().body().isPresent()
         && (!Collections.disjoint(
                 method.declaration().modifiers(), Set.of("private", "static", "final"))
-            || in.declaration().modifiers().contains("final"));
+            || in.project()
+                .subtypesOf(in)
+                .noneMatch(
+                    heir ->
+                        heir.declaration().methods().stream()
+                            .anyMatch(it -> it.name().equals(method.declaration().name()))));
   }
 
   /** Returns the parameter of a helper that gets {@code argument}, if {@code call} passes it. */
-  static Optional<Variable> parameterFor(Site argument, Expression.Call call, TypeSymbol in) {
+  public static Optional<Variable> parameterFor(
+      Site argument, Expression.Call call, TypeSymbol in) {
     int index = call.arguments().stream().map(Expression::site).toList().indexOf(argument);
     return index < 0
         ? Optional.empty()

@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.engine.query;
 
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
-import dev.eoslint.analyzer.engine.spi.ReportingMethods;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.knowledge.library.ReportingMethods;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;

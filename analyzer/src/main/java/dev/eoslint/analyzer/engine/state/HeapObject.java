@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.state;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -330,6 +331,15 @@ public sealed interface HeapObject
       implements HeapObject {
     public Closure {
       captured = Map.copyOf(captured);
+    }
+
+    /** Returns the value of {@code x}, if this is {@code () -> x} for a local variable. */
+    public Optional<AbstractValue> supplied() {
+      return code instanceof Expression.Lambda lambda
+              && lambda.parameters().isEmpty()
+              && lambda.body() instanceof Statement.ExpressionStatement only
+          ? only.expression().simpleName().map(captured::get)
+          : Optional.empty();
     }
   }
 

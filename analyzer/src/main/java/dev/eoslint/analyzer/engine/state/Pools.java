@@ -72,6 +72,12 @@ public final class Pools {
         .filter(
             instance ->
                 instance.fields().values().stream()
+                    .map(
+                        field ->
+                            state
+                                .object(field, HeapObject.Closure.class)
+                                .flatMap(HeapObject.Closure::supplied)
+                                .orElse(field))
                     .flatMap(field -> field.references().stream())
                     .anyMatch(held -> Clients.isClient(held, state)))
         .isPresent();

@@ -130,7 +130,10 @@ public final class Sources {
     }
   }
 
-  /** Returns the values that {@code object} holds, without those that code of it has captured. */
+  /**
+   * Returns the values that {@code object} holds. Of those that a function has captured, only the
+   * {@code x} of {@code () -> x} counts.
+   */
   public static Collection<AbstractValue> parts(HeapObject object) {
     if (object instanceof Instance instance) {
       return instance.fields().values();
@@ -143,7 +146,9 @@ public final class Sources {
       map.entries().values().forEach(entry -> values.add(entry.value()));
       return values;
     }
-    return List.of();
+    return object instanceof HeapObject.Closure supplier
+        ? supplier.supplied().stream().toList()
+        : List.of();
   }
 
   /** Returns the values that {@code object} holds, and those that a closure sees. */

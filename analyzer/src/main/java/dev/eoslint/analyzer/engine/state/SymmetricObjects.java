@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.engine.state;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
@@ -108,6 +109,12 @@ record SymmetricObjects(List<List<Integer>> sets) {
         return here.isMadeLike(there) && match(references(here), references(there));
       } else if (one instanceof Sequence here && other instanceof Sequence there) {
         return here.complete() == there.complete() && match(here.elements(), there.elements());
+      }
+      if (one instanceof Closure here
+          && other instanceof Closure there
+          && here.supplied().isPresent()) {
+        return here.code().equals(there.code())
+            && match(here.supplied().get(), there.supplied().orElseThrow());
       }
       return one.equals(other);
     }

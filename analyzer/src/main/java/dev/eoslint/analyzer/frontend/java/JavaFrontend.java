@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.frontend.java.parse.ParsedJava;
 import dev.eoslint.analyzer.frontend.java.scan.Outline;
 import dev.eoslint.analyzer.frontend.java.scan.Preamble;
 import dev.eoslint.analyzer.frontend.java.scan.Tokens;
+import dev.eoslint.analyzer.frontend.java.simplify.Simplifier;
 import dev.eoslint.analyzer.frontend.java.sketch.MissingImports;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.source.Derivation;
@@ -39,7 +40,11 @@ public final class JavaFrontend implements Frontend {
     @Override
     public ParsedJava from(SourceFile file, SourceText text, Consumer<Notice> later) {
       JavaFileParser parser = new JavaFileParser(assumed);
-      return file.matters() ? parser.parse(text) : parser.parseDeclarations(text, later);
+      if (!file.matters()) {
+        return parser.parseDeclarations(text, later);
+      }
+      ParsedJava parsed = parser.parse(text);
+      return new ParsedJava(Simplifier.simplified(parsed.file()), parsed.notices());
     }
   }
 

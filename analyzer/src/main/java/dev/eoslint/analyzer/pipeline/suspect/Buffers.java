@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.pipeline.suspect;
 
+import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.query.LazyGetters;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
@@ -238,7 +239,7 @@ final class Buffers {
                             && !LazyGetters.isFirstValue(store, method.owner())
                         ? Stream.of(store.target())
                         : Stream.empty())
-        .anyMatch(target -> names(target, name));
+        .anyMatch(target -> names(FixedSuppliers.askedBy(target).orElse(target), name));
   }
 
   static List<MethodSymbol> usersOf(TypeSymbol owner, String name) {

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.pipeline.suspect;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.query.LazyGetters;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
@@ -108,6 +109,13 @@ final class Expressions {
   private Operand call(Expression.Call last, boolean dropped, Scope scope) {
     Expression.Call call = subscriptionOf(last).orElse(last);
     Optional<Operand> receiver = call.scope().map(written -> evaluate(written, scope));
+    if (receiver.filter(it -> it.is(Trait.LASTING)).isPresent()
+        && FixedSuppliers.isAskedBy(call, scope.type())) {
+      // The supplier in a field stands for its value, which may be a buffer.
+      return receiver
+          .get()
+          .typed(receiver.get().type().flatMap(it -> it.arguments().stream().findFirst()));
+    }
     List<Operand> arguments = evaluateAll(last.arguments(), scope);
     if (receiver.filter(it -> !it.is(Trait.LASTING)).isPresent()) {
       List<Work> collected =

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -58,9 +57,12 @@ final class ProvidedStatement {
 
   /** What it gets as arguments is out of view, so that only one method may have the name. */
   private static Optional<MethodSymbol> method(String name, TypeSymbol type) {
-    List<Method> named =
-        type.declaration().methods().stream().filter(each -> each.name().equals(name)).toList();
-    return named.size() == 1 ? Optional.of(new MethodSymbol(type, named.get(0))) : Optional.empty();
+    return type.lineage().stream()
+        .map(owner -> owner.declaredMethods(each -> each.name().equals(name)).toList())
+        .filter(named -> !named.isEmpty())
+        .findFirst()
+        .filter(named -> named.size() == 1)
+        .map(named -> named.get(0));
   }
 
   private static AbstractValue text(MethodSymbol method, Invocation invocation) {

@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.engine.spi;
+package dev.eoslint.analyzer.knowledge.library;
 
 import dev.eoslint.analyzer.knowledge.DataTable;
 import java.util.Set;
