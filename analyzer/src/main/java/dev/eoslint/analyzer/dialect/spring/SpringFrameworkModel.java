@@ -46,6 +46,11 @@ record SpringFrameworkModel(
   }
 
   @Override
+  public boolean runsPerHeir(MethodSymbol method) {
+    return method.declaration().hasAnnotation("Bean") && heirsOf(method.owner()).size() > 1;
+  }
+
+  @Override
   public boolean neverRuns(MethodSymbol method) {
     return unused.contains(method);
   }

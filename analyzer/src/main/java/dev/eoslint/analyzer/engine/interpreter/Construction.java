@@ -221,7 +221,7 @@ record Construction(Interpreter interpreter) {
         && interpreter.relevance().isClient(type.resolve(field.type()))
         && at.state().object(self, Instance.class).filter(Instance::isCreated).isPresent()
         && type.declaration().methods().stream()
-            .filter(method -> method.parameters().isEmpty() && method.mayMention(field.name()))
+            .filter(method -> !method.isConstructor() && method.mayMention(field.name()))
             .anyMatch(method -> assignsIfNull(method, field.name()));
   }
 
@@ -237,6 +237,11 @@ record Construction(Interpreter interpreter) {
     return TreeWalk.find(Expression.Binary.class, method).anyMatch(test -> test.right().isNull())
         && TreeWalk.find(Expression.Assignment.class, method)
             .filter(assignment -> !assignment.value().isNull())
+            // A setter gets its client from other code.
+            .filter(
+                assignment ->
+                    method.parameters().stream()
+                        .noneMatch(it -> assignment.value().isName(it.name())))
             .anyMatch(assignment -> assignment.target().variableName().equals(Optional.of(field)));
   }
 

@@ -43,7 +43,12 @@ final class Roots {
 
   void runRemaining(List<MethodSymbol> methods, Runnable beforeEach) {
     Worklist worklist =
-        new Worklist(methods.stream().filter(method -> !entered.contains(method)).toList());
+        new Worklist(
+            methods.stream()
+                .filter(
+                    method ->
+                        !entered.contains(method) || interpreter.framework().runsPerHeir(method))
+                .toList());
     for (Optional<MethodSymbol> next = worklist.next(); next.isPresent(); next = worklist.next()) {
       MethodSymbol method = next.get();
       newlyEntered.clear();
@@ -57,7 +62,9 @@ final class Roots {
         }
       }
       worklist.remove(method);
-      newlyEntered.forEach(worklist::remove);
+      newlyEntered.stream()
+          .filter(callee -> !interpreter.framework().runsPerHeir(callee))
+          .forEach(worklist::remove);
     }
   }
 

@@ -242,13 +242,17 @@ final class Tries {
   /** A call with arguments may run code that it is given. */
   private static Optional<Site> singleCallOf(Statement.Block block, TypeSymbol type) {
     OwnHelpers.Inlined inlined = OwnHelpers.inline(block, type);
-    List<Expression.Call> calls =
-        inlined.calls().stream().filter(call -> !Reporting.isReport(call.name())).toList();
-    return calls.size() == 1
-            && calls.get(0).arguments().isEmpty()
-            && inlined.statements().stream().noneMatch(Statement.Throw.class::isInstance)
-        ? Optional.of(calls.get(0).site())
-        : Optional.empty();
+    boolean straight =
+        inlined.statements().stream()
+            .allMatch(
+                it ->
+                    it instanceof Statement.Block
+                        || it instanceof Statement.ExpressionStatement
+                        || it instanceof Statement.LocalVariables);
+    return inlined.calls().stream()
+        .filter(call -> straight && inlined.calls().size() == 1 && call.arguments().isEmpty())
+        .map(Expression::site)
+        .findFirst();
   }
 
   /**

@@ -56,6 +56,11 @@ public record CompositeFramework(List<FrameworkModel> parts) implements Framewor
   }
 
   @Override
+  public boolean runsPerHeir(MethodSymbol method) {
+    return parts.stream().anyMatch(part -> part.runsPerHeir(method));
+  }
+
+  @Override
   public boolean neverRuns(MethodSymbol method) {
     return parts.stream().anyMatch(part -> part.neverRuns(method));
   }

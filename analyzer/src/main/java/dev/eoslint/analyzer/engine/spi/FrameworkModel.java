@@ -75,6 +75,14 @@ public interface FrameworkModel {
     return List.of();
   }
 
+  /**
+   * Returns whether each of several {@linkplain #heirsOf heirs} may make its own object with {@code
+   * method}, so that one call of it does not show them all.
+   */
+  default boolean runsPerHeir(MethodSymbol method) {
+    return false;
+  }
+
   /** Returns whether it is known that neither the framework nor any code calls {@code method}. */
   default boolean neverRuns(MethodSymbol method) {
     return false;

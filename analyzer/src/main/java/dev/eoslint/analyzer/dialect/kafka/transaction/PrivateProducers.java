@@ -27,16 +27,18 @@ final class PrivateProducers {
             .filter(written -> written.site().equals(call.site()))
             .flatMap(written -> written.scope().stream())
             .map(receiver -> new ProducerHolders(receiver, call.frame().type()))
-            .anyMatch(holders -> holders.areConfined() && endsEachTransaction(holders, type));
+            .anyMatch(holders -> holders.areConfined() && endsEachTransaction(holders));
   }
 
-  private static boolean endsEachTransaction(ProducerHolders holders, TypeDeclaration type) {
-    return TreeWalk.find(Expression.Call.class, type)
+  private static boolean endsEachTransaction(ProducerHolders holders) {
+    return holders
+        .find(Expression.Call.class)
         .filter(call -> call.name().equals(ProducerCall.Kind.BEGIN.method()))
         .allMatch(
             begin ->
-                type.methods().stream()
-                    .flatMap(method -> method.body().stream())
+                holders
+                    .methods()
+                    .flatMap(method -> method.declaration().body().stream())
                     .anyMatch(
                         body ->
                             isCommitted(begin.site(), body)

@@ -10,8 +10,8 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
-import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -22,11 +22,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The variables and private methods of a class through which one producer passes. Variables go by
- * their names, so two of one name both have to keep it in the class.
+ * The variables and private methods of a class and its relatives through which one producer passes.
+ * Variables go by their names, so two of one name both have to keep it in the class.
  */
 final class ProducerHolders {
   private final TypeSymbol type;
+
+  /** The class with its super classes and subclasses. */
+  private final List<TypeSymbol> family;
+
   private final List<Method> helpers;
   private final List<Flow> flows = new ArrayList<>();
   private final Set<String> holders = new HashSet<>();
@@ -37,7 +41,9 @@ final class ProducerHolders {
   /** Finds all that exchange values with {@code receiver}. */
   ProducerHolders(Expression receiver, TypeSymbol type) {
     this.type = type;
-    this.helpers = type.declaration().methods().stream().filter(this::isOnlyCalled).toList();
+    this.family =
+        Stream.concat(type.lineage().stream(), type.project().subtypesOf(type)).distinct().toList();
+    this.helpers = methods().filter(this::isOnlyCalled).map(MethodSymbol::declaration).toList();
     findFlows();
     nameOf(unwrapped(receiver)).ifPresent(holders::add);
     int count = 0;
@@ -64,19 +70,32 @@ final class ProducerHolders {
     return call.scope().map(this::unwrapped).filter(this::reads).isPresent();
   }
 
-  private boolean isOnlyCalled(Method method) {
-    return method.modifiers().contains("private")
+  /** Returns the methods of the class and its relatives. */
+  Stream<MethodSymbol> methods() {
+    return family.stream().flatMap(TypeSymbol::declaredMethods);
+  }
+
+  private boolean isOnlyCalled(MethodSymbol symbol) {
+    Method method = symbol.declaration();
+    return isHidden(method.name(), method.modifiers(), symbol.owner())
         && method.annotations().isEmpty()
         && !method.isConstructor()
-        && type.declaration().methods().stream()
-                .filter(it -> it.name().equals(method.name()))
-                .count()
-            == 1
+        && methods().filter(it -> it.declaration().name().equals(method.name())).count() == 1
         && find(Expression.MethodReference.class).noneMatch(it -> it.name().equals(method.name()));
   }
 
+  /** A base class that only its package can extend shares its members with known code alone. */
+  private boolean isHidden(String member, Set<String> modifiers, TypeSymbol owner) {
+    return modifiers.contains("private")
+        || (modifiers.contains("protected")
+            && !owner.isConcreteClass()
+            && !owner.declaration().modifiers().contains("public")
+            && owner.possibleUsersOf(member).map(MethodSymbol::owner).allMatch(family::contains));
+  }
+
   private void findFlows() {
-    Stream.concat(type.declaration().fields().stream(), find(Variable.class))
+    Stream.concat(
+            family.stream().flatMap(it -> it.declaration().fields().stream()), find(Variable.class))
         .forEach(variable -> variable.initialiser().ifPresent(it -> add(variable.name(), it)));
     find(Expression.Assignment.class)
         .forEach(it -> it.target().lastName().ifPresent(name -> add(name, it.value())));
@@ -123,7 +142,7 @@ final class ProducerHolders {
     if (!(value instanceof Expression.Creation creation)) {
       return false;
     }
-    JavaType created = type.resolve(creation.type());
+    JavaType created = ownerOf(value).resolve(creation.type());
     return Stream.concat(
             Stream.of(created), created.symbol().stream().flatMap(TypeSymbol::allSuperTypes))
         .anyMatch(each -> each.is(KafkaTypes.KAFKA_PRODUCER));
@@ -141,7 +160,7 @@ final class ProducerHolders {
         .allMatch(
             use ->
                 (use instanceof Expression.Name name
-                        ? locals.of(name, type)
+                        ? locals.of(name, ownerOf(name))
                         : Optional.<Variable>empty())
                     .map(inner::contains)
                     .orElseGet(() -> isPrivateField(use)));
@@ -149,10 +168,17 @@ final class ProducerHolders {
 
   private boolean isPrivateField(Expression use) {
     return use.lastName()
-        .flatMap(type::field)
-        .map(FieldSymbol::declaration)
-        .filter(field -> field.modifiers().contains("private") && field.annotations().isEmpty())
+        .flatMap(ownerOf(use)::field)
+        .filter(field -> field.declaration().annotations().isEmpty())
+        .filter(it -> isHidden(it.declaration().name(), it.declaration().modifiers(), it.owner()))
         .isPresent();
+  }
+
+  private TypeSymbol ownerOf(Expression code) {
+    return family.stream()
+        .filter(each -> each.declaration().site().contains(code.site()))
+        .findFirst()
+        .orElse(type);
   }
 
   /** The producer may be called, compared and passed to another holder. */
@@ -193,12 +219,12 @@ final class ProducerHolders {
   private Expression unwrapped(Expression code) {
     return FixedSuppliers.askedBy(code)
         .or(() -> FixedSuppliers.resultOf(code))
-        .or(() -> FixedSuppliers.valueOf(code, type))
+        .or(() -> FixedSuppliers.valueOf(code, ownerOf(code)))
         .map(this::unwrapped)
         .orElse(code);
   }
 
-  private <T> Stream<T> find(Class<T> form) {
-    return TreeWalk.find(form, type.declaration());
+  <T> Stream<T> find(Class<T> form) {
+    return family.stream().flatMap(each -> TreeWalk.find(form, each.declaration()));
   }
 }
