@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The statements of a body, which is parsed when somebody looks at them. Thread-safe. */
@@ -32,6 +33,12 @@ public final class DeferredStatements extends AbstractList<Statement> {
 
   boolean mayMention(String name) {
     return text.contains(name);
+  }
+
+  /** Returns what {@code change} makes of these statements, which is computed on first use too. */
+  public DeferredStatements changedBy(UnaryOperator<List<Statement>> change) {
+    return new DeferredStatements(
+        text, () -> isUnreadable() ? Optional.empty() : Optional.of(change.apply(statements())));
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.interpreter.FunctionRoots;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.query.CalledNames;
+import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.ConfigView;
@@ -12,6 +13,7 @@ import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -52,6 +54,8 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
     List<TypeSymbol> types =
         project.matteringContaining(WORDS).stream()
             .filter(own)
+            .flatMap(file -> Stream.concat(Stream.of(file), usersOfKeysIn(file).filter(own)))
+            .distinct()
             .flatMap(file -> project.typesIn(file).stream())
             .toList();
     List<ConfigMap> maps = new ArrayList<>();
@@ -65,6 +69,30 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
       maps.addAll(mapsIn(state));
     }
     return finished(maps).stream().flatMap(SettingsMaps::clientsOf).toList();
+  }
+
+  /** Code that takes its keys from a class of constants need not name Kafka at all. */
+  private Stream<SourceFile> usersOfKeysIn(SourceFile file) {
+    JavaProject project = module.project();
+    return project.typesIn(file).stream()
+        .flatMap(
+            type -> {
+              List<String> keys =
+                  type.declaration().fields().stream()
+                      .filter(
+                          it ->
+                              it.initialiser()
+                                  .flatMap(value -> ConstantTexts.of(value, type))
+                                  .filter(WORDS::contains)
+                                  .isPresent())
+                      .map(Variable::name)
+                      .toList();
+              return keys.isEmpty()
+                  ? Stream.empty()
+                  : project
+                      .filesReferringTo(type, project.sources().perhapsContaining(keys))
+                      .stream();
+            });
   }
 
   /** Spares the work where there are no transactions, or where the clients are known anyway. */
@@ -83,7 +111,11 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
   private List<ConfigMap> inFields(TypeSymbol type) {
     List<Variable> fields =
         type.declaration().fields().stream()
-            .filter(field -> MAPS.contains(field.type().simpleName()))
+            .filter(
+                field ->
+                    MAPS.contains(
+                        FixedSuppliers.typeBehind(new TypeSymbol.FieldSymbol(type, field))
+                            .simpleName()))
             .toList();
     if (fields.isEmpty() || createsClients(CalledNames.in(type.declaration()))) {
       return List.of();

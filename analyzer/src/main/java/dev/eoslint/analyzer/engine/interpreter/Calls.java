@@ -26,10 +26,10 @@ import java.util.Optional;
 record Calls(Interpreter interpreter) {
 
   AbstractValue call(Expression.Call call, ExecutionContext at) {
-    return interpreter
-        .recorder()
-        .call(call.site(), call.name(), at.frame(), () -> make(call, at))
-        .returnedBy(call.site());
+    AbstractValue result =
+        interpreter.recorder().call(call.site(), call.name(), at.frame(), () -> make(call, at));
+    new EagerSuppliers(interpreter).made(call, result, at);
+    return result.returnedBy(call.site());
   }
 
   private AbstractValue make(Expression.Call call, ExecutionContext at) {

@@ -3,14 +3,11 @@ package dev.eoslint.analyzer.engine.interpreter;
 import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.exception.Thrown;
-import dev.eoslint.analyzer.engine.query.FixedSuppliers;
-import dev.eoslint.analyzer.engine.query.LazyGetters;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
-import java.util.List;
 import java.util.Optional;
 
 /** Evaluates {@code new}, for classes of the project and of libraries. */
@@ -20,21 +17,7 @@ record Creations(Interpreter interpreter) {
         interpreter
             .recorder()
             .call(creation.site(), Method.CONSTRUCTOR, at.frame(), () -> instantiate(creation, at));
-    TypeSymbol type = at.frame().type();
-    if (FixedSuppliers.valueOf(creation, type)
-            .filter(it -> LazyGetters.isTimeless(it, type))
-            .isPresent()
-        && !interpreter.relevance().isWatched(at)) {
-      // Made at once, the list in "new Lazy<>(() -> new ArrayList<>())" is one object on all paths.
-      EvaluatedCall get = new EvaluatedCall("get", List.of(), creation.site());
-      interpreter
-          .recorder()
-          .call(
-              get.site(),
-              get.name(),
-              at.frame(),
-              () -> interpreter.dispatch().call(object, get, at));
-    }
+    new EagerSuppliers(interpreter).made(creation, object, at);
     return object;
   }
 

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.jdk;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
@@ -11,6 +12,7 @@ import dev.eoslint.analyzer.engine.state.Listing;
 import dev.eoslint.analyzer.engine.state.Listing.Item;
 import dev.eoslint.analyzer.engine.state.Listing.Presence;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnseenInput;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.ArrayList;
@@ -135,10 +137,27 @@ final class MapCollectors {
                       .isPresent()
                   ? map
                   : MapSemantics.put(
-                      map, key, merged, MapKeys.siteOfEntry(key, merged, invocation), state);
+                      map, key, merged, siteOf(item.value(), key, merged, invocation), state);
       map = item.presence() == Presence.ONCE ? after : (ConfigMap) HeapObject.join(map, after);
     }
     return finished(map.beginningAt(invocation.site()), collector, invocation);
+  }
+
+  /** Where the constants of {@code Map.entry(Keys.ID, Values.ID)} meet, they become a setting. */
+  private static Site siteOf(
+      AbstractValue element, AbstractValue key, AbstractValue value, Invocation invocation) {
+    Site written = MapKeys.siteOfEntry(key, value, invocation);
+    return invocation
+        .state()
+        .object(element, LibraryObject.class)
+        .flatMap(LibraryObject::creation)
+        .filter(pair -> written.isInCode() && !pair.contains(written))
+        .filter(
+            pair ->
+                Syntax.expressionsAround(pair, invocation.frame()).stream()
+                    .anyMatch(
+                        code -> code.site().equals(pair) && Syntax.argumentsOf(code).size() == 2))
+        .orElse(written);
   }
 
   /** The third argument decides between two values of one key, and may keep the first. */

@@ -117,7 +117,7 @@ public final class FixedSuppliers {
   }
 
   /** Returns the type of the value of a field, or of what the fixed supplier in it hands out. */
-  static JavaType typeBehind(FieldSymbol field) {
+  public static JavaType typeBehind(FieldSymbol field) {
     return valuesOf(field).isEmpty() ? field.type() : field.type().arguments().get(0);
   }
 
@@ -143,9 +143,13 @@ public final class FixedSuppliers {
   /** Returns the function of a memoizing supplier that {@code code} makes. */
   public static Optional<Expression> memoizedBy(Expression code, TypeSymbol in) {
     List<Expression> arguments = Syntax.argumentsOf(code);
-    return arguments.size() == 1 && memoizes(code, in)
+    return arguments.size() == 1 && isFunction(arguments.get(0)) && memoizes(code, in)
         ? Optional.of(arguments.get(0))
         : Optional.empty();
+  }
+
+  private static boolean isFunction(Expression code) {
+    return code instanceof Expression.MethodReference || resultOf(code).isPresent();
   }
 
   private static boolean memoizes(Expression wrapper, TypeSymbol in) {

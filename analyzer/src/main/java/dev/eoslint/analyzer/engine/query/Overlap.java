@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Proves that several threads can be at one place at once. Not seeing a lock proves nothing, so the
@@ -39,13 +41,23 @@ public final class Overlap {
   /** Returns whether the tasks that the outermost loop of {@code frame} starts meet at a place. */
   public static boolean ofTasks(Site place, Frame frame) {
     Site starter = frame.loops().get(0);
-    return Syntax.methodAround(starter, frame)
-            .filter(method -> startsAllAtOnce(starter, method, frame))
-            .isPresent()
-        && isUnguarded(
-            CallStack.around(place, frame).stream()
-                .takeWhile(level -> !level.statement().site().contains(starter))
-                .toList());
+    Optional<MethodSymbol> method =
+        Syntax.methodAround(starter, frame).filter(it -> startsAllAtOnce(starter, it, frame));
+    if (method.isEmpty()) {
+      return false;
+    }
+    // What stands around the start of the tasks, or around a call that leads there, is no task.
+    List<Site> starts =
+        Stream.concat(
+                Stream.of(starter),
+                frame.path().stream()
+                    .filter(step -> step.description().equals(method.get().displayName()))
+                    .map(CallStep::site))
+            .toList();
+    return isUnguarded(
+        CallStack.around(place, frame).stream()
+            .takeWhile(level -> starts.stream().noneMatch(level.statement().site()::contains))
+            .toList());
   }
 
   /** Returns whether the threads that a framework calls the entry point on meet at a place. */

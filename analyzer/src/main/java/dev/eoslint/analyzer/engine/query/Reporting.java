@@ -115,9 +115,12 @@ public record Reporting(List<LibrarySemantics> semantics) {
     } else if (code instanceof Expression.Call call) {
       return !LibraryMethod.CHANGES.has(call.name())
           && (call.arguments().isEmpty()
+              || FixedSuppliers.memoizedBy(code, type).isPresent()
               || FORMATTING.contains(call.name())
               || Guess.PROPERTY_GETTER.matches(call.name()));
     }
-    return code.assigned().isEmpty() && !(code instanceof Expression.Creation);
+    return code.assigned().isEmpty()
+        && (!(code instanceof Expression.Creation)
+            || FixedSuppliers.memoizedBy(code, type).isPresent());
   }
 }

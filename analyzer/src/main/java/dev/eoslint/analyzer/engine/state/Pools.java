@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Collections from which code takes clients and to which it gives them back.
@@ -72,15 +73,16 @@ public final class Pools {
         .filter(
             instance ->
                 instance.fields().values().stream()
-                    .map(
-                        field ->
-                            state
-                                .object(field, HeapObject.Closure.class)
-                                .flatMap(HeapObject.Closure::supplied)
-                                .orElse(field))
+                    .flatMap(field -> Stream.concat(Stream.of(field), suppliedBy(field, state)))
                     .flatMap(field -> field.references().stream())
                     .anyMatch(held -> Clients.isClient(held, state)))
         .isPresent();
+  }
+
+  private static Stream<AbstractValue> suppliedBy(AbstractValue field, State state) {
+    return state.objects(field, HeapObject.class).stream()
+        .filter(Sources::isSupplier)
+        .flatMap(supplier -> Sources.parts(supplier).stream());
   }
 
   /**

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
 public final class Sources {
 
   private static final int DEEPEST = 4;
+
+  private static final String SUPPLIER = "java.util.function.Supplier";
 
   private Sources() {}
 
@@ -86,13 +89,31 @@ public final class Sources {
         : parts(object).stream();
   }
 
-  /** Returns whether another object than itself holds the object {@code id}. */
+  /** Returns whether another object holds the object {@code id}. A supplier only passes that on. */
   public static boolean isHeld(int id, State state) {
-    return state.objectIds().stream()
-        .filter(other -> other != id)
-        .flatMap(other -> state.object(other).stream())
-        .flatMap(object -> parts(object).stream())
-        .anyMatch(part -> part.references().contains(id));
+    return isHeld(id, state, DEEPEST);
+  }
+
+  private static boolean isHeld(int id, State state, int depth) {
+    for (int other : state.objectIds()) {
+      Optional<HeapObject> holder =
+          state
+              .object(other)
+              .filter(it -> parts(it).stream().anyMatch(part -> part.references().contains(id)));
+      if (other != id
+          && holder.isPresent()
+          && (depth == 0 || !isSupplier(holder.get()) || isHeld(other, state, depth - 1))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether {@code object} is a function, or a {@code Supplier} with state. */
+  public static boolean isSupplier(HeapObject object) {
+    return object instanceof HeapObject.Closure
+        || (object instanceof LibraryObject library && library.type().is(SUPPLIER))
+        || (object instanceof Instance own && own.type().superTypeNames().contains(SUPPLIER));
   }
 
   /** Returns the objects that were made since {@code before} and put into a list or a stream. */

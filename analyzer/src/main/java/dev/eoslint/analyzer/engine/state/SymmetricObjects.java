@@ -110,11 +110,9 @@ record SymmetricObjects(List<List<Integer>> sets) {
       } else if (one instanceof Sequence here && other instanceof Sequence there) {
         return here.complete() == there.complete() && match(here.elements(), there.elements());
       }
-      if (one instanceof Closure here
-          && other instanceof Closure there
-          && here.supplied().isPresent()) {
+      if (one instanceof Closure here && other instanceof Closure there) {
         return here.code().equals(there.code())
-            && match(here.supplied().get(), there.supplied().orElseThrow());
+            && match(here.supplied().stream().toList(), there.supplied().stream().toList());
       }
       return one.equals(other);
     }

@@ -78,8 +78,7 @@ public interface Typestate {
    * @param exception qualified name of the first type that it names
    * @param onlyReports whether it does no more than to write logs
    * @param protectedBlock the block whose exceptions it catches
-   * @param singleCall the call of that block, if it makes just one besides its logging, and that
-   *     has no arguments
+   * @param singleCall the call of that block, if it makes just one, without arguments
    * @param leftOut the code that it leaves out for one element of a collection, when it goes on
    *     with the next one after nothing but a report
    * @param earlier qualified names of the types that the handlers before it name

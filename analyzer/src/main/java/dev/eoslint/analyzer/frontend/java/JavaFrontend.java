@@ -40,10 +40,8 @@ public final class JavaFrontend implements Frontend {
     @Override
     public ParsedJava from(SourceFile file, SourceText text, Consumer<Notice> later) {
       JavaFileParser parser = new JavaFileParser(assumed);
-      if (!file.matters()) {
-        return parser.parseDeclarations(text, later);
-      }
-      ParsedJava parsed = parser.parse(text);
+      ParsedJava parsed =
+          file.matters() ? parser.parse(text) : parser.parseDeclarations(text, later);
       return new ParsedJava(Simplifier.simplified(parsed.file()), parsed.notices());
     }
   }

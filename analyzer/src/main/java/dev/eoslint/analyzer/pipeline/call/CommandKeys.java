@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -82,7 +83,7 @@ final class CommandKeys {
     }
     if (written.stream()
             .flatMap(argument -> origins.partsOf(argument).stream())
-            .flatMap(part -> namesIn(part.expression()))
+            .flatMap(CommandKeys::namesIn)
             .toList()
             .containsAll(List.of("partition", "offset"))
         && keys.isEmpty()) {
@@ -120,10 +121,11 @@ final class CommandKeys {
             : call.argument(index - 1).flatMap(AbstractValue::text);
     return Stream.concat(
         Stream.concat(parameter.stream(), label.stream()),
-        code.stream().map(Code::expression).flatMap(CommandKeys::namesIn));
+        code.stream().flatMap(CommandKeys::namesIn));
   }
 
-  private static Stream<String> namesIn(Expression value) {
+  private static Stream<String> namesIn(Code code) {
+    Expression value = code.expression();
     if (value instanceof Expression.Call getter) {
       if (!Guess.VALUE_WRAPPER.matches(getter.name())) {
         return Stream.of(getter.name());
@@ -131,15 +133,15 @@ final class CommandKeys {
       return Stream.concat(getter.scope().stream(), getter.arguments().stream().limit(1))
           .flatMap(
               part ->
-                  part instanceof Expression.Literal header
-                      ? Stream.of(header.text())
-                      : namesIn(part));
+                  Stream.concat(
+                      ConstantTexts.of(part, code.in().owner()).stream(),
+                      namesIn(code.with(part))));
     } else if (value instanceof Expression.Creation made) {
       return made.type().simpleName().equals("String")
-          ? made.arguments().stream().flatMap(CommandKeys::namesIn)
+          ? argumentsOf(code).flatMap(CommandKeys::namesIn)
           : Stream.of(made.type().simpleName());
     } else if (value instanceof Expression.Binary text) {
-      return Stream.concat(namesIn(text.left()), namesIn(text.right()));
+      return Stream.of(text.left(), text.right()).map(code::with).flatMap(CommandKeys::namesIn);
     }
     return value instanceof Expression.Select field
         ? Stream.of(field.name())

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -56,7 +57,7 @@ final class GeneratedOperations {
         methods.stream().flatMap(each -> TreeWalk.find(Expression.class, each)).toList();
     List<String> verbs =
         code.stream()
-            .flatMap(each -> literal(each).or(each::lastName).stream())
+            .flatMap(each -> ConstantTexts.of(each, method.owner()).or(each::lastName).stream())
             .filter(VERBS::contains)
             .distinct()
             .toList();
@@ -71,7 +72,7 @@ final class GeneratedOperations {
     }
     String path =
         code.stream()
-            .flatMap(each -> literal(each).stream())
+            .flatMap(each -> ConstantTexts.of(each, method.owner()).stream())
             .filter(text -> text.startsWith("/"))
             .findFirst()
             .orElse("");
@@ -79,9 +80,7 @@ final class GeneratedOperations {
         new ApiOperation(
             verbs.get(0),
             path,
-            code.stream()
-                .flatMap(each -> keyHeader(each, method.declaration()).stream())
-                .findFirst()));
+            code.stream().flatMap(each -> keyHeader(each, method).stream()).findFirst()));
   }
 
   /** Collects {@code method} and the methods of its class that it leads to. */
@@ -98,13 +97,16 @@ final class GeneratedOperations {
   /**
    * Reads {@code headers.put("Idempotency-Key", text(key))}; helpers keep the names of parameters.
    */
-  private static Optional<ApiOperation.KeyHeader> keyHeader(Expression code, Method entry) {
+  private static Optional<ApiOperation.KeyHeader> keyHeader(Expression code, MethodSymbol entry) {
     if (!(code instanceof Expression.Call call) || call.arguments().size() != 2) {
       return Optional.empty();
     }
-    return literal(call.arguments().get(0))
+    return ConstantTexts.of(call.arguments().get(0), entry.owner())
         .filter(name -> !name.contains(" ") && IdempotencyNames.isKeyHeader(name))
-        .map(name -> new ApiOperation.KeyHeader(name, parameterIn(call.arguments().get(1), entry)));
+        .map(
+            name ->
+                new ApiOperation.KeyHeader(
+                    name, parameterIn(call.arguments().get(1), entry.declaration())));
   }
 
   private static int parameterIn(Expression value, Method entry) {
@@ -116,11 +118,5 @@ final class GeneratedOperations {
         .findFirst()
         .map(parameters::indexOf)
         .orElse(-1);
-  }
-
-  private static Optional<String> literal(Expression code) {
-    return code instanceof Expression.Literal literal
-        ? Optional.of(literal.text())
-        : Optional.empty();
   }
 }

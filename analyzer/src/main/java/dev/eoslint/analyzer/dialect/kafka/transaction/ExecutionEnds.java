@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
 import dev.eoslint.analyzer.dialect.kafka.typestate.Sightings;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.spi.Failure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
@@ -129,11 +130,7 @@ public record ExecutionEnds(FactCollector facts, State state, Frame frame) {
   private boolean isInCollection(int producer) {
     return state.objectIds().stream()
         .flatMap(id -> state.object(id).stream())
-        .filter(holder -> !(holder instanceof Instance))
-        .filter(
-            holder ->
-                !(holder instanceof LibraryObject library
-                    && library.type().is("java.util.function.Supplier")))
+        .filter(holder -> !(holder instanceof Instance) && !Sources.isSupplier(holder))
         .flatMap(holder -> Sources.parts(holder).stream())
         .anyMatch(part -> Sources.reachable(part, state).contains(producer));
   }
@@ -144,7 +141,7 @@ public record ExecutionEnds(FactCollector facts, State state, Frame frame) {
         .flatMap(id -> state.object(id, Instance.class).stream())
         .filter(Instance::isHandedOut)
         .flatMap(holder -> holder.fields().values().stream())
-        .anyMatch(field -> field.references().contains(producer));
+        .anyMatch(field -> FixedSuppliers.objectsBehind(field, state).contains(producer));
   }
 
   /** The result of a request handler goes to a client, which cannot reach the producer. */

@@ -5,8 +5,12 @@ import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,29 +37,56 @@ final class LocalSuppliers {
 
   private static Statement.Block unwrapped(
       Variable supplier, Expression value, Statement.Block body) {
-    Variable plain =
-        new Variable(
-            supplier.site(),
-            supplier.name(),
-            supplier.type().arguments().get(0),
-            Optional.of(value),
-            supplier.modifiers(),
-            supplier.annotations());
+    Set<Site> gets = getsOf(supplier, body);
     return new TreeRewrite(
             code ->
-                code instanceof Statement.LocalVariables locals
-                    ? new Statement.LocalVariables(
-                        locals.site(),
-                        locals.variables().stream()
-                            .map(it -> it.site().equals(supplier.site()) ? plain : it)
-                            .toList())
-                    : code,
-            code -> asks(code, supplier) ? new Expression.Name(code.site(), supplier.name()) : code)
+                code instanceof Statement.Block block ? declaring(supplier, value, block) : code,
+            code ->
+                gets.contains(code.site())
+                    ? new Expression.Name(code.site(), supplier.name())
+                    : code)
         .block(body);
   }
 
+  /** In {@code T x = make(); Supplier<T> s = () -> x;}, the supplier takes the place of x too. */
+  private static Statement declaring(Variable supplier, Expression value, Statement.Block block) {
+    List<Statement> statements = new ArrayList<>(block.statements());
+    int index =
+        statements.stream()
+            .map(it -> onlyVariableOf(it).map(Variable::site))
+            .toList()
+            .indexOf(Optional.of(supplier.site()));
+    if (index < 0) {
+      return block;
+    }
+    Optional<Variable> source =
+        (index > 0 ? onlyVariableOf(statements.get(index - 1)) : Optional.<Variable>empty())
+            .filter(it -> value.isName(it.name()) && LocalNames.usesOf(it, block).size() == 1);
+    int place = source.isPresent() ? index - 1 : index;
+    Variable plain =
+        new Variable(
+            source.orElse(supplier).site(),
+            supplier.name(),
+            source.map(Variable::type).orElse(supplier.type().arguments().get(0)),
+            source.map(Variable::initialiser).orElse(Optional.of(value)),
+            supplier.modifiers(),
+            supplier.annotations());
+    statements.set(
+        place, new Statement.LocalVariables(statements.get(place).site(), List.of(plain)));
+    statements.subList(place + 1, index + 1).clear();
+    return new Statement.Block(block.site(), List.copyOf(statements));
+  }
+
+  private static Optional<Variable> onlyVariableOf(Statement code) {
+    return code instanceof Statement.LocalVariables locals && locals.variables().size() == 1
+        ? Optional.of(locals.variables().get(0))
+        : Optional.empty();
+  }
+
   private static Stream<Variable> suppliersIn(Statement.Block body) {
-    return TreeWalk.find(Variable.class, body)
+    return TreeWalk.find(Statement.Block.class, body)
+        .flatMap(block -> block.statements().stream())
+        .flatMap(code -> onlyVariableOf(code).stream())
         .filter(local -> local.type().simpleName().equals("Supplier"))
         .filter(local -> local.type().arguments().size() == 1);
   }
@@ -88,16 +119,15 @@ final class LocalSuppliers {
   }
 
   private static boolean isOnlyAsked(Variable supplier, Statement.Block body, Method method) {
-    List<Expression> gets =
-        TreeWalk.find(Expression.class, body).filter(code -> asks(code, supplier)).toList();
     return LocalNames.isUnambiguous(supplier, body, method)
-        && LocalNames.usesOf(supplier, body).size() == gets.size();
+        && LocalNames.usesOf(supplier, body).size() == getsOf(supplier, body).size();
   }
 
-  private static boolean asks(Expression code, Variable supplier) {
-    return code instanceof Expression.Call call
-        && call.name().equals("get")
-        && call.arguments().isEmpty()
-        && call.scope().filter(it -> it.isName(supplier.name())).isPresent();
+  private static Set<Site> getsOf(Variable supplier, Statement.Block body) {
+    return TreeWalk.find(Expression.Call.class, body)
+        .filter(call -> call.name().equals("get") && call.arguments().isEmpty())
+        .filter(call -> call.scope().filter(it -> it.isName(supplier.name())).isPresent())
+        .map(Expression::site)
+        .collect(Collectors.toSet());
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.frontend.java.simplify;
 
+import dev.eoslint.analyzer.ir.DeferredStatements;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
@@ -9,7 +10,7 @@ import dev.eoslint.analyzer.ir.TypeDeclaration;
 public final class Simplifier {
   private Simplifier() {}
 
-  /** Returns {@code file}, whose bodies must all be parsed, in its simple form. */
+  /** Returns {@code file} in its simple form. A body that is parsed on first use stays so. */
   public static JavaFile simplified(JavaFile file) {
     return new JavaFile(
         file.path(),
@@ -19,7 +20,7 @@ public final class Simplifier {
   }
 
   private static TypeDeclaration simplified(TypeDeclaration type) {
-    TimingWrappers wrappers = TimingWrappers.of(type);
+    TimingWrappers wrappers = new TimingWrappers(type);
     return new TypeDeclaration(
         type.site(),
         type.nameSite(),
@@ -53,6 +54,14 @@ public final class Simplifier {
 
   private static Statement.Block simplified(
       Statement.Block body, Method method, TimingWrappers wrappers) {
+    if (body.statements() instanceof DeferredStatements later) {
+      return new Statement.Block(
+          body.site(),
+          later.changedBy(
+              parsed ->
+                  simplified(new Statement.Block(body.site(), parsed), method, wrappers)
+                      .statements()));
+    }
     return NamedConditions.inlined(LocalSuppliers.unwrapped(wrappers.removedFrom(body), method));
   }
 }

@@ -8,9 +8,7 @@ import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.ReportingMethods;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -18,26 +16,14 @@ import java.util.stream.Stream;
 /**
  * Replaces {@code timed("save", () -> save(order))} with {@code save(order)}, if {@code timed} is a
  * method of the class that runs the function once, and otherwise only reads the clock and logs.
- *
- * @param functionIndexes for the name of each such method, which of its parameters it runs
  */
-record TimingWrappers(Map<String, Integer> functionIndexes) {
+record TimingWrappers(TypeDeclaration type) {
   private static final Set<String> CLOCKS = Set.of("nanoTime", "currentTimeMillis");
 
-  static TimingWrappers of(TypeDeclaration type) {
-    Map<String, Integer> indexes = new HashMap<>();
-    for (Method method : type.methods()) {
-      if (isBoundByName(method, type)) {
-        functionRunBy(method).ifPresent(index -> indexes.put(method.name(), index));
-      }
-    }
-    return new TimingWrappers(indexes);
-  }
-
   Statement.Block removedFrom(Statement.Block body) {
-    return functionIndexes.isEmpty()
-        ? body
-        : new TreeRewrite(this::withoutWrapper, this::withoutWrapper).block(body);
+    return TreeWalk.find(Expression.Call.class, body).anyMatch(call -> wrappedBy(call).isPresent())
+        ? new TreeRewrite(this::withoutWrapper, this::withoutWrapper).block(body)
+        : body;
   }
 
   /** A {@code return} in the function would end the method around it. */
@@ -59,17 +45,22 @@ record TimingWrappers(Map<String, Integer> functionIndexes) {
     if (!(code instanceof Expression.Call call) || call.scope().isPresent()) {
       return Optional.empty();
     }
-    int index = functionIndexes.getOrDefault(call.name(), call.arguments().size());
-    return index < call.arguments().size()
-            && call.arguments().get(index) instanceof Expression.Lambda function
-            && function.parameters().isEmpty()
-            && call.arguments().stream().allMatch(it -> it.equals(function) || onlyReads(it))
-        ? Optional.of(function.body())
-        : Optional.empty();
+    List<Expression> work = call.arguments().stream().filter(it -> !onlyReads(it)).toList();
+    if (work.size() != 1
+        || !(work.get(0) instanceof Expression.Lambda function)
+        || !function.parameters().isEmpty()) {
+      return Optional.empty();
+    }
+    return type.methods(call.name(), call.arguments().size()).stream()
+        .filter(this::isBoundByName)
+        .flatMap(wrapper -> functionRunBy(wrapper).stream())
+        .filter(index -> index == call.arguments().indexOf(function))
+        .map(index -> function.body())
+        .findFirst();
   }
 
   /** No subclass, overload, proxy or lock may come between the call and the body. */
-  private static boolean isBoundByName(Method method, TypeDeclaration type) {
+  private boolean isBoundByName(Method method) {
     return (method.isStatic() || method.modifiers().contains("private"))
         && !method.isConstructor()
         && !method.modifiers().contains("synchronized")

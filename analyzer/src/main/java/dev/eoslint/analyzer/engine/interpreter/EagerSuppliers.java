@@ -1,0 +1,60 @@
+package dev.eoslint.analyzer.engine.interpreter;
+
+import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.engine.query.FixedSuppliers;
+import dev.eoslint.analyzer.engine.query.LocalDeclarations;
+import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Computes the value of a memoizing supplier where the supplier is made, if no code can tell the
+ * difference. The list in {@code memoize(() -> new ArrayList<>())} is then one object on all paths,
+ * whichever asks for it first.
+ */
+record EagerSuppliers(Interpreter interpreter) {
+
+  /** Looks at {@code code}, which has evaluated to {@code supplier}. */
+  void made(Expression code, AbstractValue supplier, ExecutionContext at) {
+    TypeSymbol type = at.frame().type();
+    Optional<Expression> value =
+        FixedSuppliers.memoizedBy(code, type).flatMap(FixedSuppliers::resultOf);
+    if (value
+            .filter(it -> it instanceof Expression.Creation && isSettled(it, code, type))
+            .isPresent()
+        && !interpreter.relevance().isWatched(at)) {
+      EvaluatedCall get = new EvaluatedCall("get", List.of(), code.site());
+      interpreter
+          .recorder()
+          .call(
+              get.site(),
+              get.name(),
+              at.frame(),
+              () -> interpreter.dispatch().call(supplier, get, at));
+    }
+  }
+
+  /** Returns whether {@code value} only makes objects of libraries, from inputs that are final. */
+  private static boolean isSettled(Expression value, Expression supplier, TypeSymbol in) {
+    if (value instanceof Expression.Creation creation) {
+      return creation.body().isEmpty()
+          && in.resolve(creation.type()).symbol().isEmpty()
+          && creation.arguments().stream().allMatch(it -> isSettled(it, supplier, in));
+    }
+    return value instanceof Expression.Literal
+        || (value instanceof Expression.Name name && isLastUse(name, supplier, in));
+  }
+
+  /** Code after the supplier could still fill the settings that it has captured. */
+  private static boolean isLastUse(Expression.Name local, Expression supplier, TypeSymbol in) {
+    return new LocalDeclarations().of(local, in).isPresent()
+        && Syntax.declaredAround(local.site(), in).stream()
+            .flatMap(method -> CallStack.partsOf(method, Expression.Name.class))
+            .filter(use -> use.isName(local.identifier()) && !supplier.site().contains(use.site()))
+            .allMatch(use -> use.site().compareTo(supplier.site()) < 0);
+  }
+}
