@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.symbols;
 
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.AnnotationMembers;
 import dev.eoslint.analyzer.ir.Expression;
@@ -9,7 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Evaluates the constant strings that annotations hold, without running any code. */
+/** Evaluates constant strings, such as those of annotations, without running any code. */
 public final class ConstantTexts {
 
   /** Bounds constants that refer to each other. */
@@ -32,7 +33,7 @@ public final class ConstantTexts {
         parts.push(new Part(sum.left(), part.scope()));
       } else {
         Optional<Part> constant =
-            field(part.code(), part.scope()).flatMap(ConstantTexts::initialiser);
+            field(part.code(), part.scope()).flatMap(ConstantTexts::initialiser).or(() -> returnedBy(part.code(), part.scope()));
         if (constant.isEmpty()) {
           return Optional.empty();
         }
@@ -47,6 +48,23 @@ public final class ConstantTexts {
     return AnnotationMembers.elements(annotation, members)
         .flatMap(value -> of(value, scope).or(value::lastName).stream())
         .toList();
+  }
+
+  /** Returns the {@code x} of {@code topic()}, for {@code private String topic() { return x; }}. */
+  private static Optional<Part> returnedBy(Expression code, TypeSymbol scope) {
+    if (!(code instanceof Expression.Call call) || call.scope().isPresent() || !call.arguments().isEmpty()) {
+      return Optional.empty();
+    }
+    return scope.methods(call.name(), 0).stream()
+        .filter(method -> method.declaration().isPrivateHelper() || method.declaration().isStatic())
+        .findFirst()
+        .flatMap(
+            method ->
+                method.declaration().body()
+                    .map(Statement.Block::statements)
+                    .filter(body -> body.size() == 1)
+                    .flatMap(body -> body.get(0) instanceof Statement.Return exit ? exit.value() : Optional.empty())
+                    .map(value -> new Part(value, method.owner())));
   }
 
   private static Optional<Part> initialiser(FieldSymbol field) {

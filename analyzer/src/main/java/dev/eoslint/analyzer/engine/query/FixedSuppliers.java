@@ -127,13 +127,19 @@ public final class FixedSuppliers {
     if (!type.simpleName().equals("Supplier") || type.arguments().size() != 1) {
       return List.of();
     }
+    TypeSymbol owner = field.owner();
+    Stream<TypeSymbol> writers =
+        field.declaration().isFinal() || field.declaration().modifiers().contains("private")
+            ? Stream.of(owner)
+            : Stream.concat(Stream.of(owner), owner.project().subtypesOf(owner));
     List<Optional<Expression>> values =
         Stream.concat(
-                field.declaration().initialiser().stream(),
-                TreeWalk.find(Expression.Assignment.class, field.owner().declaration())
-                    .filter(it -> Syntax.names(it.target(), field.declaration().name()))
-                    .map(Expression.Assignment::value))
-            .map(it -> valueOf(it, field.owner()))
+                field.declaration().initialiser().map(it -> valueOf(it, owner)).stream(),
+                writers.flatMap(
+                    writer ->
+                        TreeWalk.find(Expression.Assignment.class, writer.declaration())
+                            .filter(it -> Syntax.names(it.target(), field.declaration().name()))
+                            .map(it -> valueOf(it.value(), writer))))
             .toList();
     return values.stream().allMatch(Optional::isPresent)
         ? values.stream().flatMap(Optional::stream).toList()
