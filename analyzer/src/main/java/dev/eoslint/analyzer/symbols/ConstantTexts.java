@@ -1,9 +1,9 @@
 package dev.eoslint.analyzer.symbols;
 
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.AnnotationMembers;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -33,7 +33,9 @@ public final class ConstantTexts {
         parts.push(new Part(sum.left(), part.scope()));
       } else {
         Optional<Part> constant =
-            field(part.code(), part.scope()).flatMap(ConstantTexts::initialiser).or(() -> returnedBy(part.code(), part.scope()));
+            field(part.code(), part.scope())
+                .flatMap(ConstantTexts::initialiser)
+                .or(() -> returnedBy(part.code(), part.scope()));
         if (constant.isEmpty()) {
           return Optional.empty();
         }
@@ -52,7 +54,9 @@ public final class ConstantTexts {
 
   /** Returns the {@code x} of {@code topic()}, for {@code private String topic() { return x; }}. */
   private static Optional<Part> returnedBy(Expression code, TypeSymbol scope) {
-    if (!(code instanceof Expression.Call call) || call.scope().isPresent() || !call.arguments().isEmpty()) {
+    if (!(code instanceof Expression.Call call)
+        || call.scope().isPresent()
+        || !call.arguments().isEmpty()) {
       return Optional.empty();
     }
     return scope.methods(call.name(), 0).stream()
@@ -60,10 +64,16 @@ public final class ConstantTexts {
         .findFirst()
         .flatMap(
             method ->
-                method.declaration().body()
+                method
+                    .declaration()
+                    .body()
                     .map(Statement.Block::statements)
                     .filter(body -> body.size() == 1)
-                    .flatMap(body -> body.get(0) instanceof Statement.Return exit ? exit.value() : Optional.empty())
+                    .flatMap(
+                        body ->
+                            body.get(0) instanceof Statement.Return exit
+                                ? exit.value()
+                                : Optional.empty())
                     .map(value -> new Part(value, method.owner())));
   }
 

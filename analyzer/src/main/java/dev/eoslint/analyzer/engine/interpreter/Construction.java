@@ -220,7 +220,9 @@ record Construction(Interpreter interpreter) {
         && field.annotations().isEmpty()
         && interpreter.relevance().isClient(type.resolve(field.type()))
         && at.state().object(self, Instance.class).filter(Instance::isCreated).isPresent()
-        && type.declaration().methods().stream()
+        && at.state().objects(self, Instance.class).stream()
+            .flatMap(it -> it.type().lineage().stream())
+            .flatMap(it -> it.declaration().methods().stream())
             .filter(method -> !method.isConstructor() && method.mayMention(field.name()))
             .anyMatch(method -> assignsIfNull(method, field.name()));
   }

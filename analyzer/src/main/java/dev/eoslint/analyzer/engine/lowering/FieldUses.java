@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Finds what the source of a class does with one of its fields. */
+/** Finds what the sources of a class and its subclasses do with one of its fields. */
 final class FieldUses {
   static final String ASSIGNS = "=";
   static final String READS = "";
@@ -45,6 +45,16 @@ final class FieldUses {
       outermost = outermost.outer().get();
     }
     search.inType(outermost.declaration());
+    if (field.declaration().modifiers().contains("protected")) {
+      Site seen = outermost.declaration().site();
+      field
+          .owner()
+          .project()
+          .subtypesOf(field.owner())
+          .map(TypeSymbol::declaration)
+          .filter(heir -> !seen.contains(heir.site()))
+          .forEach(search::inType);
+    }
     return search.uses;
   }
 

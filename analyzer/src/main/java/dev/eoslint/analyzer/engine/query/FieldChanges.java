@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Which methods give a value to which instance fields of their type, found once for each field. */
 public final class FieldChanges {
@@ -52,7 +53,13 @@ public final class FieldChanges {
   }
 
   private boolean isChangedLater(FieldSymbol field, Function<Change, Set<String>> way) {
-    return instanceMethods(field.owner()).stream()
+    TypeSymbol owner = field.owner();
+    Stream<TypeSymbol> heirs =
+        field.declaration().modifiers().contains("protected")
+            ? owner.project().subtypesOf(owner)
+            : Stream.empty();
+    return Stream.concat(Stream.of(owner), heirs)
+        .flatMap(type -> instanceMethods(type).stream())
         .anyMatch(method -> !isStarting(method) && changes(method, field, way));
   }
 

@@ -113,6 +113,7 @@ public record ExecutionEnds(FactCollector facts, State state, Frame frame) {
     boolean mayBeClosed =
         isClosedByAnotherThread(producer)
             || ofStarter
+            || isLent(producer)
             || isInCollection(producer)
             || isHandedOut(producer);
     if (outcome != Outcome.LEFT_OPEN) {
