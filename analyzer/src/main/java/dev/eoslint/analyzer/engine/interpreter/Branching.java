@@ -103,7 +103,7 @@ record Branching(Interpreter interpreter, boolean ofLoop) {
           ? new Ways(List.of(state), List.of(), value)
           : new Ways(List.of(), List.of(state), value);
     }
-    if (interpreter.exceptionTypes().isLookedAt(condition, state)) {
+    if (interpreter.exceptionTypes().isLookedAt(condition, at)) {
       state.changeAllStatuses(Typestate::whenPerhapsToldApart);
     }
     State otherwise = state.fork();

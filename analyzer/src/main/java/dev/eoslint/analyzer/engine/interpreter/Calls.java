@@ -102,11 +102,13 @@ record Calls(Interpreter interpreter) {
         .flatMap(type -> interpreter.dispatch().enter(type, receiver, call, at));
   }
 
-  /** The view of a map that is not in the heap is a set of anything. */
+  /** A type variable says nothing, and the view of a map outside the heap is a set of anything. */
   private static boolean lacksType(AbstractValue.Opaque value) {
     return value
         .type()
-        .filter(type -> !type.is("java.util.Set") || !type.arguments().isEmpty())
+        .filter(
+            type ->
+                !type.isVariable() && (!type.is("java.util.Set") || !type.arguments().isEmpty()))
         .isEmpty();
   }
 

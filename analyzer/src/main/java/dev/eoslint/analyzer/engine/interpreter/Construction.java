@@ -154,7 +154,12 @@ record Construction(Interpreter interpreter) {
 
   /** Runs the initialisers of an anonymous class, which see the local variables around it. */
   void initialiseAnonymous(TypeSymbol type, AbstractValue self, ExecutionContext at) {
-    apart(at, inside -> runInitialisers(type, self, inside));
+    apart(
+        at,
+        inside -> {
+          EnclosingInstances.rememberCreator(inside);
+          runInitialisers(type, self, inside);
+        });
   }
 
   private void initialise(TypeSymbol type, AbstractValue self, ExecutionContext at) {

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 record EnclosingInstances(Interpreter interpreter) {
 
   private static final int DEEPEST = 8;
+  private static final String CREATOR = "creator of the collection";
+
   private static final String CAPTURED = "captured ";
 
   /** A type whose members have simple names, and the instance that these belong to. */
@@ -35,6 +37,11 @@ record EnclosingInstances(Interpreter interpreter) {
     fields.put(Instance.OUTER, outer);
     captured.forEach((name, value) -> fields.put(CAPTURED + name, value));
     return fields;
+  }
+
+  /** A map with a double-brace initializer has no fields, so a local variable holds its creator. */
+  static void rememberCreator(ExecutionContext creation) {
+    creation.state().assign(CREATOR, creation.frame().self());
   }
 
   /** Returns the first thing that {@code find} finds in {@code this} or around it. */
@@ -65,6 +72,11 @@ record EnclosingInstances(Interpreter interpreter) {
         .flatMap(Optional::stream)
         .filter(value -> isInstanceOf(value, outer, at))
         .findFirst()
+        .or(
+            () ->
+                at.state()
+                    .variable(CREATOR)
+                    .filter(it -> it instanceof AbstractValue.Null || isInstanceOf(it, outer, at)))
         .orElseGet(() -> interpreter.symbolicInputs().singleton(outer, at.state()));
   }
 

@@ -187,15 +187,18 @@ record ExceptionTypes(Interpreter interpreter) {
   }
 
   /** Returns whether {@code condition} depends on an exception that was caught. */
-  boolean isLookedAt(Expression condition, State state) {
+  boolean isLookedAt(Expression condition, ExecutionContext at) {
     return Syntax.partsOf(condition).stream()
-        .anyMatch(
-            part ->
-                part instanceof Expression.Name name
-                    && state
-                        .variable(name.identifier())
-                        .filter(it -> isCaught(it, state))
-                        .isPresent());
+        .anyMatch(part -> part instanceof Expression.Name name && tellsOfCaught(name, at));
+  }
+
+  /** In a handler, {@code String reason = e.getMessage();} tells of the exception too. */
+  private boolean tellsOfCaught(Expression.Name name, ExecutionContext at) {
+    return at.state().variable(name.identifier()).filter(it -> isCaught(it, at.state())).isPresent()
+        || (at.frame().handlesException()
+            && Syntax.initialiserOf(name.identifier(), name.site(), at.frame())
+                .filter(value -> !value.site().contains(name.site()) && isLookedAt(value, at))
+                .isPresent());
   }
 
   /** Returns whether {@code value} can be an exception that was caught, or the cause of one. */

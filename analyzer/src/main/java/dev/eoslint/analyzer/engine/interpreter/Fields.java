@@ -2,9 +2,11 @@ package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
+import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.state.Escapes;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Flag;
@@ -14,6 +16,7 @@ import dev.eoslint.analyzer.symbols.TypeArguments;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -61,11 +64,30 @@ record Fields(
         obtainedObjects
             .field(owner, opaque, type, at.state())
             .<AbstractValue>map(at.state()::reference)
+            .or(() -> supplierIn(field, value, at.state()))
             .orElseGet(() -> symbolicInputs.materialise(value, type, at.state()));
     update(owner, instance -> keyOf(field, instance), materialised, at.state());
     return values.isEmpty()
         ? materialised
         : flowTracking.unknownRead(field, materialised, at.state());
+  }
+
+  /** The fixed supplier of an object that was made out of view hands out one client too. */
+  private Optional<AbstractValue> supplierIn(FieldSymbol field, AbstractValue value, State state) {
+    return Optional.of(field)
+        .filter(it -> !FixedSuppliers.valuesOf(it).isEmpty())
+        .map(
+            it ->
+                symbolicInputs.materialise(
+                    AbstractValue.derivedFrom(value.sources()),
+                    FixedSuppliers.typeBehind(it),
+                    state))
+        .filter(AbstractValue.Reference.class::isInstance)
+        .map(
+            client ->
+                state.reference(
+                    new LibraryObject(
+                        field.type(), Optional.empty(), Map.of(FixedSuppliers.VALUE, client))));
   }
 
   /** Returns the declared type of {@code field}, with the type arguments of its object's class. */

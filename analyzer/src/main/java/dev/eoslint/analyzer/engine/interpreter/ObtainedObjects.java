@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
+import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
@@ -91,7 +92,7 @@ final class ObtainedObjects {
     List<JavaType> fields =
         type.declaration().fields().stream()
             .filter(field -> !field.isStatic())
-            .map(field -> type.resolve(field.type()))
+            .map(field -> FixedSuppliers.typeBehind(new TypeSymbol.FieldSymbol(type, field)))
             .toList();
     return fields.stream().anyMatch(this::isToldApart)
         || fields.stream()

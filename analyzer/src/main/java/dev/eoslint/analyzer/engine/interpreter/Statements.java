@@ -156,7 +156,7 @@ record Statements(Interpreter interpreter) {
     if (isOpenTest(variable, value)
         && variable
             .initialiser()
-            .filter(test -> interpreter.exceptionTypes().isLookedAt(test, at.state()))
+            .filter(test -> interpreter.exceptionTypes().isLookedAt(test, at))
             .isPresent()) {
       // As if the test of the exception stood in the condition that reads the variable.
       at.state().changeAllStatuses(Typestate::whenPerhapsToldApart);

@@ -24,7 +24,9 @@ final class Memoizers implements LibrarySemantics {
     if (LibraryMethod.MEMOIZES.has(call.typeName(), call.method())) {
       return call.argument(0).filter(call.state()::isCode).map(function -> create(function, call));
     }
-    return functionAskedBy(call).map(function -> valueOf(function, call));
+    return functionAskedBy(call)
+        .map(function -> valueOf(function, call))
+        .or(() -> knownValue(call));
   }
 
   private static AbstractValue create(AbstractValue function, Invocation call) {
@@ -38,7 +40,14 @@ final class Memoizers implements LibrarySemantics {
   public Optional<List<Failure>> failures(Invocation call) {
     return LibraryMethod.MEMOIZES.has(call.typeName(), call.method())
             || functionAskedBy(call).isPresent()
+            || knownValue(call).isPresent()
         ? Optional.of(List.of())
+        : Optional.empty();
+  }
+
+  private static Optional<AbstractValue> knownValue(Invocation call) {
+    return call.calls(SUPPLIER, "get")
+        ? call.receiverAttribute(FixedSuppliers.VALUE)
         : Optional.empty();
   }
 

@@ -142,8 +142,7 @@ record Initials(Session session) {
       String type = field.owner().resolve(creation.type()).name();
       List<Op> constants =
           creation.arguments().stream().flatMap(each -> constant(each, field).stream()).toList();
-      if ((LibraryTypes.isAtomic(type) || type.equals(LATCH))
-          && constants.size() == creation.arguments().size()) {
+      if (LibraryTypes.isAtomic(type) && constants.size() == creation.arguments().size()) {
         return Optional.of(creation(field, type, constants));
       }
       return LibraryTypes.isCollection(type) && !isFilled(creation)

@@ -179,6 +179,10 @@ public final class ConditionInputs {
     for (MethodSymbol method : methods) {
       external &= method.declaration().body().isPresent();
       if (followed.add(method.declaration().site())) {
+        external &=
+            CallStack.partsOf(method, Statement.Return.class)
+                .flatMap(exit -> exit.value().stream())
+                .noneMatch(ConditionInputs::isComputed);
         CallStack.partsOf(method, Expression.class)
             .filter(code -> code.variableName().isPresent() || CallStack.isOnSelf(code))
             .forEach(code -> visit(code, method.owner()));

@@ -56,6 +56,14 @@ public final class FixedSuppliers {
   /** Returns whether {@code call} reads a fixed supplier in a local variable or a field. */
   public static boolean isAskedBy(Expression.Call call, TypeSymbol in) {
     Optional<Expression> supplier = askedBy(call);
+    if (supplier.orElse(null) instanceof Expression.Call outer) {
+      return isAskedBy(outer, in)
+          && askedBy(outer)
+              .flatMap(Expression::variableName)
+              .flatMap(in::fieldInScope)
+              .filter(field -> typeBehind(field).simpleName().equals("Supplier"))
+              .isPresent();
+    }
     Optional<Variable> local =
         supplier.orElse(null) instanceof Expression.Name name
             ? new LocalDeclarations().of(name, in)

@@ -53,8 +53,9 @@ public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starte
   private static Stream<Starter> starters(
       TypeSymbol type, FieldChanges changes, Predicate<JavaType> isClient) {
     List<FieldSymbol> clients =
-        FieldChanges.instanceFields(type).stream()
-            .filter(field -> isClient.test(type.resolve(field.declaration().type())))
+        type.lineage().stream()
+            .flatMap(each -> FieldChanges.instanceFields(each).stream())
+            .filter(field -> isClient.test(field.type()))
             .toList();
     return FieldChanges.instanceMethods(type).stream()
         .map(
