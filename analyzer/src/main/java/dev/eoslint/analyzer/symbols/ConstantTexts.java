@@ -60,7 +60,7 @@ public final class ConstantTexts {
       return Optional.empty();
     }
     return scope.methods(call.name(), 0).stream()
-        .filter(method -> method.declaration().isPrivateHelper() || method.declaration().isStatic())
+        .filter(scope::runsOnly)
         .findFirst()
         .flatMap(
             method ->

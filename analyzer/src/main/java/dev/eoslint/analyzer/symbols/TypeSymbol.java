@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -314,6 +315,20 @@ public final class TypeSymbol {
   /** Returns the project this type belongs to. */
   public JavaProject project() {
     return project;
+  }
+
+  /** Returns whether a call of {@code method} on this type can run no override of the project. */
+  public boolean runsOnly(MethodSymbol method) {
+    Method declared = method.declaration();
+    return declared.body().isPresent()
+        && (!Collections.disjoint(declared.modifiers(), Set.of("private", "static", "final"))
+            || project
+                .subtypesOf(this)
+                .allMatch(
+                    heir ->
+                        heir.declaration()
+                            .methods(declared.name(), declared.parameters().size())
+                            .isEmpty()));
   }
 
   /** Returns the methods that may use its member {@code name}, without parsing any body. */

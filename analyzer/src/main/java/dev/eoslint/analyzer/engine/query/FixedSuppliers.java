@@ -11,8 +11,10 @@ import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Recognizes suppliers that hand out the same value each time, and so are just a variable. */
@@ -22,13 +24,21 @@ public final class FixedSuppliers {
 
   private FixedSuppliers() {}
 
-  /** Returns the objects that {@code value} is, or hands out as a fixed supplier. */
-  public static List<Integer> objectsBehind(AbstractValue value, State state) {
-    return Stream.concat(
-            Stream.of(value),
-            state.objects(value, HeapObject.class).stream().flatMap(FixedSuppliers::valuesIn))
-        .flatMap(each -> each.references().stream())
-        .toList();
+  /** Returns the objects that {@code value} is, or hands out through fixed suppliers. */
+  public static Set<Integer> objectsBehind(AbstractValue value, State state) {
+    Set<Integer> found = new LinkedHashSet<>();
+    addObjects(value, state, found);
+    return found;
+  }
+
+  private static void addObjects(AbstractValue value, State state, Set<Integer> found) {
+    for (int id : value.references()) {
+      if (found.add(id)) {
+        state.object(id).stream()
+            .flatMap(FixedSuppliers::valuesIn)
+            .forEach(inner -> addObjects(inner, state, found));
+      }
+    }
   }
 
   /** Returns whether {@code object} is a fixed supplier that has a value. */

@@ -8,7 +8,6 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,22 +49,9 @@ public final class OwnHelpers {
   public static Optional<MethodSymbol> targetOf(Expression.Call call, TypeSymbol in) {
     List<MethodSymbol> methods =
         CallStack.isOnSelf(call) ? in.methods(call.name(), call.arguments().size()) : List.of();
-    return methods.size() == 1 && isFixed(methods.get(0), in)
+    return methods.size() == 1 && in.runsOnly(methods.get(0))
         ? Optional.of(methods.get(0))
         : Optional.empty();
-  }
-
-  /** Returns whether no subclass of {@code in} can replace {@code method}. */
-  static boolean isFixed(MethodSymbol method, TypeSymbol in) {
-    return method.declaration().body().isPresent()
-        && (!Collections.disjoint(
-                method.declaration().modifiers(), Set.of("private", "static", "final"))
-            || in.project()
-                .subtypesOf(in)
-                .noneMatch(
-                    heir ->
-                        heir.declaration().methods().stream()
-                            .anyMatch(it -> it.name().equals(method.declaration().name()))));
   }
 
   /** Returns the parameter of a helper that gets {@code argument}, if {@code call} passes it. */

@@ -89,8 +89,7 @@ public record Reporting(List<LibrarySemantics> semantics) {
   /** Returns the overloads that a call may run; none if a subclass could do more in one. */
   private static List<MethodSymbol> helpersOf(Expression.Call call, TypeSymbol type) {
     List<MethodSymbol> methods = type.methods(call.name(), call.arguments().size());
-    return CallStack.isOnSelf(call)
-            && methods.stream().allMatch(method -> OwnHelpers.isFixed(method, type))
+    return CallStack.isOnSelf(call) && methods.stream().allMatch(type::runsOnly)
         ? methods
         : List.of();
   }

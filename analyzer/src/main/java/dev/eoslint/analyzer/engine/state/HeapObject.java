@@ -333,13 +333,20 @@ public sealed interface HeapObject
       captured = Map.copyOf(captured);
     }
 
-    /** Returns the value of {@code x}, if this is {@code () -> x} for a local variable. */
+    /** Returns the local variable {@code x} of {@code () -> x} or {@code () -> x.get()}. */
     public Optional<AbstractValue> supplied() {
-      return code instanceof Expression.Lambda lambda
-              && lambda.parameters().isEmpty()
-              && lambda.body() instanceof Statement.ExpressionStatement only
-          ? only.expression().simpleName().map(captured::get)
-          : Optional.empty();
+      if (!(code instanceof Expression.Lambda lambda
+          && lambda.parameters().isEmpty()
+          && lambda.body() instanceof Statement.ExpressionStatement only)) {
+        return Optional.empty();
+      }
+      Optional<Expression> source =
+          only.expression() instanceof Expression.Call call
+                  && call.name().equals("get")
+                  && call.arguments().isEmpty()
+              ? call.scope()
+              : Optional.of(only.expression());
+      return source.flatMap(Expression::simpleName).map(captured::get);
     }
   }
 
