@@ -34,7 +34,7 @@ public class SnapshotPump implements Runnable {
 
   private void ship(String snapshot) {
     out.beginTransaction(); // expect: transaction-not-completed (unproven)
-    List<Future<RecordMetadata>> receipts = new ArrayList<>();
+    List<Future<RecordMetadata>> receipts = new ArrayList<>(pending.size());
     try {
       receipts.add(out.send(new ProducerRecord<>("snapshots", snapshot)));
       receipts.get(0).get(); // expect: redundant-flush-or-get-in-transaction (info)

@@ -331,6 +331,19 @@ public final class TypeSymbol {
                             .isEmpty()));
   }
 
+  /**
+   * Returns whether only this class and its subclasses in the project use a protected member. No
+   * other package can extend a base class that is not public.
+   */
+  public boolean keepsInFamily(String member) {
+    List<TypeSymbol> heirs = project.subtypesOf(this).toList();
+    return !isConcreteClass()
+        && !declaration.modifiers().contains("public")
+        && possibleUsersOf(member)
+            .map(MethodSymbol::owner)
+            .allMatch(user -> user.equals(this) || heirs.contains(user));
+  }
+
   /** Returns the methods that may use its member {@code name}, without parsing any body. */
   public Stream<MethodSymbol> possibleUsersOf(String name) {
     return lineage().stream()

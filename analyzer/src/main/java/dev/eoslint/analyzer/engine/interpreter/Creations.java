@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.interpreter;
 import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.exception.Thrown;
+import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
@@ -37,7 +38,8 @@ record Creations(Interpreter interpreter) {
     if (creation.body().isPresent()) {
       return createAnonymous(at.frame().type().inner(creation.body().get()), type, call, at);
     }
-    if (type.symbol().isPresent()) {
+    if (type.symbol().isPresent()
+        && FixedSuppliers.memoizedBy(creation, at.frame().type()).isEmpty()) {
       at.exits().throwsFrom(Thrown.UNCHECKED, at.state());
     }
     return create(type, call, outer.orElse(at.frame().self()), at);

@@ -49,7 +49,9 @@ final class FollowedResults {
    */
   Extent by(MethodSymbol method, Site call, Frame caller) {
     JavaType type = method.returnType();
-    return isOutcome(type) && isUsedPlainly(call, caller) ? Extent.CONSTANTS : byUnseen(method);
+    return (isOutcome(type) || type.isVariable()) && isUsedPlainly(call, caller)
+        ? Extent.CONSTANTS
+        : byUnseen(method);
   }
 
   /** Returns how far callers out of view are told which way led to what {@code method} returns. */

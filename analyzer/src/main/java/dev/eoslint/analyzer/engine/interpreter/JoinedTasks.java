@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.OwnHelpers;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
@@ -21,6 +20,8 @@ import java.util.stream.Stream;
 
 /** Tells, from the syntax around it, whether the code that starts a task waits for its end. */
 final class JoinedTasks {
+
+  private static final int MOST_HELPERS = 4;
 
   private JoinedTasks() {}
 
@@ -96,7 +97,9 @@ final class JoinedTasks {
     } else if (call.scope().isEmpty()) {
       return call.arguments().stream()
           .anyMatch(
-              argument -> isFuture(argument, start, method) && isAwaitedBy(call, argument, in));
+              argument ->
+                  isFuture(argument, start, method)
+                      && isAwaitedBy(call, argument, in, MOST_HELPERS));
     }
     Expression receiver = call.scope().get();
     return switch (call.name()) {
@@ -110,16 +113,24 @@ final class JoinedTasks {
   }
 
   /** {@code awaitAll(charged, shipped)} waits if that helper does so for its parameter. */
-  private static boolean isAwaitedBy(Expression.Call call, Expression argument, TypeSymbol in) {
-    Optional<Variable> parameter = OwnHelpers.parameterFor(argument.site(), call, in);
-    Optional<Method> helper = OwnHelpers.targetOf(call, in).map(MethodSymbol::declaration);
-    return parameter.filter(it -> namesFuture(it.type())).isPresent()
-        && TreeWalk.find(Expression.class, helper.orElseThrow())
-            .filter(code -> !CallStack.isOnSelf(code))
-            .filter(
-                code ->
-                    Syntax.partsOf(code).stream().anyMatch(it -> it.isName(parameter.get().name())))
-            .anyMatch(code -> isWait(code, parameter.get().site(), helper.get(), in));
+  private static boolean isAwaitedBy(
+      Expression.Call call, Expression future, TypeSymbol in, int depth) {
+    Optional<Variable> parameter =
+        OwnHelpers.parameterFor(future.site(), call, in)
+            .filter(it -> depth > 0 && namesFuture(it.type()));
+    if (parameter.isEmpty()) {
+      return false;
+    }
+    String name = parameter.get().name();
+    Method helper = OwnHelpers.targetOf(call, in).orElseThrow().declaration();
+    return TreeWalk.find(Expression.class, helper)
+        .filter(code -> Syntax.partsOf(code).stream().anyMatch(it -> it.isName(name)))
+        .anyMatch(
+            code ->
+                code instanceof Expression.Call inner && inner.scope().isEmpty()
+                    ? inner.arguments().stream()
+                        .anyMatch(it -> it.isName(name) && isAwaitedBy(inner, it, in, depth - 1))
+                    : isWait(code, parameter.get().site(), helper, in));
   }
 
   private static boolean isFuture(Expression receiver, Site start, Method method) {

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.domain.Locals;
+import dev.eoslint.analyzer.engine.state.ProtocolStates;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Flag;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
@@ -27,8 +28,10 @@ final class PassedFlags {
           && hasClient(at.state())
           && interpreter.declaredType(argument, at).filter(it -> it.is("boolean")).isPresent()) {
         Flag passed = at.state().localFlag(nameOf(index, site));
-        TestedFlags.tests(argument, at)
-            .forEach(test -> at.state().protocol().copyFlag(test.flag(), passed, test.negated()));
+        for (TestedFlags.Test test : TestedFlags.tests(argument, at)) {
+          at.state().protocol().copyFlag(test.flag(), passed, test.negated());
+          at.state().protocol().noteCopy(passed, new Flag.Copy(test.flag(), test.negated()));
+        }
       }
     }
   }
@@ -39,13 +42,13 @@ final class PassedFlags {
     List<Variable> parameters = callee.declaration().parameters();
     for (int index = 0; index < parameters.size() && !path.isEmpty(); index++) {
       if (parameters.get(index).type().name().equals("boolean") && hasClient(at.state())) {
-        String passed = nameOf(index, path.get(path.size() - 1).site());
-        at.state()
-            .protocol()
-            .moveFlag(
-                new Flag(caller.activation(), true, passed),
-                at.state().localFlag(parameters.get(index).name()),
-                false);
+        Flag passed =
+            new Flag(caller.activation(), true, nameOf(index, path.get(path.size() - 1).site()));
+        Flag parameter = at.state().localFlag(parameters.get(index).name());
+        ProtocolStates protocol = at.state().protocol();
+        protocol.moveFlag(passed, parameter, false);
+        protocol.copyIn(passed).ifPresent(copy -> protocol.noteCopy(parameter, copy));
+        at.state().forgetFlag(passed);
       }
     }
   }

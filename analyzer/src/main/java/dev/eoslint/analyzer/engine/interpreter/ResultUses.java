@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.query.FixedSuppliers;
+import dev.eoslint.analyzer.engine.query.OwnHelpers;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.query.VariableUses;
 import dev.eoslint.analyzer.ir.Expression;
@@ -212,6 +213,11 @@ final class ResultUses {
     } else if (value instanceof Expression.Conditional choice && choices.areIn(choice)) {
       hold(choice.condition(), variable);
       return;
+    }
+    if (source instanceof Expression.Call wrapper) {
+      Optional<Expression> passed = OwnHelpers.resultPassedThrough(wrapper, type);
+      passed.ifPresent(any -> variables.hold(wrapper.site(), variable));
+      source = passed.orElse(source);
     }
     Optional<String> other = variableIn(source);
     if (other.isPresent()) {

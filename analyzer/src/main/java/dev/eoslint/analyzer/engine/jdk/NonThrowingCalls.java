@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Failure;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.knowledge.DataTable;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
@@ -55,7 +56,8 @@ final class NonThrowingCalls implements LibrarySemantics {
     boolean ofException = invocation.arguments().isEmpty() && OF_EXCEPTIONS.contains(method);
     boolean ofCollection =
         COLLECTIONS.contains(type)
-            && LibraryMethod.SAFE_ON_COLLECTION.has(method)
+            && (LibraryMethod.SAFE_ON_COLLECTION.has(method)
+                || (method.equals(Method.CONSTRUCTOR) && invocation.arguments().isEmpty()))
             && !(BY_INDEX.contains(type) && method.equals("get"));
     return ofException
         || ofCollection

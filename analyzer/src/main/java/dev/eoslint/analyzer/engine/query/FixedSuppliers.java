@@ -79,7 +79,12 @@ public final class FixedSuppliers {
             ? new LocalDeclarations().of(name, in)
             : Optional.empty();
     return local.isPresent()
-        ? local.get().initialiser().flatMap(value -> valueOf(value, in)).isPresent()
+        ? local
+            .get()
+            .initialiser()
+            .map(value -> OwnHelpers.resultOf(value, in).orElse(value))
+            .flatMap(value -> valueOf(value, in))
+            .isPresent()
         : supplier
             .flatMap(Expression::variableName)
             .flatMap(in::fieldInScope)

@@ -83,18 +83,20 @@ public final class OwnHelpers {
   }
 
   /** Returns the {@code x} of {@code timed(() -> x)}, if that helper returns what it is given. */
-  static Optional<Expression> resultPassedThrough(Expression.Call call, TypeSymbol in) {
-    return targetOf(call, in)
-        .flatMap(
-            helper -> {
-              List<Statement.Return> exits =
-                  CallStack.partsOf(helper, Statement.Return.class).toList();
-              return exits.size() == 1
-                      && exits.get(0).value().orElse(null) instanceof Expression.Call result
-                  ? functionRunBy(result, functionsPassed(call, helper))
-                  : Optional.empty();
-            })
+  public static Optional<Expression> resultPassedThrough(Expression.Call call, TypeSymbol in) {
+    if (!(resultOf(call, in).orElse(null) instanceof Expression.Call result)) {
+      return Optional.empty();
+    }
+    return functionRunBy(result, functionsPassed(call, targetOf(call, in).orElseThrow()))
         .flatMap(FixedSuppliers::resultOf);
+  }
+
+  /** Returns the value of the only {@code return} of the helper that {@code code} calls. */
+  static Optional<Expression> resultOf(Expression code, TypeSymbol in) {
+    List<Statement.Return> exits =
+        (code instanceof Expression.Call call ? targetOf(call, in) : Optional.<MethodSymbol>empty())
+            .stream().flatMap(helper -> CallStack.partsOf(helper, Statement.Return.class)).toList();
+    return exits.size() == 1 ? exits.get(0).value() : Optional.empty();
   }
 
   /** Returns the lambdas that {@code code} keeps in local variables, by their names. */

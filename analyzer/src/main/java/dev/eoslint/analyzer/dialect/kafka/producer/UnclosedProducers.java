@@ -11,7 +11,6 @@ import dev.eoslint.analyzer.facts.AbandonedFact;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ClosingFacts;
 import dev.eoslint.analyzer.facts.FactCollector;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.AbandonedTransaction.Means;
 import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Site;
@@ -111,11 +110,13 @@ public record UnclosedProducers(FactCollector facts) {
         : !HeldRecords.holds(object, producer);
   }
 
-  private static boolean isHidden(String field, TypeSymbol type) {
-    return type.field(field)
-        .map(TypeSymbol.FieldSymbol::declaration)
-        .map(Variable::modifiers)
-        .filter(modifiers -> !modifiers.contains("public") && !modifiers.contains("protected"))
+  private static boolean isHidden(String name, TypeSymbol type) {
+    return type.field(name)
+        .filter(field -> !field.declaration().modifiers().contains("public"))
+        .filter(
+            field ->
+                !field.declaration().modifiers().contains("protected")
+                    || field.owner().keepsInFamily(name))
         .isPresent();
   }
 }

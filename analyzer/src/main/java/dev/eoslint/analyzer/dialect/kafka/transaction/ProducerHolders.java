@@ -84,13 +84,9 @@ final class ProducerHolders {
         && find(Expression.MethodReference.class).noneMatch(it -> it.name().equals(method.name()));
   }
 
-  /** A base class that only its package can extend shares its members with known code alone. */
-  private boolean isHidden(String member, Set<String> modifiers, TypeSymbol owner) {
+  private static boolean isHidden(String member, Set<String> modifiers, TypeSymbol owner) {
     return modifiers.contains("private")
-        || (modifiers.contains("protected")
-            && !owner.isConcreteClass()
-            && !owner.declaration().modifiers().contains("public")
-            && owner.possibleUsersOf(member).map(MethodSymbol::owner).allMatch(family::contains));
+        || (modifiers.contains("protected") && owner.keepsInFamily(member));
   }
 
   private void findFlows() {
