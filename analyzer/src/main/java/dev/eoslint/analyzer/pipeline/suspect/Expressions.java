@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.pipeline.suspect;
 
+import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.query.LazyGetters;
@@ -109,12 +110,14 @@ final class Expressions {
   private Operand call(Expression.Call last, boolean dropped, Scope scope) {
     Expression.Call call = subscriptionOf(last).orElse(last);
     Optional<Operand> receiver = call.scope().map(written -> evaluate(written, scope));
-    if (receiver.filter(it -> it.is(Trait.LASTING)).isPresent()
-        && FixedSuppliers.isAskedBy(call, scope.type())) {
-      // The supplier in a field stands for its value, which may be a buffer.
-      return receiver
-          .get()
-          .typed(receiver.get().type().flatMap(it -> it.arguments().stream().findFirst()));
+    Optional<JavaType> supplied =
+        receiver
+            .filter(any -> FixedSuppliers.isAskedBy(call, scope.type()))
+            .flatMap(Operand::type)
+            .flatMap(supplier -> supplier.arguments().stream().findFirst());
+    if (supplied.isPresent() && (receiver.get().is(Trait.LASTING) || LibraryTypes.isCollection(supplied.get().name()))) {
+      // A fixed supplier stands for its value, which may be a buffer.
+      return receiver.get().typed(supplied);
     }
     List<Operand> arguments = evaluateAll(last.arguments(), scope);
     if (receiver.filter(it -> !it.is(Trait.LASTING)).isPresent()) {

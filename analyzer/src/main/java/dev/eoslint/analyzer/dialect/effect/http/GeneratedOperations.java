@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.http;
 
+import dev.eoslint.analyzer.engine.query.FixedSuppliers;
+import dev.eoslint.analyzer.engine.query.LocalDeclarations;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
@@ -101,12 +103,21 @@ final class GeneratedOperations {
     if (!(code instanceof Expression.Call call) || call.arguments().size() != 2) {
       return Optional.empty();
     }
-    return ConstantTexts.of(call.arguments().get(0), entry.owner())
+    return textOf(call.arguments().get(0), entry.owner())
         .filter(name -> !name.contains(" ") && IdempotencyNames.isKeyHeader(name))
         .map(
             name ->
                 new ApiOperation.KeyHeader(
                     name, parameterIn(call.arguments().get(1), entry.declaration())));
+  }
+
+  /** The name of a header may stand in a local variable. */
+  private static Optional<String> textOf(Expression code, TypeSymbol in) {
+    Optional<Expression> declared =
+        FixedSuppliers.askedBy(code).orElse(code) instanceof Expression.Name name
+            ? new LocalDeclarations().of(name, in).flatMap(Variable::initialiser)
+            : Optional.empty();
+    return ConstantTexts.of(declared.map(it -> FixedSuppliers.valueOf(it, in).orElse(it)).orElse(code), in);
   }
 
   private static int parameterIn(Expression value, Method entry) {
