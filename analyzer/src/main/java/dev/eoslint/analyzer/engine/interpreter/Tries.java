@@ -22,6 +22,7 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ final class Tries {
   private final Interpreter interpreter;
   private final Reporting reporting;
   private final LeftOut leftOut;
+  private final Map<Site, Optional<Site>> singleCalls = new HashMap<>();
 
   Tries(Interpreter interpreter, List<LibrarySemantics> semantics) {
     this.interpreter = interpreter;
@@ -234,7 +236,10 @@ final class Tries {
         type.name(),
         reporting.isAllOf(handler.body().statements(), at.frame().type()),
         attempt.body().site(),
-        singleCallOf(attempt.body(), at.frame().type()),
+        at.state().protocol().isAny(Typestate::isOfClient)
+            ? singleCalls.computeIfAbsent(
+                attempt.site(), any -> singleCallOf(attempt.body(), at.frame().type()))
+            : Optional.empty(),
         leftOut.by(handler, attempt, at),
         handled(attempt.handlers().subList(0, attempt.handlers().indexOf(handler)), at));
   }

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.query;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
@@ -47,8 +48,8 @@ public final class FixedSuppliers {
   }
 
   private static Stream<AbstractValue> valuesIn(HeapObject supplier) {
-    if (supplier instanceof HeapObject.Closure function) {
-      return function.supplied().stream();
+    if (supplier instanceof HeapObject.Closure) {
+      return Sources.parts(supplier).stream();
     } else if (supplier instanceof HeapObject.Instance holder) {
       return lazyFieldsOf(holder.type())
           .flatMap(field -> Stream.ofNullable(holder.fields().get(field.declaration().name())));

@@ -45,10 +45,7 @@ final class DistinguishingPredicates {
       right.protocol().assumptions().forEach((flag, value) -> assumed.add(flag.name()));
       Map<Flag, Boolean> here = new Known(left, assumed).beside(right);
       Map<Flag, Boolean> there = new Known(right, assumed).beside(left);
-      sides =
-          new Sides(
-              Flags.without(here, there, right.variables().keySet()),
-              Flags.without(there, here, left.variables().keySet()));
+      sides = new Sides(Flags.without(here, there, right), Flags.without(there, here, left));
     }
     return sides;
   }

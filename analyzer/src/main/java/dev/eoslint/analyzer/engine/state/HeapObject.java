@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.engine.state;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -331,22 +330,6 @@ public sealed interface HeapObject
       implements HeapObject {
     public Closure {
       captured = Map.copyOf(captured);
-    }
-
-    /** Returns the local variable {@code x} of {@code () -> x} or {@code () -> x.get()}. */
-    public Optional<AbstractValue> supplied() {
-      if (!(code instanceof Expression.Lambda lambda
-          && lambda.parameters().isEmpty()
-          && lambda.body() instanceof Statement.ExpressionStatement only)) {
-        return Optional.empty();
-      }
-      Optional<Expression> source =
-          only.expression() instanceof Expression.Call call
-                  && call.name().equals("get")
-                  && call.arguments().isEmpty()
-              ? call.scope()
-              : Optional.of(only.expression());
-      return source.flatMap(Expression::simpleName).map(captured::get);
     }
   }
 

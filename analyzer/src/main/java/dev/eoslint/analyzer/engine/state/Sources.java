@@ -4,6 +4,8 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -109,6 +111,22 @@ public final class Sources {
     return false;
   }
 
+  /** Returns the local variable {@code x} of {@code () -> x} or {@code () -> x.get()}. */
+  private static List<AbstractValue> suppliedBy(HeapObject.Closure function) {
+    if (!(function.code() instanceof Expression.Lambda lambda
+        && lambda.parameters().isEmpty()
+        && lambda.body() instanceof Statement.ExpressionStatement only)) {
+      return List.of();
+    }
+    Optional<Expression> source =
+        only.expression() instanceof Expression.Call call
+                && call.name().equals("get")
+                && call.arguments().isEmpty()
+            ? call.scope()
+            : Optional.of(only.expression());
+    return source.flatMap(Expression::simpleName).map(function.captured()::get).stream().toList();
+  }
+
   /** Returns whether {@code object} is a function, or a {@code Supplier} with state. */
   public static boolean isSupplier(HeapObject object) {
     return object instanceof HeapObject.Closure
@@ -167,9 +185,7 @@ public final class Sources {
       map.entries().values().forEach(entry -> values.add(entry.value()));
       return values;
     }
-    return object instanceof HeapObject.Closure supplier
-        ? supplier.supplied().stream().toList()
-        : List.of();
+    return object instanceof HeapObject.Closure supplier ? suppliedBy(supplier) : List.of();
   }
 
   /** Returns the values that {@code object} holds, and those that a closure sees. */

@@ -112,7 +112,7 @@ record SymmetricObjects(List<List<Integer>> sets) {
       }
       if (one instanceof Closure here && other instanceof Closure there) {
         return here.code().equals(there.code())
-            && match(here.supplied().stream().toList(), there.supplied().stream().toList());
+            && match(List.copyOf(Sources.parts(here)), List.copyOf(Sources.parts(there)));
       }
       return one.equals(other);
     }

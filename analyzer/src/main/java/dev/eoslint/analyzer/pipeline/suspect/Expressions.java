@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.pipeline.suspect;
 
-import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.query.LazyGetters;
@@ -8,6 +7,7 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeParts;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.pipeline.call.Origins;
 import dev.eoslint.analyzer.pipeline.call.Work;
@@ -115,7 +115,8 @@ final class Expressions {
             .filter(any -> FixedSuppliers.isAskedBy(call, scope.type()))
             .flatMap(Operand::type)
             .flatMap(supplier -> supplier.arguments().stream().findFirst());
-    if (supplied.isPresent() && (receiver.get().is(Trait.LASTING) || LibraryTypes.isCollection(supplied.get().name()))) {
+    if (supplied.isPresent()
+        && (receiver.get().is(Trait.LASTING) || LibraryTypes.isCollection(supplied.get().name()))) {
       // A fixed supplier stands for its value, which may be a buffer.
       return receiver.get().typed(supplied);
     }

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.dialect.effect.http;
 
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.query.LocalDeclarations;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TreeWalk;
@@ -117,7 +117,8 @@ final class GeneratedOperations {
         FixedSuppliers.askedBy(code).orElse(code) instanceof Expression.Name name
             ? new LocalDeclarations().of(name, in).flatMap(Variable::initialiser)
             : Optional.empty();
-    return ConstantTexts.of(declared.map(it -> FixedSuppliers.valueOf(it, in).orElse(it)).orElse(code), in);
+    return ConstantTexts.of(
+        declared.map(it -> FixedSuppliers.valueOf(it, in).orElse(it)).orElse(code), in);
   }
 
   private static int parameterIn(Expression value, Method entry) {
