@@ -38,7 +38,7 @@ public final class KafkaClients {
   public static KafkaProducer<String, String> producer(String kind) {
     Properties config = new Properties();
     config.setProperty(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv(BROKERS));
-    config.setProperty(ProducerConfig.TRANSACTIONAL_ID_CONFIG, name(kind)); // expect: transactional-id-shared-in-process (unproven)
+    config.setProperty(ProducerConfig.TRANSACTIONAL_ID_CONFIG, name(kind)); // expect: transactional-id-shared-in-process (error)
     config.setProperty(ProducerConfig.BATCH_SIZE_CONFIG, "65536");
     return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
   }
