@@ -127,7 +127,7 @@ final class JoinedTasks {
         .filter(code -> Syntax.partsOf(code).stream().anyMatch(it -> it.isName(name)))
         .anyMatch(
             code ->
-                code instanceof Expression.Call inner && inner.scope().isEmpty()
+                (code instanceof Expression.Call inner && inner.scope().isEmpty())
                     ? inner.arguments().stream()
                         .anyMatch(it -> it.isName(name) && isAwaitedBy(inner, it, in, depth - 1))
                     : isWait(code, parameter.get().site(), helper, in));

@@ -45,7 +45,11 @@ final class DistinguishingPredicates {
       right.protocol().assumptions().forEach((flag, value) -> assumed.add(flag.name()));
       Map<Flag, Boolean> here = new Known(left, assumed).beside(right);
       Map<Flag, Boolean> there = new Known(right, assumed).beside(left);
-      sides = new Sides(Flags.without(here, there, right), Flags.without(there, here, left));
+      int activation = left.locals().activation();
+      sides =
+          new Sides(
+              Flags.without(here, there, right.variables().keySet(), activation),
+              Flags.without(there, here, left.variables().keySet(), activation));
     }
     return sides;
   }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.typestate.Flag;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 
 /** Reads flags out of values. */
@@ -14,18 +15,21 @@ final class Flags {
   private Flags() {}
 
   /**
-   * Returns the flags that do not have the same value in {@code others}, the flags of {@code
-   * other}. A local variable counts if it is in scope there, or belongs to a caller.
+   * Returns the flags that do not have the same value in {@code others}. A local variable counts if
+   * the other path has it too, or if it belongs to a caller of {@code activation}.
    */
   static Map<Flag, Boolean> without(
-      Map<Flag, Boolean> flags, Map<Flag, Boolean> others, State other) {
+      Map<Flag, Boolean> flags,
+      Map<Flag, Boolean> others,
+      Set<String> otherVariables,
+      int activation) {
     Map<Flag, Boolean> left = new LinkedHashMap<>();
     flags.forEach(
         (flag, value) -> {
           if (!value.equals(others.get(flag))
               && (!flag.local()
-                  || flag.owner() < other.localFlag(flag.name()).owner()
-                  || other.variables().containsKey(flag.variable()))) {
+                  || flag.owner() < activation
+                  || otherVariables.contains(flag.variable()))) {
             left.put(flag, value);
           }
         });

@@ -128,7 +128,7 @@ final class FlagsTest {
     Map<Flag, Boolean> here = Map.of(local("opened"), true, local("late"), false);
     Map<Flag, Boolean> there = Map.of(local("opened"), false, local("late"), false);
 
-    assertThat(Flags.without(here, there, Set.of("opened", "late")))
+    assertThat(Flags.without(here, there, Set.of("opened", "late"), CALL))
         .containsExactly(Map.entry(local("opened"), true));
   }
 
@@ -137,7 +137,13 @@ final class FlagsTest {
     Map<Flag, Boolean> here =
         Map.of(local("inner"), true, local("door.isOpen()"), true, new Flag(3, false, "on"), true);
 
-    assertThat(Flags.without(here, Map.of(), Set.of("door")))
+    assertThat(Flags.without(here, Map.of(), Set.of("door"), CALL))
         .containsOnlyKeys(local("door.isOpen()"), new Flag(3, false, "on"));
+  }
+
+  @Test
+  void aVariableOfACallerTellsPathsApartInItsCallee() {
+    assertThat(Flags.without(Map.of(local("opened"), true), Map.of(), Set.of(), CALL + 1))
+        .containsOnlyKeys(local("opened"));
   }
 }
