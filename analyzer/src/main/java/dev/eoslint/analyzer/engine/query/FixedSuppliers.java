@@ -43,7 +43,7 @@ public final class FixedSuppliers {
   }
 
   /** Returns whether {@code object} is a fixed supplier that has a value. */
-  public static boolean isOne(HeapObject object) {
+  public static boolean suppliesValue(HeapObject object) {
     return valuesIn(object).findAny().isPresent();
   }
 

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.library.SystemClock;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -12,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Reads code as if the helper methods of its class were inlined, so that a question about syntax
@@ -20,8 +20,6 @@ import java.util.Set;
  */
 public final class OwnHelpers {
   private static final int DEEPEST = 4;
-
-  private static final Set<String> CLOCKS = Set.of("nanoTime", "currentTimeMillis");
 
   private final TypeSymbol type;
   private final List<Statement> statements = new ArrayList<>();
@@ -139,7 +137,9 @@ public final class OwnHelpers {
   }
 
   private static boolean readsClock(Expression.Call call) {
-    return CLOCKS.contains(call.name())
-        && call.scope().filter(it -> it.isName("System")).isPresent();
+    return call.scope()
+        .flatMap(Expression::simpleName)
+        .filter(receiver -> SystemClock.isReadBy(receiver, call.name()))
+        .isPresent();
   }
 }

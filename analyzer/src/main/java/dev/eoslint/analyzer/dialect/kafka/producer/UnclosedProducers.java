@@ -91,7 +91,7 @@ public record UnclosedProducers(FactCollector facts) {
             .allMatch(UnclosedProducers::makesForCode)
         && state.objectIds().stream()
             .flatMap(id -> state.object(id).stream())
-            .filter(object -> !FixedSuppliers.isOne(object))
+            .filter(object -> !FixedSuppliers.suppliesValue(object))
             .allMatch(object -> keepsForItself(object, producer, state));
   }
 

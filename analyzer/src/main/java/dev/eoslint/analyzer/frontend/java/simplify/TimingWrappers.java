@@ -8,9 +8,9 @@ import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.ReportingMethods;
+import dev.eoslint.analyzer.knowledge.library.SystemClock;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +18,6 @@ import java.util.stream.Stream;
  * method of the class that runs the function once, and otherwise only reads the clock and logs.
  */
 record TimingWrappers(TypeDeclaration type) {
-  private static final Set<String> CLOCKS = Set.of("nanoTime", "currentTimeMillis");
 
   Statement.Block removedFrom(Statement.Block body) {
     return TreeWalk.find(Expression.Call.class, body).anyMatch(call -> wrappedBy(call).isPresent())
@@ -129,8 +128,10 @@ record TimingWrappers(TypeDeclaration type) {
 
   private static boolean onlyReads(Expression code) {
     if (code instanceof Expression.Call call) {
-      return CLOCKS.contains(call.name())
-          && call.scope().filter(it -> it.isName("System")).isPresent();
+      return call.scope()
+          .flatMap(Expression::simpleName)
+          .filter(receiver -> SystemClock.isReadBy(receiver, call.name()))
+          .isPresent();
     }
     return code instanceof Expression.Literal
         || code.dottedName().isPresent()
