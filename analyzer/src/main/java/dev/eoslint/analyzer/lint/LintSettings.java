@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Severity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -33,6 +34,7 @@ import java.util.function.Consumer;
  * @param guarantees what pipelines are promised to guarantee
  * @param libraries whether and from where the code of dependencies is read
  * @param strict whether warnings keep their severity whatever their evidence class
+ * @param minimumSeverity findings of a lower severity are neither looked for nor reported
  */
 public record LintSettings(
     List<String> excludes,
@@ -48,7 +50,8 @@ public record LintSettings(
     List<PathOverride> overrides,
     List<GuaranteeSetting> guarantees,
     LibrarySettings libraries,
-    boolean strict) {
+    boolean strict,
+    Severity minimumSeverity) {
 
   /** Copies the collections. */
   public LintSettings {
@@ -57,6 +60,40 @@ public record LintSettings(
     clients = List.copyOf(clients);
     overrides = List.copyOf(overrides);
     guarantees = List.copyOf(guarantees);
+  }
+
+  /** Creates settings that ask for findings of every severity. */
+  public LintSettings(
+      List<String> excludes,
+      boolean includeTests,
+      FailingLevel failOn,
+      Confidence minimumConfidence,
+      Optional<KafkaVersion> kafkaVersion,
+      Map<String, RuleSetting> rules,
+      List<DeclaredClient> clients,
+      boolean failOnGaps,
+      Optional<DocsUrl> docsUrl,
+      RuntimeFacts runtime,
+      List<PathOverride> overrides,
+      List<GuaranteeSetting> guarantees,
+      LibrarySettings libraries,
+      boolean strict) {
+    this(
+        excludes,
+        includeTests,
+        failOn,
+        minimumConfidence,
+        kafkaVersion,
+        rules,
+        clients,
+        failOnGaps,
+        docsUrl,
+        runtime,
+        overrides,
+        guarantees,
+        libraries,
+        strict,
+        Severity.INFO);
   }
 
   /** Creates settings that are not strict. */
@@ -213,6 +250,11 @@ public record LintSettings(
     return with(copy -> copy.minimumConfidence = minimum);
   }
 
+  /** Returns these settings with another minimum of severity. */
+  public LintSettings withMinimumSeverity(Severity minimum) {
+    return with(copy -> copy.minimumSeverity = minimum);
+  }
+
   /** Returns these settings for an application that runs with this version of Kafka's clients. */
   public LintSettings withKafkaVersion(KafkaVersion version) {
     return with(copy -> copy.kafkaVersion = Optional.of(version));
@@ -310,7 +352,8 @@ public record LintSettings(
         copy.overrides,
         copy.guarantees,
         copy.libraries,
-        copy.strict);
+        copy.strict,
+        copy.minimumSeverity);
   }
 
   private final class MutableCopy {
@@ -328,5 +371,6 @@ public record LintSettings(
     List<GuaranteeSetting> guarantees = guarantees();
     LibrarySettings libraries = libraries();
     boolean strict = strict();
+    Severity minimumSeverity = minimumSeverity();
   }
 }
