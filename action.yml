@@ -11,6 +11,8 @@ inputs:
     description: The application's jars, as for --classpath, such as @target/classpath.txt.
   fail-on:
     description: error, warning, info or never. Defaults to the settings file, or else warning.
+  min-severity:
+    description: info, warning or error. Lower findings are not looked for. Defaults to the settings file, or else info.
   strict:
     description: true to also warn on weaker evidence, as with --strict. Otherwise the settings file decides.
   sarif-file:
@@ -37,6 +39,7 @@ runs:
         INPUT_CHANGED_SINCE: ${{ inputs.changed-since }}
         INPUT_CLASSPATH: ${{ inputs.classpath }}
         INPUT_FAIL_ON: ${{ inputs.fail-on }}
+        INPUT_MIN_SEVERITY: ${{ inputs.min-severity }}
         INPUT_STRICT: ${{ inputs.strict }}
         INPUT_SARIF_FILE: ${{ inputs.sarif-file }}
         INPUT_ARGUMENTS: ${{ inputs.arguments }}

@@ -7,6 +7,7 @@ arguments=(--require-compiled --format=github "--format=markdown=$summary")
 [[ -z ${INPUT_CHANGED_SINCE:-} ]] || arguments+=("--changed-since=$INPUT_CHANGED_SINCE")
 [[ -z ${INPUT_CLASSPATH:-} ]] || arguments+=("--classpath=$INPUT_CLASSPATH")
 [[ -z ${INPUT_FAIL_ON:-} ]] || arguments+=("--fail-on=$INPUT_FAIL_ON")
+[[ -z ${INPUT_MIN_SEVERITY:-} ]] || arguments+=("--min-severity=$INPUT_MIN_SEVERITY")
 [[ -z ${INPUT_SARIF_FILE:-} ]] || arguments+=("--format=sarif=$INPUT_SARIF_FILE")
 case ${INPUT_STRICT:-false} in
   true | True | TRUE) arguments+=(--strict) ;;

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.CompiledClasses;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.path.Disk;
@@ -84,6 +85,10 @@ record GradleRequest(GradleValues values, Supplier<Linter> linter, Surroundings 
     all =
         word("minimumConfidence", CONFIDENCES, Confidence::of)
             .map(all::withMinimumConfidence)
+            .orElse(all);
+    all =
+        word("minimumSeverity", SettingsOptions.SEVERITIES, Severity::of)
+            .map(all::withMinimumSeverity)
             .orElse(all);
     all = kafkaVersion().map(all::withKafkaVersion).orElse(all);
     LibrarySettings libraries = all.libraries().withCache(values.path("cache"));

@@ -62,7 +62,7 @@ record MapCommand(Supplier<Linter> linter, Surroundings surroundings) implements
                       Usage.HELP,
                       CheckCommand.SHOW_GAPS,
                       RunDetails.VERBOSE)),
-              SettingsOptions.ANALYSIS_SECTION,
+              SettingsOptions.VERDICT_SECTION,
               ExitCode.section(
                   "The map was written, or is up to date.",
                   "With --check: the committed map is stale or missing.")));
@@ -87,7 +87,8 @@ record MapCommand(Supplier<Linter> linter, Surroundings surroundings) implements
     if (check && (choices.size() > 1 || choices.get(0).format() != MapFormat.MARKDOWN)) {
       throw USAGE.refusal("--check compares one map in Markdown: --format markdown=FILE.");
     }
-    LintRequest read = new RequestReader(linter, surroundings).read(arguments);
+    LintRequest read =
+        SettingsOptions.forVerdicts(new RequestReader(linter, surroundings).read(arguments));
     // The map of a service is the same whether or not it keeps a settings file or a baseline.
     LintRequest request = read.withHome(ProjectFolders.of(read.inputs()).service());
     LintResult result;

@@ -2,12 +2,15 @@ package dev.eoslint.cli;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.commons.cli.Option;
 
 /** The options that say the same as the settings file. */
@@ -15,6 +18,8 @@ final class SettingsOptions {
 
   private static final List<String> CONFIDENCES =
       List.of(Confidence.HIGH.word(), Confidence.MEDIUM.word(), Confidence.LOW.word());
+
+  static final List<String> SEVERITIES = Stream.of(Severity.values()).map(Severity::word).toList();
 
   private static final Option CONFIG =
       Usage.option("config", "FILE", "The settings file, instead of the one in the root.");
@@ -37,11 +42,21 @@ final class SettingsOptions {
           "LEVEL",
           "high, medium or low: hide findings of lower confidence. Default: medium.");
 
+  private static final Option MIN_SEVERITY =
+      Usage.option(
+          "min-severity",
+          "LEVEL",
+          "info, warning or error: do not look for findings of lower severity, which saves time."
+              + " Default: info.");
+
   private static final Option SELECT =
-      Usage.option("select", "RULE[,RULE...]", "Run only these rules. Repeatable.");
+      Usage.option(
+          "select",
+          "RULE[,RULE...]",
+          "Run only these rules or groups, such as main-checks. Repeatable.");
 
   private static final Option IGNORE =
-      Usage.option("ignore", "RULE[,RULE...]", "Do not run these rules. Repeatable.");
+      Usage.option("ignore", "RULE[,RULE...]", "Do not run these rules or groups. Repeatable.");
 
   private static final Option EXCLUDE =
       Usage.option(
@@ -63,40 +78,44 @@ final class SettingsOptions {
           "The version of the Kafka clients, such as 3.9. Default: the lowest that the build files"
               + " show, or else the newest known.");
 
+  private static final List<Option> ALL =
+      List.of(
+          CONFIG,
+          EXCLUDE,
+          FAIL_ON,
+          FAIL_ON_GAPS,
+          IGNORE,
+          INCLUDE_TESTS,
+          KAFKA_VERSION,
+          MIN_CONFIDENCE,
+          MIN_SEVERITY,
+          SELECT,
+          STRICT);
+
   /** All of them as the help lists them. */
-  static final Usage.Section SECTION =
-      new Usage.OptionSection(
-          "Options that override the settings file",
-          List.of(
-              CONFIG,
-              EXCLUDE,
-              FAIL_ON,
-              FAIL_ON_GAPS,
-              IGNORE,
-              INCLUDE_TESTS,
-              KAFKA_VERSION,
-              MIN_CONFIDENCE,
-              SELECT,
-              STRICT));
+  static final Usage.Section SECTION = sectionWithout();
 
   /** Those that decide what is found, for a command that findings do not fail. */
-  static final Usage.Section ANALYSIS_SECTION =
-      new Usage.OptionSection(
-          "Options that override the settings file",
-          List.of(
-              CONFIG,
-              EXCLUDE,
-              IGNORE,
-              INCLUDE_TESTS,
-              KAFKA_VERSION,
-              MIN_CONFIDENCE,
-              SELECT,
-              STRICT));
+  static final Usage.Section ANALYSIS_SECTION = sectionWithout(FAIL_ON, FAIL_ON_GAPS);
+
+  /** Those of a command that shows verdicts, which need the whole analysis. */
+  static final Usage.Section VERDICT_SECTION = sectionWithout(FAIL_ON, FAIL_ON_GAPS, MIN_SEVERITY);
 
   private final Arguments arguments;
 
   SettingsOptions(Arguments arguments) {
     this.arguments = arguments;
+  }
+
+  private static Usage.Section sectionWithout(Option... others) {
+    return new Usage.OptionSection(
+        "Options that override the settings file",
+        ALL.stream().filter(option -> !List.of(others).contains(option)).toList());
+  }
+
+  /** Returns {@code request} without its minimum of severity, for a command that shows verdicts. */
+  static LintRequest forVerdicts(LintRequest request) {
+    return request.withSettings(request.settings().withMinimumSeverity(Severity.INFO));
   }
 
   List<String> excludes() {
@@ -135,6 +154,12 @@ final class SettingsOptions {
       all =
           all.withMinimumConfidence(
               Word.read("--min-confidence", minimumConfidence.get(), CONFIDENCES, Confidence::of));
+    }
+    Optional<String> minimumSeverity = arguments.value(MIN_SEVERITY);
+    if (minimumSeverity.isPresent()) {
+      all =
+          all.withMinimumSeverity(
+              Word.read("--min-severity", minimumSeverity.get(), SEVERITIES, Severity::of));
     }
     Optional<String> kafkaVersion = arguments.value(KAFKA_VERSION);
     if (kafkaVersion.isPresent()) {

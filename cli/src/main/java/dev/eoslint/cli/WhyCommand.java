@@ -39,7 +39,7 @@ record WhyCommand(Supplier<Linter> linter, Surroundings surroundings) implements
                       FORMAT,
                       Usage.HELP,
                       RunDetails.VERBOSE)),
-              SettingsOptions.ANALYSIS_SECTION));
+              SettingsOptions.VERDICT_SECTION));
 
   @Override
   public Usage usage() {
@@ -56,7 +56,9 @@ record WhyCommand(Supplier<Linter> linter, Surroundings surroundings) implements
     }
     AskedPlace place = AskedPlace.parse(arguments.parameters().get(0));
     String path = place.path();
-    LintRequest request = new RequestReader(linter, surroundings).read(arguments, List.of(path));
+    LintRequest request =
+        SettingsOptions.forVerdicts(
+            new RequestReader(linter, surroundings).read(arguments, List.of(path)));
     Path file = request.inputs().get(0);
     if (!Disk.isRegularFile(file)) {
       throw USAGE.refusal("'%s' is not a file.".formatted(path));

@@ -26,6 +26,12 @@ public abstract class CheckTask extends EoslintTask {
     override("changedSince", value);
   }
 
+  /** Does not look for findings of lower severity. */
+  @Option(option = "min-severity", description = "Does not look for findings of lower severity.")
+  public void useMinSeverity(String value) {
+    override("minimumSeverity", value);
+  }
+
   /** Includes the findings that the baseline accepts. */
   @Option(option = "no-baseline", description = "Includes the findings that the baseline accepts.")
   public void useNoBaseline(boolean value) {

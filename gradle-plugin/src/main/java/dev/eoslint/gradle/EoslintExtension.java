@@ -15,10 +15,10 @@ public interface EoslintExtension {
   /** Patterns of what not to read, in addition to those of the settings file. */
   ListProperty<String> getExcludes();
 
-  /** Runs only these rules. */
+  /** Runs only these rules or groups. */
   ListProperty<String> getSelect();
 
-  /** Does not run these rules. */
+  /** Does not run these rules or groups. */
   ListProperty<String> getIgnore();
 
   /** Whether test sources are analyzed. */
@@ -29,6 +29,9 @@ public interface EoslintExtension {
 
   /** {@code high}, {@code medium} or {@code low}: findings of lower confidence are hidden. */
   Property<String> getMinimumConfidence();
+
+  /** {@code info}, {@code warning} or {@code error}: lower findings are not looked for. */
+  Property<String> getMinimumSeverity();
 
   /** Whether the findings that are infos only for their weaker evidence are warnings. */
   Property<Boolean> getStrict();

@@ -14,6 +14,7 @@ final class ExtensionLines {
     lines.addIfSet("includeTests", extension.getIncludeTests());
     lines.addIfSet("kafkaVersion", extension.getKafkaVersion());
     lines.addIfSet("minimumConfidence", extension.getMinimumConfidence());
+    lines.addIfSet("minimumSeverity", extension.getMinimumSeverity());
     lines.addIfSet("strict", extension.getStrict());
     lines.addIfSet("readLibraries", extension.getReadLibraries());
     lines.addIfSet("noBaseline", extension.getNoBaseline());

@@ -10,6 +10,7 @@ package dev.eoslint.reports;
  * @param strict what turns strict mode on
  * @param baseline what accepts the current findings
  * @param whyPrefix what stands before a file and line to ask about them
+ * @param everySeverity what looks for findings of every severity
  */
 record Commands(
     String explainPrefix,
@@ -18,7 +19,8 @@ record Commands(
     String prune,
     String strict,
     String baseline,
-    String whyPrefix) {
+    String whyPrefix,
+    String everySeverity) {
 
   static final Commands COMMAND_LINE =
       new Commands(
@@ -28,7 +30,8 @@ record Commands(
           "eoslint baseline --prune",
           "--strict",
           "eoslint baseline",
-          "eoslint why ");
+          "eoslint why ",
+          "--min-severity=info");
 
   static final Commands MAVEN =
       new Commands(
@@ -38,7 +41,8 @@ record Commands(
           "mvn eoslint:baseline -Deoslint.baseline.prune",
           "-Deoslint.strict",
           "mvn eoslint:baseline",
-          "mvn eoslint:why -Deoslint.at=");
+          "mvn eoslint:why -Deoslint.at=",
+          "'mvn eoslint:check -Deoslint.minimumSeverity=info'");
 
   static final Commands GRADLE =
       new Commands(
@@ -48,7 +52,8 @@ record Commands(
           "gradle eoslintBaseline --prune",
           "'strict = true'",
           "gradle eoslintBaseline",
-          "gradle eoslintWhy --at=");
+          "gradle eoslintWhy --at=",
+          "'gradle eoslintCheck --min-severity=info'");
 
   String explain(String rule) {
     return explainPrefix + rule;

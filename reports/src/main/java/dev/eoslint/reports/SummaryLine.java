@@ -38,7 +38,12 @@ final class SummaryLine {
       LintResult result, Optional<Duration> elapsed, Commands commands, FailingLevel failOn) {
     StringBuilder line = new StringBuilder(analyzed(result, elapsed));
     line.append(understood(result)).append(' ').append(outcome(result));
-    line.append(underStrict(result.countLowered(), commands, failOn));
+    Severity minimum = result.summary().minimumSeverity();
+    if (minimum == Severity.INFO) {
+      line.append(underStrict(result.countLowered(), commands, failOn));
+    } else if (result.summary().usesKafka()) {
+      line.append(below(minimum, commands));
+    }
 
     if (result.incomplete()) {
       line.append(" The analysis is incomplete.");
@@ -149,6 +154,11 @@ final class SummaryLine {
       parts.add(known.preexisting().size() + " from before this change");
     }
     return String.join(", ", parts) + ".";
+  }
+
+  private static String below(Severity minimum, Commands commands) {
+    String lower = minimum == Severity.ERROR ? "Warnings and infos" : "Infos";
+    return " %s were not looked for; see them with %s.".formatted(lower, commands.everySeverity());
   }
 
   private static String underStrict(int lowered, Commands commands, FailingLevel failOn) {

@@ -65,6 +65,11 @@ public record LintRequest(
     return new LintRequest(root, inputs, settings, modules, texts, home);
   }
 
+  /** Returns this request with other {@link #settings}. */
+  public LintRequest withSettings(LintSettings others) {
+    return new LintRequest(root, inputs, others, modules, buffers, home);
+  }
+
   /** Returns this request with another {@link #home}. */
   public LintRequest withHome(Path folder) {
     return new LintRequest(root, inputs, settings, modules, buffers, folder);

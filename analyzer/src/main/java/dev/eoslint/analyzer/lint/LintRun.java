@@ -289,7 +289,7 @@ final class LintRun {
     Set<String> filesWithFindings =
         judged.stream().map(finding -> finding.site().file()).collect(Collectors.toSet());
     Suppressions suppressions =
-        new Suppressions(new SuppressionReader(sources).read(filesWithFindings));
+        new Suppressions(new SuppressionReader(sources).read(filesWithFindings), catalogue);
     suppressions.divide(judged);
     suppressions.divide(
         runner.findings(SuppressionWithoutReason.class, SuppressionWithoutReason.in(suppressions)));
@@ -346,7 +346,8 @@ final class LintRun {
         usesKafka,
         selection.home(),
         versionsOf(read.application()),
-        settings.failOn());
+        settings.failOn(),
+        settings.minimumSeverity());
   }
 
   private static Map<String, String> versionsOf(KafkaApplication application) {

@@ -7,10 +7,12 @@ import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -280,12 +282,28 @@ public record LintSettings(
     return with(copy -> copy.docsUrl = Optional.of(url));
   }
 
-  /** Returns these settings with only the named rules running; severities stay as they are set. */
+  /**
+   * Returns these settings with only the named rules and groups running; severities stay as they
+   * are set. The name of a rule turns it on. That of a group leaves off the rules that are off,
+   * unless all are: then it turns on those that are on by default.
+   */
   public LintSettings withOnlyRules(Collection<String> names, RuleCatalogue catalogue) {
+    Set<String> kept = new HashSet<>();
+    Set<String> turnedOn = new HashSet<>(names);
+    for (String name : names) {
+      List<String> named = catalogue.rulesNamed(name);
+      kept.addAll(named);
+      if (named.stream().noneMatch(rule -> catalogue.isActive(rule, this))) {
+        named.stream().filter(catalogue.onByDefault()::contains).forEach(turnedOn::add);
+      }
+    }
     LintSettings selected = this;
     for (String name : catalogue.names()) {
-      selected =
-          names.contains(name) ? selected.withRuleOn(name) : selected.withoutRules(List.of(name));
+      if (turnedOn.contains(name)) {
+        selected = selected.withRuleOn(name);
+      } else if (!kept.contains(name)) {
+        selected = selected.withoutRules(List.of(name));
+      }
     }
     return selected;
   }

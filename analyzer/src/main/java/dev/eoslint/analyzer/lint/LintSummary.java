@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Folders;
 import java.util.Collections;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
  *     each module that has any, by its folder; {@code unknown} with the assumed one where they give
  *     none
  * @param failOn the lowest severity that fails the run, as its settings say
+ * @param minimumSeverity findings of a lower severity were not looked for
  */
 public record LintSummary(
     int javaFiles,
@@ -25,11 +27,32 @@ public record LintSummary(
     boolean usesKafka,
     String home,
     Map<String, String> kafkaVersions,
-    FailingLevel failOn) {
+    FailingLevel failOn,
+    Severity minimumSeverity) {
 
   /** Copies the versions. */
   public LintSummary {
     kafkaVersions = Collections.unmodifiableMap(new TreeMap<>(kafkaVersions));
+  }
+
+  /** Creates the summary of a run that looked for findings of every severity. */
+  public LintSummary(
+      int javaFiles,
+      int configurationFiles,
+      int analyzedFiles,
+      boolean usesKafka,
+      String home,
+      Map<String, String> kafkaVersions,
+      FailingLevel failOn) {
+    this(
+        javaFiles,
+        configurationFiles,
+        analyzedFiles,
+        usesKafka,
+        home,
+        kafkaVersions,
+        failOn,
+        Severity.INFO);
   }
 
   /** Creates the summary of a run that warnings fail. */

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.rule.RuleDescription;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +14,7 @@ public final class RuleCatalogue {
 
   private final List<RuleDescription> rules;
   private final Set<String> onByDefault;
+  private final List<RuleGroup> groups;
 
   /**
    * Creates a catalogue.
@@ -30,6 +32,10 @@ public final class RuleCatalogue {
     if (!names.containsAll(onByDefault)) {
       throw new IllegalArgumentException("A rule that is on by default is unknown: " + onByDefault);
     }
+    this.groups =
+        BuiltInGroups.of(this.rules).stream()
+            .filter(group -> !names.contains(group.name()))
+            .toList();
   }
 
   /** Returns all rules, in the order of their names. */
@@ -58,11 +64,44 @@ public final class RuleCatalogue {
   }
 
   /**
+   * Returns the groups: {@link RuleGroup#MAIN_CHECKS}, the four that it holds, and then the others.
+   * A custom rule is in no group, and hides the group whose name it has.
+   */
+  public List<RuleGroup> groups() {
+    return groups;
+  }
+
+  /** Returns the group with this name. */
+  public Optional<RuleGroup> findGroup(String name) {
+    return groups.stream().filter(group -> group.name().equals(name)).findFirst();
+  }
+
+  /** Returns the names that stand for a rule, the narrowest first: its own, then its groups'. */
+  public List<String> namesFor(String rule) {
+    List<String> names = new ArrayList<>(List.of(rule));
+    groups.stream()
+        .filter(group -> group.ruleNames().contains(rule))
+        .forEach(group -> names.add(1, group.name()));
+    return List.copyOf(names);
+  }
+
+  boolean isRuleOrGroup(String name) {
+    return contains(name) || findGroup(name).isPresent();
+  }
+
+  /** Returns the rules of the group with this name, or else the name itself. */
+  List<String> rulesNamed(String name) {
+    return findGroup(name).map(RuleGroup::ruleNames).orElse(List.of(name));
+  }
+
+  /**
    * Returns what to tell a user who names a rule that does not exist: one sentence, and the name
    * that was probably meant.
    */
   public String unknown(String name) {
-    return "There is no rule '%s'.%s".formatted(name, NearestName.question(name, names()));
+    List<String> known = new ArrayList<>(names());
+    groups.forEach(group -> known.add(group.name()));
+    return "There is no rule '%s'.%s".formatted(name, NearestName.question(name, known));
   }
 
   /** Returns whether a rule is on for a file, given relative to the root. */
@@ -75,7 +114,7 @@ public final class RuleCatalogue {
     return rules.stream().filter(rule -> isActive(rule.name(), settings)).toList();
   }
 
-  private boolean isActive(String name, LintSettings settings) {
+  boolean isActive(String name, LintSettings settings) {
     RuleSetting setting = settings.rules().get(name);
     return (setting == null ? onByDefault.contains(name) : setting.on())
         || settings.overrides().stream()

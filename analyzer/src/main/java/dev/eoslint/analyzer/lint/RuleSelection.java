@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 /**
  * The rules chosen for one run, on the command line or in the build.
  *
- * @param select the only rules to run; empty to leave that to the settings
- * @param ignore rules not to run
+ * @param select the only rules or groups to run; empty to leave that to the settings
+ * @param ignore rules or groups not to run
  */
 public record RuleSelection(List<String> select, List<String> ignore) {
 
@@ -22,18 +22,32 @@ public record RuleSelection(List<String> select, List<String> ignore) {
     ignore = names(ignore);
   }
 
-  /** Returns the error message for the first name that is not a rule. */
+  /** Returns the error message for the first name that is neither a rule nor a group. */
   public Optional<String> unknownRule(RuleCatalogue catalogue) {
     return Stream.concat(select.stream(), ignore.stream())
-        .filter(name -> !catalogue.contains(name))
+        .filter(name -> !catalogue.isRuleOrGroup(name))
         .findFirst()
         .map(catalogue::unknown);
   }
 
-  /** Returns {@code settings} with this selection applied. */
+  /**
+   * Returns {@code settings} with this selection applied. If a rule is both selected and ignored,
+   * the narrower name decides, and of two equal names the ignored one.
+   */
   public LintSettings over(LintSettings settings, RuleCatalogue catalogue) {
     return (select.isEmpty() ? settings : settings.withOnlyRules(select, catalogue))
-        .withoutRules(ignore);
+        .withoutRules(
+            ignore.stream()
+                .flatMap(name -> catalogue.rulesNamed(name).stream())
+                .filter(rule -> isIgnored(rule, catalogue))
+                .toList());
+  }
+
+  private boolean isIgnored(String rule, RuleCatalogue catalogue) {
+    return catalogue.namesFor(rule).stream()
+        .filter(name -> ignore.contains(name) || select.contains(name))
+        .limit(1)
+        .anyMatch(ignore::contains);
   }
 
   /** Maven passes an empty XML element as null. */

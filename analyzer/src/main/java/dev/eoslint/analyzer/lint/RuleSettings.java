@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the settings {@code rules} and {@code overrides}. */
 final class RuleSettings {
@@ -26,11 +27,12 @@ final class RuleSettings {
   private static final String PATHS_FORM =
       "'paths' takes a list of patterns such as '[\"legacy/**\"]'.";
   private static final List<String> RULE_KEYS = List.of("severity");
-  private static final List<String> SEVERITIES =
+  static final List<String> SEVERITIES =
       Arrays.stream(Severity.values()).map(Severity::word).toList();
 
   private final SettingsSyntax syntax;
   private final RuleCatalogue catalogue;
+  private final Map<String, RuleSetting> everywhere = new HashMap<>();
   private final Map<String, Draft> overrides = new LinkedHashMap<>();
 
   private record Draft(
@@ -41,7 +43,11 @@ final class RuleSettings {
     this.catalogue = catalogue;
   }
 
-  void readRule(String rest, ConfigEntry entry, BiConsumer<String, RuleSetting> target) {
+  void readRule(String rest, ConfigEntry entry) {
+    readRule(rest, entry, everywhere::put);
+  }
+
+  private void readRule(String rest, ConfigEntry entry, BiConsumer<String, RuleSetting> target) {
     if (rest.isEmpty() && SettingsSyntax.isNothing(entry)) {
       return;
     }
@@ -53,7 +59,7 @@ final class RuleSettings {
     }
     String rule = SettingsSyntax.firstName(rest.substring(1));
     String property = rest.substring(1 + rule.length());
-    if (!catalogue.contains(rule)) {
+    if (!catalogue.isRuleOrGroup(rule)) {
       syntax.complain(syntax.siteOfName(rule, entry), catalogue.unknown(rule));
     } else if (property.isEmpty()) {
       syntax
@@ -97,13 +103,34 @@ final class RuleSettings {
     }
   }
 
+  /** Returns what {@code rules} says, by rule. */
+  Map<String, RuleSetting> rules() {
+    return byRule(everywhere);
+  }
+
   /** Returns the overrides that were read, and reports the incomplete ones. */
   List<PathOverride> overrides() {
     overrides.values().stream()
         .filter(draft -> !draft.keys().containsAll(OVERRIDE_KEYS))
         .forEach(draft -> syntax.complain(draft.site(), OVERRIDE_FORM));
     return overrides.values().stream()
-        .map(draft -> new PathOverride(draft.paths(), draft.rules(), draft.site()))
+        .map(draft -> new PathOverride(draft.paths(), byRule(draft.rules()), draft.site()))
         .toList();
+  }
+
+  /**
+   * The narrowest name decides. A rule that is off by default is turned on only by its own name.
+   */
+  private Map<String, RuleSetting> byRule(Map<String, RuleSetting> written) {
+    Map<String, RuleSetting> settings = new LinkedHashMap<>();
+    for (String rule : catalogue.names()) {
+      boolean canTurnOn = written.containsKey(rule) || catalogue.onByDefault().contains(rule);
+      catalogue.namesFor(rule).stream()
+          .flatMap(name -> Stream.ofNullable(written.get(name)))
+          .findFirst()
+          .filter(setting -> canTurnOn || !setting.on())
+          .ifPresent(setting -> settings.put(rule, setting));
+    }
+    return settings;
   }
 }

@@ -18,10 +18,11 @@ enum SettingKey {
   INSTANCES("instances", "How many instances run at once: one number, or one per folder."),
   KAFKA_VERSION("kafkaVersion", "The version of the Kafka clients."),
   MINIMUM_CONFIDENCE("minimumConfidence", "Findings of lower confidence are hidden."),
+  MINIMUM_SEVERITY("minimumSeverity", "Findings of lower severity are not looked for."),
   OVERRIDES("overrides", "Rule settings for some paths. The last match wins."),
   PEERS("peers", "The JSON maps of other repositories: files, folders or patterns."),
   READ_LIBRARIES("readLibraries", "Whether the jars of the class path are read, if one is known."),
-  RULES("rules", "Turns rules on or off, or sets their severity."),
+  RULES("rules", "Turns rules or groups of rules on or off, or sets their severity."),
   STRICT("strict", "Whether findings on less reliable evidence are warnings instead of infos."),
   TRANSACTIONAL_TOPICS(
       "transactionalTopics",
@@ -35,6 +36,7 @@ enum SettingKey {
           INCLUDE_TESTS,
           KAFKA_VERSION,
           MINIMUM_CONFIDENCE,
+          MINIMUM_SEVERITY,
           READ_LIBRARIES,
           STRICT);
 

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.guarantee.Promise;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,6 +44,7 @@ final class SettingsReader {
         read(entry);
       }
     }
+    rules.rules().forEach((rule, setting) -> settings = settings.withRule(rule, setting));
     clients.clients().forEach(client -> settings = settings.withClient(client));
     settings =
         settings
@@ -71,9 +73,7 @@ final class SettingsReader {
 
   private void read(SettingKey key, String rest, ConfigEntry entry) {
     switch (key) {
-      case RULES ->
-          rules.readRule(
-              rest, entry, (rule, setting) -> settings = settings.withRule(rule, setting));
+      case RULES -> rules.readRule(rest, entry);
       case OVERRIDES -> rules.readOverride(rest, entry);
       case EFFECTS -> clients.read(rest, entry);
       case GUARANTEES -> readGuarantee(rest, entry);
@@ -101,6 +101,10 @@ final class SettingsReader {
           syntax
               .value(entry, CONFIDENCES, Confidence::of)
               .ifPresent(minimum -> settings = settings.withMinimumConfidence(minimum));
+      case MINIMUM_SEVERITY ->
+          syntax
+              .value(entry, RuleSettings.SEVERITIES, Severity::of)
+              .ifPresent(minimum -> settings = settings.withMinimumSeverity(minimum));
       case DOCS_URL -> readDocsUrl(entry);
       case KAFKA_VERSION -> readKafkaVersion(entry);
     }

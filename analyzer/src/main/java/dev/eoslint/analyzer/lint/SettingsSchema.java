@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.rule.Confidence;
-import dev.eoslint.analyzer.rule.Severity;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -34,6 +33,9 @@ public final class SettingsSchema {
     }
     Map<String, Object> rules = new HashMap<>();
     catalogue.rules().forEach(rule -> rules.put(rule.name(), described(RULE, rule.title())));
+    catalogue
+        .groups()
+        .forEach(group -> rules.put(group.name(), described(RULE, "Group: " + group.title())));
     Map<String, Object> schema = described(object(settings), "Settings of eoslint.");
     schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
     schema.put("$defs", Map.of("rules", object(rules), "rule", ruleSetting()));
@@ -58,6 +60,7 @@ public final class SettingsSchema {
       case KAFKA_VERSION -> Map.of("type", List.of("string", "number"));
       case MINIMUM_CONFIDENCE ->
           oneOf(Stream.of(Confidence.values()).map(Confidence::word).toList());
+      case MINIMUM_SEVERITY -> oneOf(RuleSettings.SEVERITIES);
       case OVERRIDES ->
           list(object(Map.of("paths", list(STRING), "rules", RULES), "paths", "rules"));
       case RULES -> RULES;
@@ -66,9 +69,9 @@ public final class SettingsSchema {
   }
 
   private static Map<String, ?> ruleSetting() {
-    List<String> severities = Stream.of(Severity.values()).map(Severity::word).toList();
     return either(
-        oneOf(RuleSetting.words()), object(Map.of("severity", oneOf(severities)), "severity"));
+        oneOf(RuleSetting.words()),
+        object(Map.of("severity", oneOf(RuleSettings.SEVERITIES)), "severity"));
   }
 
   private static Map<String, ?> effect() {

@@ -23,8 +23,9 @@ final class Suppressions {
    *
    * @param suppressions of several that cover a finding, the first one gives the reason
    */
-  Suppressions(List<Suppression> suppressions) {
-    this.suppressions = suppressions;
+  Suppressions(List<Suppression> suppressions, RuleCatalogue catalogue) {
+    this.suppressions =
+        suppressions.stream().map(each -> each.resolved(catalogue::rulesNamed)).toList();
   }
 
   /** Divides findings into open and suppressed ones and remembers what silenced something. */

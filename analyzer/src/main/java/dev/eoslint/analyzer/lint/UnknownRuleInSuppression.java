@@ -34,7 +34,7 @@ final class UnknownRuleInSuppression {
               .withFix("Write it as eoslint:ignore[rule-name] followed by the reason."));
     }
     return suppression.rules().stream()
-        .filter(rule -> !catalogue.contains(rule.name()))
+        .filter(rule -> !catalogue.isRuleOrGroup(rule.name()))
         .map(
             rule ->
                 Problem.at(rule.site(), catalogue.unknown(rule.name()))

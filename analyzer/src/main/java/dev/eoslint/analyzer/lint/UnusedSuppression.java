@@ -37,7 +37,7 @@ final class UnusedSuppression {
         .flatMap(
             suppression ->
                 suppression.rules().stream()
-                    .filter(rule -> judged.contains(rule.name()) && !suppressions.isUsed(rule))
+                    .filter(rule -> judged.containsAll(rule.rules()) && !suppressions.isUsed(rule))
                     .filter(rule -> !lacksLibraries.test(rule.site().file()))
                     .map(
                         rule ->

@@ -174,7 +174,7 @@ final class SettingsFileTest {
         "profile: strict\n",
         "eoslint.yml:1:1: There is no setting 'profile'. Allowed: activeProfiles, docsUrl, effects,"
             + " exclude, failOn, failOnGaps, guarantees, includeTests, instances, kafkaVersion,"
-            + " minimumConfidence, overrides, peers, readLibraries, rules, strict, transactionalTopics.");
+            + " minimumConfidence, minimumSeverity, overrides, peers, readLibraries, rules, strict, transactionalTopics.");
   }
 
   @Test

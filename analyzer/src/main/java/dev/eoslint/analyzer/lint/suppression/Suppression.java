@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.lint.suppression;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * A comment or annotation that silences rules.
@@ -26,6 +27,15 @@ public record Suppression(Site site, List<RuleName> rules, String reason, Form f
   /** Returns whether it is about {@code finding}. */
   public boolean covers(Finding finding) {
     return accepts(finding.rule()) && scope.contains(Scopes.start(finding.site()));
+  }
+
+  /** Returns this suppression with the rules that each of its names stands for. */
+  public Suppression resolved(Function<String, List<String>> rulesNamed) {
+    List<RuleName> names =
+        rules.stream()
+            .map(each -> new RuleName(each.name(), each.site(), rulesNamed.apply(each.name())))
+            .toList();
+    return new Suppression(site, names, reason, form, scope);
   }
 
   private boolean accepts(String rule) {
