@@ -2,7 +2,9 @@ package dev.eoslint.cli;
 
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
+import dev.eoslint.analyzer.lint.RuleGroup;
 import dev.eoslint.analyzer.rule.RuleDescription;
+import dev.eoslint.reports.GroupListing;
 import dev.eoslint.reports.RuleExplanation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,10 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Prints the page of one rule. */
+/** Prints the page of one rule, or the rules of one group. */
 final class ExplainCommand implements Command {
 
-  private static final Usage.Term RULE = new Usage.Term("RULE", "The name of the rule.");
+  private static final Usage.Term RULE =
+      new Usage.Term("RULE", "The name of the rule, or of a group to list its rules.");
 
   private static final Usage USAGE =
       new Usage(
@@ -42,6 +45,12 @@ final class ExplainCommand implements Command {
     arguments.requireParameters(RULE.label());
     String name = arguments.parameters().get(0);
     RuleCatalogue catalogue = linter.get().catalogue();
+    Optional<RuleGroup> group = catalogue.findGroup(name);
+    if (group.isPresent()) {
+      String table = new GroupListing(catalogue).explanation(group.get());
+      surroundings.out().write(table.getBytes(StandardCharsets.UTF_8));
+      return ExitCode.CLEAN;
+    }
     Optional<RuleDescription> rule = catalogue.find(name);
     if (rule.isEmpty()) {
       throw new UsageException(catalogue.unknown(name) + " 'eoslint rules' lists all rules.");

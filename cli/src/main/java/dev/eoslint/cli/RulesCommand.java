@@ -2,6 +2,7 @@ package dev.eoslint.cli;
 
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
+import dev.eoslint.reports.GroupListing;
 import dev.eoslint.reports.RuleTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,8 @@ final class RulesCommand implements Command {
           "rules",
           "[-h] [--markdown]",
           List.of(
-              "Lists all rules, with severity, confidence, default and whether they are fixable."),
+              "Lists all rules by group, with severity, confidence, default and whether they are fixable.",
+              "The name of a group works wherever that of a rule does. In a pipe, each line after the first is a rule, and ends with its groups."),
           List.of(new Usage.OptionSection("Options", List.of(Usage.HELP, MARKDOWN))));
 
   private final Supplier<Linter> linter;
@@ -43,8 +45,14 @@ final class RulesCommand implements Command {
   public ExitCode run(Arguments arguments) throws UsageException, IOException {
     arguments.requireParameters();
     RuleCatalogue catalogue = linter.get().catalogue();
-    RuleTable table = new RuleTable(catalogue.rules(), catalogue.onByDefault());
-    String text = arguments.has(MARKDOWN) ? table.markdown(PAGES) : table.text();
+    RuleTable table = RuleTable.byGroup(catalogue);
+    String text;
+    if (arguments.has(MARKDOWN)) {
+      text = table.markdown(PAGES);
+    } else {
+      // Scripts read one rule from each line, so only a terminal gets headings.
+      text = surroundings.terminal() ? new GroupListing(catalogue).text() : table.text();
+    }
     surroundings.out().write(text.getBytes(StandardCharsets.UTF_8));
     return ExitCode.CLEAN;
   }

@@ -233,6 +233,7 @@ final class GradleRunTest {
           """
           check   | failOn=eror            | 'failOn' in eoslint { }. Did you mean 'error'?
           check   | minimumConfidence=sure | 'minimumConfidence' in eoslint { }
+          check   | minimumSeverity=never  | 'minimumSeverity' in eoslint { }
           check   | kafkaVersion=new       | 'kafkaVersion' in eoslint { }
           check   | formats=pdf            | 'formats' in eoslint { }
           check   | formats=json=../../eoslint.sarif | reports both go to
@@ -249,6 +250,37 @@ final class GradleRunTest {
           """)
   void saysWhatIsWrong(String task, String property, String message) throws IOException {
     assertThat(run(task, property).orElseThrow()).contains(message);
+  }
+
+  @Test
+  void saysHowToSeeWhatIsBelowTheMinimumOfSeverity() throws IOException {
+    run("check", "minimumSeverity=warning", "minimumSeverity=info");
+    assertThat(printed()).contains("1 warning").doesNotContain("not looked for");
+
+    run("check", "minimumSeverity=warning");
+    assertThat(printed())
+        .contains(
+            "Infos were not looked for; see them with 'gradle eoslintCheck --min-severity=info'.");
+  }
+
+  @Test
+  void mapAndWhyIgnoreTheMinimumOfSeverity() throws IOException {
+    assertThat(run("map", "minimumSeverity=error")).isEmpty();
+    assertThat(run("why", "minimumSeverity=error", "at=src/main/java/Relay.java:7")).isEmpty();
+
+    assertThat(outside.resolve("reports/eoslint-map.html"))
+        .content()
+        .contains(ScratchProject.HARDCODED)
+        .doesNotContain("not looked for");
+    assertThat(printed()).contains(ScratchProject.HARDCODED);
+  }
+
+  @Test
+  void takesTheNamesOfGroups() throws IOException {
+    assertThat(run("check", "select=main-checks")).isPresent();
+    assertThat(run("check", "ignore=main-checks")).isEmpty();
+    assertThat(run("explain", "rule=flink")).isEmpty();
+    assertThat(printed()).contains("flink: Flink", "sink-without-delivery-guarantee");
   }
 
   private void jar(String name, String entry) throws IOException {

@@ -82,6 +82,7 @@ final class StrictModeTest {
         .contains("With --strict, the run would fail on 1 more finding.");
     assertThat(project.run("--fail-on=error").err()).contains("would warn about 1 more finding.");
     assertThat(project.run("--strict").err()).doesNotContain("--strict");
+    assertThat(project.run("--min-severity=warning").err()).doesNotContain("--strict");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.eoslint.lsp;
 
 import dev.eoslint.analyzer.lint.RuleCatalogue;
+import dev.eoslint.analyzer.lint.RuleGroup;
 import dev.eoslint.analyzer.lint.SettingsFile;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RuleDescription;
@@ -17,7 +18,10 @@ import org.eclipse.lsp4j.MarkupContent;
 import org.eclipse.lsp4j.Position;
 import org.eclipse.lsp4j.Range;
 
-/** Explains the rule of a finding, and a rule that a suppression or the settings file names. */
+/**
+ * Explains the rule of a finding, and a rule or group that a suppression or the settings file
+ * names.
+ */
 final class Hovers {
 
   private static final List<String> SECTIONS = List.of("Why it matters", "When to ignore it");
@@ -41,8 +45,13 @@ final class Hovers {
     String text =
         Stream.concat(ofFindings, nameAt(file, position).stream())
             .distinct()
-            .flatMap(name -> catalogue.find(name).stream())
-            .map(Hovers::explanation)
+            .flatMap(
+                name ->
+                    catalogue
+                        .find(name)
+                        .map(Hovers::explanation)
+                        .or(() -> catalogue.findGroup(name).map(Hovers::members))
+                        .stream())
             .collect(Collectors.joining("\n\n---\n\n"));
     return text.isEmpty()
         ? Optional.empty()
@@ -64,6 +73,13 @@ final class Hovers {
                     .filter(word -> word.start() <= column && column <= word.end())
                     .map(MatchResult::group)
                     .findFirst());
+  }
+
+  private static String members(RuleGroup group) {
+    return "**%s** (the group `%s`)\n".formatted(group.title(), group.name())
+        + group.rules().stream()
+            .map(rule -> "\n- `%s`: %s".formatted(rule.name(), rule.title()))
+            .collect(Collectors.joining());
   }
 
   /** The examples of a page are whole files, too long for a pop-up. */

@@ -133,6 +133,15 @@ final class DiagnosticsTest extends EditorTestBase {
     assertThat(editor.hover(project.consumer(), "group.id")).isNull();
   }
 
+  @Test
+  void hoverListsTheRulesOfAGroup() {
+    editor.open(project.consumer(), CONSUMER + "# eoslint:ignore[client-identity] why\n");
+    editor.settled();
+
+    assertThat(hoverText("client-identity"))
+        .contains("(the group `client-identity`)", "- `random-transactional-id`");
+  }
+
   private String hoverText(String at) {
     return Objects.requireNonNull(editor.hover(project.consumer(), at))
         .getContents()

@@ -102,6 +102,9 @@ public final class JsonReport implements Report {
       if (result.countLowered() > 0) {
         json.writeNumberField("lowered", result.countLowered());
       }
+      if (summary.minimumSeverity() != Severity.INFO) {
+        json.writeStringField("minimumSeverity", summary.minimumSeverity().word());
+      }
       json.writeNumberField("suppressed", result.suppressed().size());
       KnownFindings known = result.known();
       if (!known.equals(KnownFindings.NONE)) {

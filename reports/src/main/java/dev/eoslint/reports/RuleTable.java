@@ -1,19 +1,18 @@
 package dev.eoslint.reports;
 
+import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * All rules at a glance, in the order of their names. Of several severities, the usual one comes
- * first.
- */
+/** Rules at a glance, one on each line. Of several severities, the usual one comes first. */
 public final class RuleTable {
 
   private static final List<String> HEADINGS =
@@ -22,21 +21,41 @@ public final class RuleTable {
 
   private final List<RuleDescription> rules;
   private final Set<String> onByDefault;
+  private final Optional<RuleCatalogue> grouping;
 
   /**
-   * Creates a table.
+   * Creates a table in the order of the names.
    *
    * @param onByDefault the names of the rules that run unless the settings say otherwise
    */
   public RuleTable(Collection<RuleDescription> rules, Set<String> onByDefault) {
-    this.rules = rules.stream().sorted(Comparator.comparing(RuleDescription::name)).toList();
+    this(
+        rules.stream().sorted(Comparator.comparing(RuleDescription::name)).toList(),
+        onByDefault,
+        Optional.empty());
+  }
+
+  private RuleTable(
+      List<RuleDescription> rules, Set<String> onByDefault, Optional<RuleCatalogue> grouping) {
+    this.rules = rules;
     this.onByDefault = Set.copyOf(onByDefault);
+    this.grouping = grouping;
+  }
+
+  /** Returns a table of all rules in the order of their groups, which a last column names. */
+  public static RuleTable byGroup(RuleCatalogue catalogue) {
+    Stream<RuleDescription> grouped =
+        catalogue.groups().stream().flatMap(group -> group.rules().stream());
+    return new RuleTable(
+        Stream.concat(grouped, catalogue.rules().stream()).distinct().toList(),
+        catalogue.onByDefault(),
+        Optional.of(catalogue));
   }
 
   /** Returns the table for a terminal, columns aligned, with a final line feed. */
   public String text() {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(HEADINGS);
+    rows.add(headings());
     rules.forEach(rule -> rows.add(cells(rule, rule.name(), rule.title())));
     StringBuilder text = new StringBuilder();
     for (List<String> row : rows) {
@@ -58,8 +77,8 @@ public final class RuleTable {
    */
   public String markdown(String pages) {
     StringBuilder text = new StringBuilder();
-    appendRow(text, HEADINGS);
-    appendRow(text, HEADINGS.stream().map(heading -> "---").toList());
+    appendRow(text, headings());
+    appendRow(text, headings().stream().map(heading -> "---").toList());
     for (RuleDescription rule : rules) {
       String link = "[%s](%s%s.md)".formatted(rule.name(), pages, rule.name());
       appendRow(text, cells(rule, link, rule.title().replace("|", "\\|")));
@@ -67,14 +86,24 @@ public final class RuleTable {
     return text.toString();
   }
 
+  private List<String> headings() {
+    return Stream.concat(HEADINGS.stream(), grouping.map(any -> "Groups").stream()).toList();
+  }
+
   private List<String> cells(RuleDescription rule, String name, String title) {
-    return List.of(
-        name,
-        severities(rule),
-        rule.confidence().word(),
-        onByDefault.contains(rule.name()) ? "on" : "off",
-        title,
-        rule.fixable() ? "yes" : "");
+    Stream<String> facts =
+        Stream.of(
+            name,
+            severities(rule),
+            rule.confidence().word(),
+            onByDefault.contains(rule.name()) ? "on" : "off",
+            title,
+            rule.fixable() ? "yes" : "");
+    Optional<String> groups =
+        grouping.map(
+            catalogue ->
+                catalogue.namesFor(rule.name()).stream().skip(1).collect(Collectors.joining(",")));
+    return Stream.concat(facts, groups.stream()).toList();
   }
 
   private static String severities(RuleDescription rule) {

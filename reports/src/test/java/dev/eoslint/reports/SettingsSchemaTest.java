@@ -38,6 +38,8 @@ final class SettingsSchemaTest {
         "{'rules': null, 'exclude': []}",
         "{'failOn': 'error', 'failOnGaps': true, 'includeTests': false, 'readLibraries': false}",
         "{'kafkaVersion': 3.9, 'minimumConfidence': 'low', 'docsUrl': 'https://example.com/'}",
+        "{'minimumSeverity': 'warning', 'rules': {'suppressions': 'off'}}",
+        "{'overrides': [{'paths': ['a'], 'rules': {'promises': {'severity': 'info'}}}]}",
         "{'instances': 2, 'activeProfiles': ['prod'], 'transactionalTopics': ['pay.v1']}",
         "{'transactionalTopics': ['pay*', '*'], 'peers': ['../maps', 'maps/*.json']}",
         "{'instances': {'services/orders': 3}, 'exclude': ['legacy/**']}",
@@ -57,6 +59,7 @@ final class SettingsSchemaTest {
       strings = {
         "{'failsOn': 'error'}",
         "{'failOn': 'fatal'}",
+        "{'minimumSeverity': 'never'}",
         "{'instances': 0}",
         "{'instances': [2]}",
         "{'instances': {'orders': 'many'}}",

@@ -4,12 +4,14 @@ import static dev.eoslint.reports.ResultBuilder.finding;
 import static dev.eoslint.reports.ResultBuilder.withSeverity;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSummary;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Severity;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +26,17 @@ final class SummaryLineTest {
   void saysThatNoClientWasRecognized() {
     assertThat(summary(new ResultBuilder(root).build()))
         .isEqualTo("Analyzed 42 files (3 in depth). Recognized no Kafka clients. No findings.");
+  }
+
+  @Test
+  void saysInMavensWordsHowToSeeWhatWasNotLookedFor() {
+    LintSummary run =
+        new LintSummary(1, 0, 1, true, "", Map.of(), FailingLevel.WARNING, Severity.WARNING);
+    LintResult result = new ResultBuilder(root).summary(run).build();
+
+    assertThat(SummaryLine.of(result, Optional.empty(), Commands.MAVEN))
+        .endsWith(
+            "No findings. Infos were not looked for; see them with 'mvn eoslint:check -Deoslint.minimumSeverity=info'.");
   }
 
   @Test
