@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.Workers;
 import dev.eoslint.analyzer.source.path.RunInput;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ public final class CachedRun {
   private int storedInputs;
   private boolean recording;
   private boolean storable = true;
+  private boolean watched;
 
   CachedRun(Optional<EntryFolder> entries, String options) {
     this.entries = entries;
@@ -71,7 +73,7 @@ public final class CachedRun {
       recording = true;
       state = null;
     }
-    if (entries.isPresent()) {
+    if (entries.isPresent() || watched) {
       return recorder.record(work);
     }
     try {
@@ -79,6 +81,16 @@ public final class CachedRun {
     } catch (Exception failure) {
       throw new ExecutionException(failure);
     }
+  }
+
+  /** Notes from now on what the run reads even if the cache is off, for {@link #changedInput}. */
+  public void watchInputs() {
+    watched = true;
+  }
+
+  /** Returns a file or folder that has changed while the run read it, or since. */
+  public Optional<Path> changedInput() {
+    return recorder.changedInput().map(RunInput::path);
   }
 
   /**

@@ -21,9 +21,15 @@ import java.util.concurrent.FutureTask;
 @DirectFileAccess("It resolves the links among the inputs.")
 final class InputRecorder {
 
+  private static final Comparator<RunInput> ORDER =
+      Comparator.comparing(RunInput::path)
+          .thenComparing(RunInput::kind)
+          .thenComparing(input -> input.arguments().toString());
+
   private final Map<RunInput, Observation> observations = new ConcurrentHashMap<>();
   private final Set<Path> scratchFolders = ConcurrentHashMap.newKeySet();
-  private boolean repeatable = true;
+  private boolean interrupted;
+  private Optional<RunInput> changedMidway = Optional.empty();
 
   /** The state of an input; only the content of a file has a write stamp. */
   private record Observation(Optional<Map<String, Object>> writeStamp, Optional<String> answer) {
@@ -52,20 +58,31 @@ final class InputRecorder {
     thread.start();
     try {
       return task.get();
-    } catch (InterruptedException interrupted) {
-      repeatable = false;
+    } catch (InterruptedException stopped) {
+      interrupted = true;
       thread.interrupt();
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("The run was interrupted.", interrupted);
+      throw new IllegalStateException("The run was interrupted.", stopped);
     } finally {
       // After an edit during the run, nobody knows which version the result belongs to.
-      repeatable = repeatable && asked.stream().allMatch(this::isUnchanged);
+      if (isRepeatable()) {
+        changedMidway = asked.stream().filter(input -> !isUnchanged(input)).min(ORDER);
+      }
     }
   }
 
   /** Returns whether the answers are those that the run got, and can be asked for again. */
   boolean isRepeatable() {
-    return repeatable;
+    return !interrupted && changedMidway.isEmpty();
+  }
+
+  /** A file that was written again with the same content after the run is no change. */
+  Optional<RunInput> changedInput() {
+    return changedMidway.or(
+        () ->
+            observations.keySet().stream()
+                .filter(input -> !isUnchanged(input) && !answerTo(input).equals(Answers.to(input)))
+                .min(ORDER));
   }
 
   int count() {
@@ -74,12 +91,7 @@ final class InputRecorder {
 
   /** Returns the inputs in an order that does not depend on threads. */
   List<RunInput> inputs() {
-    return observations.keySet().stream()
-        .sorted(
-            Comparator.comparing(RunInput::path)
-                .thenComparing(RunInput::kind)
-                .thenComparing(input -> input.arguments().toString()))
-        .toList();
+    return observations.keySet().stream().sorted(ORDER).toList();
   }
 
   Optional<String> answerTo(RunInput input) {

@@ -85,7 +85,8 @@ public final class Transcript {
         : newPart(channel);
   }
 
-  byte[] encode() throws IOException {
+  /** Returns the bytes that {@link #decode} reads. */
+  public byte[] encode() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
     for (Part part : parts) {
@@ -96,7 +97,8 @@ public final class Transcript {
     return bytes.toByteArray();
   }
 
-  static Transcript decode(byte[] bytes) throws IOException {
+  /** Reads what {@link #encode} has written. */
+  public static Transcript decode(byte[] bytes) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
     Transcript transcript = new Transcript();
     while (in.available() > 0) {

@@ -78,6 +78,29 @@ final class CachedRunTest {
   }
 
   @Test
+  void watchedRunTellsWhatHasChangedSinceEvenWithoutACache() throws Exception {
+    CachedRun run = ResultCache.OFF.run();
+    run.watchInputs();
+    run.record(this::content);
+
+    Files.delete(file);
+    Files.writeString(file, "one");
+    assertThat(run.changedInput()).isEmpty();
+
+    Files.writeString(file, "other");
+    assertThat(run.changedInput()).contains(file);
+  }
+
+  @Test
+  void editDuringTheRunIsAChangeEvenIfItIsUndoneLater() throws Exception {
+    CachedRun run = start();
+    run.record(() -> Files.writeString(file, content() + " more"));
+    Files.writeString(file, "one");
+
+    assertThat(run.changedInput()).contains(file);
+  }
+
+  @Test
   void readsOfOtherThreadsCount() throws Exception {
     Callable<?> work = () -> DeepStack.call(() -> Disk.exists(file));
     get(work);
