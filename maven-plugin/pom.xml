@@ -75,6 +75,19 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The JVM of the analysis gets the options of the command's launcher. -->
+      <resource>
+        <targetPath>dev/eoslint/maven</targetPath>
+        <directory>../cli/src/main/dist/lib</directory>
+        <includes>
+          <include>jvm.options</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

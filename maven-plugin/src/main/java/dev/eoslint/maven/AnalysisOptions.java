@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param strict whether weaker evidence gives warnings too
  * @param rules the rules to run
  * @param comparison what makes a finding known
+ * @param minimumSeverity findings of less severity are not looked for
  */
 record AnalysisOptions(
     Optional<String> config,
@@ -31,11 +33,50 @@ record AnalysisOptions(
     Optional<Boolean> readLibraries,
     Optional<Boolean> strict,
     RuleSelection rules,
-    Comparison comparison) {
+    Comparison comparison,
+    Optional<Severity> minimumSeverity) {
 
   /** Copies the excludes. */
   AnalysisOptions {
     excludes = List.copyOf(excludes);
+  }
+
+  /** Creates the options of a goal that has no minimum of severity. */
+  AnalysisOptions(
+      Optional<String> config,
+      List<String> excludes,
+      Optional<Boolean> includeTests,
+      Optional<Confidence> minimumConfidence,
+      Optional<KafkaVersion> kafkaVersion,
+      Optional<Boolean> readLibraries,
+      Optional<Boolean> strict,
+      RuleSelection rules,
+      Comparison comparison) {
+    this(
+        config,
+        excludes,
+        includeTests,
+        minimumConfidence,
+        kafkaVersion,
+        readLibraries,
+        strict,
+        rules,
+        comparison,
+        Optional.empty());
+  }
+
+  AnalysisOptions withMinimumSeverity(Optional<Severity> severity) {
+    return new AnalysisOptions(
+        config,
+        excludes,
+        includeTests,
+        minimumConfidence,
+        kafkaVersion,
+        readLibraries,
+        strict,
+        rules,
+        comparison,
+        severity);
   }
 
   /** Returns {@code settings} with these options put over them. */
@@ -46,6 +87,9 @@ record AnalysisOptions(
     }
     if (minimumConfidence.isPresent()) {
       all = all.withMinimumConfidence(minimumConfidence.get());
+    }
+    if (minimumSeverity.isPresent()) {
+      all = all.withMinimumSeverity(minimumSeverity.get());
     }
     if (readLibraries.isPresent()) {
       all = all.withLibraries(all.libraries().withRead(readLibraries.get()));
@@ -60,7 +104,8 @@ record AnalysisOptions(
   @Override
   public String toString() {
     return ("config %s, excludes %s, includeTests %s, minimumConfidence %s, kafkaVersion %s,"
-            + " readLibraries %s, strict %s, select %s, ignore %s, noBaseline %s, changedSince %s")
+            + " readLibraries %s, strict %s, select %s, ignore %s, noBaseline %s, changedSince %s,"
+            + " minimumSeverity %s")
         .formatted(
             config.orElse("unset"),
             excludes,
@@ -72,6 +117,7 @@ record AnalysisOptions(
             rules.select(),
             rules.ignore(),
             !comparison.baseline(),
-            comparison.changedSince().orElse("unset"));
+            comparison.changedSince().orElse("unset"),
+            minimumSeverity.map(Severity::word).orElse("unset"));
   }
 }

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.lint.SettingsFile;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.reports.Printable;
@@ -71,7 +72,7 @@ final class Analyzer {
    * whichever files it keeps.
    */
   BuildAnalysis map(AnalysisOptions options) throws MojoExecutionException {
-    return analyze(request(options).withHome(folders().service()), options);
+    return analyze(requestForVerdicts(options).withHome(folders().service()), options);
   }
 
   private BuildAnalysis analyze(LintRequest request, AnalysisOptions options)
@@ -122,7 +123,7 @@ final class Analyzer {
   FileAnalysis analyzeFile(AnalysisOptions options, AskedPlace place)
       throws MojoExecutionException {
     return attempt(
-        request(options),
+        requestForVerdicts(options),
         whole -> {
           LintRequest request = place.narrow(whole, startFolder);
           LintResult result = new Checker(linter, request).run(options.comparison());
@@ -167,6 +168,11 @@ final class Analyzer {
         List.of(folders.service()),
         settings,
         settings.libraries().read() ? libraries.addedTo(reactor.resolved()) : reactor.resolved());
+  }
+
+  /** A verdict needs the whole analysis, whatever minimum of severity the settings file has. */
+  private LintRequest requestForVerdicts(AnalysisOptions options) throws MojoExecutionException {
+    return request(options.withMinimumSeverity(Optional.of(Severity.INFO)));
   }
 
   /** Returns the settings file with the options put over it. No jar is fetched. */

@@ -2,12 +2,7 @@ package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.maven.BuildModule.Role;
-import dev.eoslint.reports.cache.ResultCache;
-import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.MojoExecution;
@@ -56,14 +52,45 @@ final class Build {
    */
   void whenCompiled(Log log, Postponement.Work work)
       throws MojoExecutionException, MojoFailureException {
+    if (!after(project -> new KotlinCompilation(project).exists(), work)) {
+      log.info("eoslint runs when the last Kotlin module is compiled.");
+    }
+  }
+
+  /** Leaves the work of the goal in the current module to the last module that runs the goal. */
+  void inLastModule(Log log, Postponement.Work work)
+      throws MojoExecutionException, MojoFailureException {
+    if (!after(project -> true, work)) {
+      log.info("eoslint reports in the last module.");
+    }
+  }
+
+  private boolean after(Predicate<MavenProject> awaits, Postponement.Work work)
+      throws MojoExecutionException, MojoFailureException {
     List<String> awaited =
         session.getProjects().stream()
-            .filter(project -> new KotlinCompilation(project).exists() && compilesAndRuns(project))
+            .filter(project -> awaits.test(project) && compilesAndRuns(project))
             .map(MavenProject::getId)
             .toList();
-    String name = execution.getGoal() + "@" + execution.getExecutionId();
-    if (!new Postponement(shared(), name).run(session.getCurrentProject().getId(), awaited, work)) {
-      log.info("eoslint runs when the last Kotlin module is compiled.");
+    Postponement postponement =
+        new Postponement(shared(), execution.getGoal() + "@" + execution.getExecutionId());
+    boolean done = postponement.run(session.getCurrentProject().getId(), awaited, work);
+    if (!done) {
+      end().add(() -> catchUp(postponement));
+    }
+    return done;
+  }
+
+  /**
+   * A build cache can skip the goal in the awaited module, and the build must not pass for that.
+   */
+  private void catchUp(Postponement postponement) {
+    try {
+      if (!session.getResult().hasExceptions()) {
+        postponement.runWaiting();
+      }
+    } catch (MojoExecutionException | MojoFailureException | RuntimeException failure) {
+      session.getResult().addException(failure);
     }
   }
 
@@ -90,9 +117,41 @@ final class Build {
         .findFirst();
   }
 
+  /** Returns whether Maven is still building this module, and so would blame it for a failure. */
+  boolean isBuilding(MavenProject project) {
+    return project.equals(session.getCurrentProject());
+  }
+
   /** Returns whether the build has Kotlin code, so that goals may be put off. */
   boolean hasKotlin() {
     return session.getProjects().stream().anyMatch(each -> new KotlinCompilation(each).exists());
+  }
+
+  /** Returns whether a module of the build has Kotlin code that is not compiled yet. */
+  boolean awaitsKotlin() {
+    return session.getProjects().stream()
+        .map(KotlinCompilation::new)
+        .anyMatch(kotlin -> kotlin.exists() && !kotlin.isDone());
+  }
+
+  /** Returns whether the build goes on to a check, as {@code mvn test} does not. */
+  boolean willCheck() {
+    Phases phases = phases();
+    return (isCalledByName() && phases.tasks().stream().anyMatch(task -> task.endsWith(":check")))
+        || session.getProjects().stream()
+            .flatMap(project -> binding().phasesIn(project).stream())
+            .anyMatch(phases::reach);
+  }
+
+  Phases phases() {
+    String byDefault =
+        Objects.requireNonNullElse(session.getTopLevelProject().getDefaultGoal(), "");
+    return new Phases(
+        session.getGoals().isEmpty() ? List.of(byDefault.split("\\s+")) : session.getGoals());
+  }
+
+  BuildEnd end() {
+    return new BuildEnd(shared(), session.getRequest());
   }
 
   /** Returns how to call a goal by name: Maven needs the prefix declared in every module. */
@@ -147,7 +206,9 @@ final class Build {
 
   /** Protects a report from {@code clean}, which is already over for the current module. */
   void keep(Path report, Log log) {
-    if (!report.startsWith(session.getCurrentProject().getBuild().getDirectory())) {
+    // Work that was put off runs when its own session has no current module any more.
+    MavenProject current = session.getCurrentProject();
+    if (current == null || !report.startsWith(current.getBuild().getDirectory())) {
       ReportKeeper.keep(report, session.getRequest(), log);
     }
   }
@@ -169,7 +230,9 @@ final class Build {
     }
     try {
       return new Reactor(
-          modules, new ModuleResolver(session, resolver).resolveAll(), parentFolders());
+          modules,
+          new ModuleResolver(session, resolver, new Resolutions(shared())).resolveAll(),
+          parentFolders());
     } catch (IOException failure) {
       throw unreadable(failure);
     }
@@ -189,35 +252,19 @@ final class Build {
     ClassPathResolver jars =
         new ClassPathResolver(
             session.getRepositorySession(), resolver, ModuleResolver.artifactsOf(session));
+    Resolutions known = new Resolutions(shared());
     return new BuildLibraries(
         folder ->
             projects.getOrDefault(folder, List.of()).stream()
-                .flatMap(project -> jars.of(project).stream())
+                .flatMap(project -> known.once("jars", project, jars::of).stream())
                 .distinct()
                 .toList(),
         cacheFolder());
   }
 
-  /** Returns the results of this plugin with the dependencies that it has in this build. */
-  ResultCache resultCache() {
-    return cacheFolder()
-        .map(folder -> ResultCache.in(folder, pluginJars()))
-        .orElse(ResultCache.OFF);
-  }
-
-  /** Returns nothing if the class loader does not tell them. */
-  private static List<Path> pluginJars() {
-    List<Path> jars = new ArrayList<>();
-    if (Build.class.getClassLoader() instanceof URLClassLoader loader) {
-      for (URL jar : loader.getURLs()) {
-        try {
-          jars.add(new File(jar.toURI()).toPath());
-        } catch (URISyntaxException | IllegalArgumentException noFile) {
-          return List.of();
-        }
-      }
-    }
-    return jars;
+  /** Returns where the results of this plugin are kept. */
+  CacheLocation resultCache() {
+    return new CacheLocation(cacheFolder(), PluginClassPath.ownJars());
   }
 
   /** Returns the version of Maven, whose classes read the POMs for the analysis. */

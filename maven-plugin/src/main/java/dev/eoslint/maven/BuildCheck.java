@@ -3,18 +3,13 @@ package dev.eoslint.maven;
 import dev.eoslint.analyzer.source.ClassPathRecord;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.path.Disk;
-import dev.eoslint.reports.cache.CachedRun;
 import dev.eoslint.reports.cache.Transcript;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import org.apache.maven.plugin.MojoExecutionException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The check that the modules of a build share. It analyzes the build once, as soon as a module
@@ -24,23 +19,16 @@ final class BuildCheck {
 
   private final GoalSettings settings;
   private final List<ResolvedModule> modules;
-  private final CachedRun run;
-  private final Callable<BuildAnalysis> analyzer;
+  private final Outputs outputs;
   private final Set<Path> writtenReports = ConcurrentHashMap.newKeySet();
   private final Set<String> logged = new TreeSet<>();
   private boolean allLogged;
-  private @Nullable BuildAnalysis analysis;
 
   /** Creates a check of {@code modules}, which have the jars that the analysis gets. */
-  BuildCheck(
-      GoalSettings settings,
-      List<ResolvedModule> modules,
-      CachedRun run,
-      Callable<BuildAnalysis> analyzer) {
+  BuildCheck(GoalSettings settings, List<ResolvedModule> modules, Outputs outputs) {
     this.settings = settings;
     this.modules = List.copyOf(modules);
-    this.run = run;
-    this.analyzer = analyzer;
+    this.outputs = outputs;
   }
 
   /** Returns what holds for a module that does not set the parameters itself. */
@@ -54,23 +42,12 @@ final class BuildCheck {
    * @throws MojoExecutionException when the settings are wrong or eoslint fails
    */
   synchronized Transcript get(GoalOutput output) throws MojoExecutionException {
-    return findOrMake(
-        run,
-        output,
-        () -> {
-          if (analysis == null) {
-            analysis = analyzer.call();
-            run.discardIfUnrepeatable(analysis.whole());
-          }
-          Transcript transcript = new Transcript();
-          output.render(analysis, transcript);
-          return transcript;
-        });
+    return outputs.get(output);
   }
 
   /** Returns whether all outputs so far came from the cache. */
   synchronized boolean isReused() {
-    return analysis == null;
+    return outputs.areReused();
   }
 
   /**
@@ -115,23 +92,5 @@ final class BuildCheck {
         allLogged ? new Transcript() : get(new GoalOutput.LaterFindings(List.copyOf(logged)));
     allLogged = true;
     return rest;
-  }
-
-  /** Returns the stored output of this name, or has {@code work} make it and stores it. */
-  static Transcript findOrMake(CachedRun run, Object name, Callable<Transcript> work)
-      throws MojoExecutionException {
-    Optional<Transcript> earlier = run.find(name);
-    if (earlier.isPresent()) {
-      return earlier.get();
-    }
-    try {
-      Transcript made = run.record(work);
-      run.store(name, made);
-      return made;
-    } catch (ExecutionException wrapped) {
-      throw wrapped.getCause() instanceof MojoExecutionException explained
-          ? explained
-          : Analyzer.fault(wrapped);
-    }
   }
 }

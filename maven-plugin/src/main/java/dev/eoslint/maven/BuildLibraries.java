@@ -26,7 +26,7 @@ record BuildLibraries(Function<Path, List<Path>> classPaths, Optional<Path> cach
   }
 
   /** Returns libraries that answer with the jars of {@code modules} and ask Maven nothing more. */
-  BuildLibraries fixedTo(List<ResolvedModule> modules) {
+  static BuildLibraries of(List<ResolvedModule> modules, Optional<Path> cache) {
     Map<Path, List<Path>> jars = new HashMap<>();
     modules.forEach(module -> jars.put(module.folder(), module.classPath()));
     return new BuildLibraries(folder -> jars.getOrDefault(folder, List.of()), cache);

@@ -1,6 +1,5 @@
 package dev.eoslint.maven;
 
-import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.maven.SharedAnalyses.Shared;
 import dev.eoslint.reports.ReportNotWritable;
@@ -38,6 +37,8 @@ import org.sonatype.plexus.build.incremental.BuildContext;
  * readLibraries</code> is false. So a producer in one module and its consumer in another are seen
  * together, also when Maven builds modules in parallel or only some of them.
  *
+ * <p>The analysis runs in a JVM of its own, which the goal <code>start</code> can begin early.
+ *
  * <p>Each module then reports the findings in its own files, and fails on them. Findings in a
  * module that does not know this plugin are reported by the first module that runs the goal. A
  * module that skips the goal, or binds it to the phase <code>none</code>, reports nothing; neither
@@ -51,7 +52,7 @@ import org.sonatype.plexus.build.incremental.BuildContext;
  * all of them and belongs in the parent POM or in the settings file.
  */
 @Mojo(name = "check", defaultPhase = LifecyclePhase.VERIFY, threadSafe = true)
-public final class CheckMojo extends AnalysisMojo {
+public final class CheckMojo extends GateMojo {
 
   static final String SKIP_PROPERTY = "eoslint.skip";
 
@@ -76,23 +77,6 @@ public final class CheckMojo extends AnalysisMojo {
    */
   @Parameter(property = "eoslint.failOn")
   private @Nullable String failOn;
-
-  /**
-   * A Git revision, such as <code>origin/main</code>. Only the findings that its merge base with
-   * <code>HEAD</code> does not have are reported.
-   *
-   * @since 0.1.0
-   */
-  @Parameter(property = "eoslint.changedSince")
-  private @Nullable String changedSince;
-
-  /**
-   * Also reports the findings that the baseline accepts.
-   *
-   * @since 0.1.0
-   */
-  @Parameter(property = "eoslint.noBaseline", defaultValue = "false")
-  private boolean noBaseline;
 
   /**
    * The SARIF report, relative to the folder where Maven starts; <code>eoslint/eoslint.sarif</code>
@@ -141,15 +125,6 @@ public final class CheckMojo extends AnalysisMojo {
   @Parameter(property = "eoslint.failOnGaps")
   private @Nullable Boolean failOnGaps;
 
-  /**
-   * Analyzes even if nothing has changed since an earlier build, and does not keep the result. The
-   * first module that runs the goal decides.
-   *
-   * @since 0.1.0
-   */
-  @Parameter(property = "eoslint.noCache", defaultValue = "false")
-  private boolean noCache;
-
   /** Creates the goal for one execution in one project. */
   @Inject
   public CheckMojo(
@@ -171,7 +146,13 @@ public final class CheckMojo extends AnalysisMojo {
     }
     if (!IdeMarkers.areShownBy(context)) {
       // A module that reports nothing may be the one that the others wait for.
-      build.whenCompiled(getLog(), skip || build.leavesToOthers(project) ? () -> {} : this::check);
+      boolean silent = skip || build.leavesToOthers(project);
+      Postponement.Work work = silent ? () -> {} : this::check;
+      if (waitsForAllModules()) {
+        build.inLastModule(getLog(), work);
+      } else {
+        build.whenCompiled(getLog(), work);
+      }
     } else if (!skip) {
       mark();
     }
@@ -227,9 +208,16 @@ public final class CheckMojo extends AnalysisMojo {
       }
     } catch (MojoExecutionException | MojoFailureException failure) {
       // Maven skips the modules that follow a failure.
-      boolean listAll = build.isCalledByName() || build.hasKotlin();
+      boolean listAll = build.isCalledByName() || build.hasKotlin() || waitsForAllModules();
       ModuleLog.print(
           listAll ? check.takeAllTurns() : check.countWaiting(build.goalPrefix()), getLog());
+      if (!build.isBuilding(project)) {
+        // Maven advises to resume with the last module, which would pass without these findings.
+        getLog()
+            .error(
+                "The check of '%1$s' has failed. To repeat it, resume no later than with -rf :%1$s"
+                    .formatted(project.getArtifactId()));
+      }
       throw failure;
     }
   }
@@ -237,22 +225,19 @@ public final class CheckMojo extends AnalysisMojo {
   /** In an IDE, the goal neither writes reports nor fails on findings. */
   private void mark() throws MojoExecutionException {
     Path folder = project.getBasedir().toPath().toAbsolutePath();
-    AnalysisOptions options = options(new Comparison(!noBaseline, Optional.empty()));
+    AnalysisOptions options = optionsSince(Optional.empty());
     new IdeMarkers(context, folder, execution.getExecutionId())
         .update(() -> Analyzer.of(build, folder).checkModules(options));
   }
 
   private Shared analysis() throws MojoExecutionException {
-    AnalysisOptions options =
-        options(new Comparison(!noBaseline, Optional.ofNullable(changedSince)));
     return new SharedAnalyses(build.shared())
-        .get(
-            execution.getExecutionId(),
-            project.getId(),
-            options,
-            agreed ->
-                new CheckInputs(build.reactor(), build.startFolder(), agreed, build.mavenVersion())
-                    .start(build.libraries(), noCache ? ResultCache.OFF : build.resultCache()));
+        .get(execution.getExecutionId(), project.getId(), checkOptions(), runner(build)::check);
+  }
+
+  /** The first module, often a parent POM, would wait for the analysis with nothing built yet. */
+  private boolean waitsForAllModules() {
+    return !build.phases().deploy() && new EarlyAnalyses(build.shared()).wereBegun();
   }
 
   private ReportTargets targets() throws MojoExecutionException {

@@ -2,8 +2,10 @@ package dev.eoslint.maven;
 
 import dev.eoslint.maven.BuildModule.Role;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.apache.maven.model.ConfigurationContainer;
 import org.apache.maven.model.Plugin;
 import org.apache.maven.model.PluginExecution;
@@ -15,6 +17,7 @@ final class GoalBinding {
 
   private static final String GOAL = "check";
   private static final String SKIP = "skip";
+  private static final String DEFAULT_PHASE = "verify";
   private static final String NO_PHASE = "none";
 
   private final String plugin;
@@ -40,10 +43,7 @@ final class GoalBinding {
     if (calledByName) {
       return roleOf(declared.map(each -> skips(each, project)).orElse(skips(project)));
     }
-    List<PluginExecution> executions =
-        declared.map(Plugin::getExecutions).orElse(List.of()).stream()
-            .filter(execution -> execution.getGoals().contains(GOAL))
-            .toList();
+    List<PluginExecution> executions = executionsIn(project);
     return executions.isEmpty()
         ? Role.LEAVES_TO_OTHERS
         : roleOf(
@@ -51,6 +51,21 @@ final class GoalBinding {
                 .allMatch(
                     execution ->
                         NO_PHASE.equals(execution.getPhase()) || skips(execution, project)));
+  }
+
+  /** Returns the phases in which a project runs the goal without skipping it. */
+  List<String> phasesIn(MavenProject project) {
+    return executionsIn(project).stream()
+        .filter(execution -> !skips(execution, project))
+        .map(execution -> Objects.requireNonNullElse(execution.getPhase(), DEFAULT_PHASE))
+        .toList();
+  }
+
+  private List<PluginExecution> executionsIn(MavenProject project) {
+    return Stream.ofNullable(project.getPlugin(plugin))
+        .flatMap(declared -> declared.getExecutions().stream())
+        .filter(execution -> execution.getGoals().contains(GOAL))
+        .toList();
   }
 
   /** Returns whether a project names the plugin, among its plugins or those that it manages. */

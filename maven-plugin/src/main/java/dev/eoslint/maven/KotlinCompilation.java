@@ -2,12 +2,9 @@ package dev.eoslint.maven;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.apache.maven.model.ConfigurationContainer;
 import org.apache.maven.model.Plugin;
 import org.apache.maven.project.MavenProject;
-import org.codehaus.plexus.util.xml.Xpp3Dom;
 
 /** Tells from the effective POM of a project what {@code kotlin-maven-plugin} compiles. */
 record KotlinCompilation(MavenProject project) {
@@ -51,17 +48,7 @@ record KotlinCompilation(MavenProject project) {
     if (configured.isEmpty()) {
       configured.add(plugin);
     }
-    configured.forEach(each -> roots.addAll(sourceDirs(each)));
+    configured.forEach(each -> roots.addAll(ConfiguredList.of(each, "sourceDirs")));
     return roots;
-  }
-
-  private static List<String> sourceDirs(ConfigurationContainer container) {
-    Xpp3Dom list =
-        container.getConfiguration() instanceof Xpp3Dom configuration
-            ? configuration.getChild("sourceDirs")
-            : null;
-    return list == null
-        ? List.of()
-        : Stream.of(list.getChildren()).map(Xpp3Dom::getValue).filter(Objects::nonNull).toList();
   }
 }

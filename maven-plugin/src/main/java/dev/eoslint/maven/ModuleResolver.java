@@ -15,8 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.model.Dependency;
 import org.apache.maven.project.DefaultDependencyResolutionRequest;
@@ -37,9 +40,11 @@ final class ModuleResolver {
 
   private final MavenSession session;
   private final ProjectDependenciesResolver resolver;
+  private final Resolutions known;
   private final Set<String> reactorArtifacts;
 
-  ModuleResolver(MavenSession session, ProjectDependenciesResolver resolver) {
+  ModuleResolver(MavenSession session, ProjectDependenciesResolver resolver, Resolutions known) {
+    this.known = known;
     this.session = session;
     this.resolver = resolver;
     this.reactorArtifacts = artifactsOf(session);
@@ -63,16 +68,12 @@ final class ModuleResolver {
   }
 
   private ResolvedModule resolve(MavenProject project, boolean built) throws IOException {
-    Map<String, String> dependencies = versions(project.getDependencies());
     Map<String, String> managed =
         project.getDependencyManagement() == null
             ? Map.of()
             : versions(project.getDependencyManagement().getDependencies());
-    if (built && !dependencies.isEmpty() && !showsKafkaVersion(dependencies, managed)) {
-      Optional.ofNullable(collect(project).getDependencyGraph())
-          .ifPresent(graph -> addTransitive(graph, dependencies));
-    }
-    dependencies.keySet().removeAll(reactorArtifacts);
+    Map<String, String> dependencies =
+        known.once("versions", project, each -> dependencies(each, managed, built));
     // The analysis works on real paths, while Maven keeps symbolic links.
     Path base = project.getBasedir().toPath().toAbsolutePath();
     Path folder = Disk.realPath(base);
@@ -82,11 +83,24 @@ final class ModuleResolver {
                 ? folder.resolve(base.relativize(base.resolve(path)))
                 : base.resolve(path);
     KotlinCompilation kotlin = new KotlinCompilation(project);
+    AddedRoots added = new AddedRoots(project);
+    Path output = real.apply(project.getBuild().getDirectory());
+    // Plugins add roots of generated code as they run. It is never read, so they are no change.
+    Predicate<Path> handWritten = root -> !root.startsWith(output) || folder.startsWith(output);
+    BiFunction<List<String>, List<String>, List<Path>> roots =
+        (present, coming) ->
+            Stream.concat(present.stream(), coming.stream())
+                .map(real)
+                .map(Path::normalize)
+                .filter(handWritten)
+                .distinct()
+                .sorted()
+                .toList();
     return new ResolvedModule(
         folder,
-        kotlin.sourceRoots().stream().map(real).distinct().toList(),
-        kotlin.testRoots().stream().map(real).distinct().toList(),
-        real.apply(project.getBuild().getDirectory()),
+        roots.apply(kotlin.sourceRoots(), added.sources()),
+        roots.apply(kotlin.testRoots(), added.tests()),
+        output,
         dependencies,
         managed,
         List.of(),
@@ -94,6 +108,17 @@ final class ModuleResolver {
         new CompiledClasses(
             List.of(real.apply(project.getBuild().getOutputDirectory())),
             built && kotlin.isDone()));
+  }
+
+  private Map<String, String> dependencies(
+      MavenProject project, Map<String, String> managed, boolean built) {
+    Map<String, String> dependencies = versions(project.getDependencies());
+    if (built && !dependencies.isEmpty() && !showsKafkaVersion(dependencies, managed)) {
+      Optional.ofNullable(collect(project).getDependencyGraph())
+          .ifPresent(graph -> addTransitive(graph, dependencies));
+    }
+    dependencies.keySet().removeAll(reactorArtifacts);
+    return dependencies;
   }
 
   private static boolean showsKafkaVersion(

@@ -11,8 +11,9 @@ import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 
 /**
- * Puts off the work of a goal until the Kotlin modules of the build are compiled. The analysis
- * covers all modules at once, while Maven finishes one module before it compiles the next.
+ * Puts off the work of a goal until other modules are built: those with Kotlin code, or all after
+ * {@code start}. The analysis covers all modules at once, while Maven finishes one module before it
+ * compiles the next.
  *
  * @param shared the map of {@link Build#shared()}
  * @param execution tells this execution of this goal from others
@@ -22,7 +23,7 @@ record Postponement(Map<Object, Object> shared, String execution) {
   /**
    * Does the work of a module, after that of the modules that were put off, or puts it off too.
    *
-   * @param awaited the modules that run this execution once they have compiled their Kotlin code
+   * @param awaited the modules that run this execution and must have reached it
    * @return whether the work was done
    */
   boolean run(String module, Collection<String> awaited, Work work)
@@ -40,13 +41,24 @@ record Postponement(Map<Object, Object> shared, String execution) {
       if (!arrived.containsAll(awaited)) {
         return false;
       }
-      due = List.copyOf(waiting);
-      waiting.clear();
+      due = takeWaiting();
     }
-    for (Callable<?> each : due) {
-      call(each);
-    }
+    callAll(due);
     return true;
+  }
+
+  /** Does the work that was put off. */
+  void runWaiting() throws MojoExecutionException, MojoFailureException {
+    callAll(takeWaiting());
+  }
+
+  private List<Callable<?>> takeWaiting() {
+    synchronized (shared) {
+      List<Callable<?>> waiting = state("waiting", new ArrayList<>());
+      List<Callable<?>> due = List.copyOf(waiting);
+      waiting.clear();
+      return due;
+    }
   }
 
   /** Only classes of the JDK are shared, since a module can have a class loader of its own. */
@@ -55,9 +67,12 @@ record Postponement(Map<Object, Object> shared, String execution) {
     return (T) shared.computeIfAbsent(List.of(name, execution), first -> initial);
   }
 
-  private static void call(Callable<?> work) throws MojoExecutionException, MojoFailureException {
+  private static void callAll(List<Callable<?>> due)
+      throws MojoExecutionException, MojoFailureException {
     try {
-      Object unused = work.call();
+      for (Callable<?> work : due) {
+        Object unused = work.call();
+      }
     } catch (MojoExecutionException | MojoFailureException | RuntimeException failure) {
       throw failure;
     } catch (Exception undeclared) {

@@ -4,19 +4,11 @@ import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import dev.eoslint.reports.ReportFiles;
 import dev.eoslint.reports.ReportNotWritable;
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
-import org.apache.maven.execution.AbstractExecutionListener;
 import org.apache.maven.execution.ExecutionEvent;
-import org.apache.maven.execution.ExecutionListener;
 import org.apache.maven.execution.MavenExecutionRequest;
 import org.apache.maven.plugin.logging.Log;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Puts a report back that the {@code clean} of a later project has deleted. Maven builds an
@@ -24,15 +16,13 @@ import org.jspecify.annotations.Nullable;
  * listens to the events of the build.
  */
 @DirectFileAccess("It reads reports after they are written.")
-final class ReportKeeper implements InvocationHandler {
+final class ReportKeeper {
 
-  private final ExecutionListener next;
   private final Path report;
   private final byte[] content;
   private final Log log;
 
-  private ReportKeeper(ExecutionListener next, Path report, Log log) throws IOException {
-    this.next = next;
+  private ReportKeeper(Path report, Log log) throws IOException {
     this.report = report;
     this.content = Files.readAllBytes(report);
     this.log = log;
@@ -44,37 +34,17 @@ final class ReportKeeper implements InvocationHandler {
     if (lastGoal.endsWith("clean") || !Files.isRegularFile(report)) {
       return;
     }
-    synchronized (build) {
-      ExecutionListener next =
-          Objects.requireNonNullElseGet(
-              build.getExecutionListener(), AbstractExecutionListener::new);
-      try {
-        // A proxy also passes on the events that later releases of Maven add.
-        build.setExecutionListener(
-            (ExecutionListener)
-                Proxy.newProxyInstance(
-                    ExecutionListener.class.getClassLoader(),
-                    new Class<?>[] {ExecutionListener.class},
-                    new ReportKeeper(next, report, log)));
-      } catch (IOException unreadable) {
-        log.warn(
-            "The report '%s' cannot be read, so a later clean may delete it.".formatted(report));
-      }
+    try {
+      BuildEvents.listen(
+          build, ExecutionEvent.Type.MojoSucceeded, new ReportKeeper(report, log)::afterGoal);
+    } catch (IOException unreadable) {
+      log.warn("The report '%s' cannot be read, so a later clean may delete it.".formatted(report));
     }
   }
 
-  @Override
-  public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
-    if (method.getName().equals("mojoSucceeded")
-        && arguments[0] instanceof ExecutionEvent event
-        && event.getMojoExecution().getGoal().equals("clean")
-        && !Files.exists(report)) {
+  private void afterGoal(ExecutionEvent event) {
+    if (event.getMojoExecution().getGoal().equals("clean") && !Files.exists(report)) {
       restore();
-    }
-    try {
-      return method.invoke(next, arguments);
-    } catch (InvocationTargetException failure) {
-      throw failure.getTargetException();
     }
   }
 

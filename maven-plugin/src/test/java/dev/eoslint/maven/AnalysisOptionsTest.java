@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -53,8 +54,10 @@ final class AnalysisOptionsTest {
                 Optional.of(false),
                 RuleSelection.NONE,
                 Comparison.BASELINE)
+            .withMinimumSeverity(Optional.of(Severity.WARNING))
             .over(FILE);
 
+    assertThat(settings.minimumSeverity()).isEqualTo(Severity.WARNING);
     assertThat(settings.excludes()).containsExactly("legacy/**", "demo/**");
     assertThat(settings.strict()).isFalse();
     assertThat(settings.includeTests()).isFalse();

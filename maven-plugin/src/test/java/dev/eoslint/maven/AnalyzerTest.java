@@ -3,11 +3,13 @@ package dev.eoslint.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.eoslint.analyzer.check.AskedPlace;
 import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.maven.BuildModule.Role;
 import java.io.IOException;
@@ -54,6 +56,22 @@ final class AnalyzerTest {
   void findsWhatTheModulesHold() throws Exception {
     assertThat(rulesFound(analyze("pricing", Optional.empty())))
         .containsExactly("hardcoded-transactional-id");
+  }
+
+  @Test
+  void mapAndWhyIgnoreTheMinimumOfSeverityInTheSettings() throws Exception {
+    write(".eoslint.yml", "minimumSeverity: error\n");
+    Analyzer analyzer = analyzer("pricing");
+    AnalysisOptions options = options(Optional.empty(), RuleSelection.NONE);
+    AskedPlace writer = AskedPlace.parse("src/main/java/Writer.java");
+
+    assertThat(
+            List.of(
+                analyzer.analyze(options).whole(),
+                analyzer.map(options).whole(),
+                analyzer.analyzeFile(options, writer).result()))
+        .extracting(result -> result.summary().minimumSeverity())
+        .containsExactly(Severity.ERROR, Severity.INFO, Severity.INFO);
   }
 
   @Test

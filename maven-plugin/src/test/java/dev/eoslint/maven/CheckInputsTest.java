@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.RuleSelection;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportOptions;
@@ -30,6 +31,7 @@ final class CheckInputsTest {
   private String clients = "3.9.0";
   private BuildModule.Role role = BuildModule.Role.REPORTS;
   private Optional<Boolean> strict = Optional.empty();
+  private Optional<Severity> severity = Optional.empty();
   private Function<Path, List<Path>> jars = module -> List.of();
 
   @BeforeEach
@@ -52,20 +54,21 @@ final class CheckInputsTest {
         new Reactor(List.of(new BuildModule("shop", root, role)), List.of(module), List.of());
     AnalysisOptions options =
         new AnalysisOptions(
-            Optional.empty(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            strict,
-            RuleSelection.NONE,
-            Comparison.BASELINE);
-    BuildCheck check =
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                strict,
+                RuleSelection.NONE,
+                Comparison.BASELINE)
+            .withMinimumSeverity(severity);
+    ResultCache results = ResultCache.in(cache, List.of(cache.resolve("plugin.jar")));
+    CheckJob job =
         new CheckInputs(reactor, root, options, "3.9.9")
-            .start(
-                new BuildLibraries(jars, Optional.empty()),
-                ResultCache.in(cache, List.of(cache.resolve("plugin.jar"))));
+            .complete(new BuildLibraries(jars, Optional.empty()), results);
+    BuildCheck check = job.checkWith(job.localOutputs(job.runIn(results)));
     check.get(new GoalOutput.Findings("shop"));
     return check;
   }
@@ -90,6 +93,12 @@ final class CheckInputsTest {
   @Test
   void parameterCounts() throws Exception {
     strict = Optional.of(true);
+    assertMissThenHit();
+  }
+
+  @Test
+  void minimumOfSeverityCounts() throws Exception {
+    severity = Optional.of(Severity.WARNING);
     assertMissThenHit();
   }
 

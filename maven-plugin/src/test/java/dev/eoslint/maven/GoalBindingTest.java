@@ -92,6 +92,17 @@ final class GoalBindingTest {
     assertThat(called().roleOf(project)).isEqualTo(Role.KEEPS_SILENT);
   }
 
+  @Test
+  void phasesAreThoseOfTheChecksThatAreNotSkipped() {
+    PluginExecution early = execution("check");
+    early.setPhase("test");
+
+    assertThat(bound().phasesIn(project(execution("check"), early)))
+        .containsExactly("verify", "test");
+    assertThat(bound().phasesIn(project(execution("start"), skipping(execution("check"), "true"))))
+        .isEmpty();
+  }
+
   private GoalBinding bound() {
     return new GoalBinding(PLUGIN, false, userProperties);
   }

@@ -44,6 +44,17 @@ final class PostponementTest {
         .hasMessage("found");
   }
 
+  @Test
+  void workIsDoneOnceAtTheEndIfTheAwaitedModuleNeverComes()
+      throws MojoExecutionException, MojoFailureException {
+    assertThat(arrive("check", "orders")).isFalse();
+
+    new Postponement(shared, "check").runWaiting();
+    new Postponement(shared, "check").runWaiting();
+
+    assertThat(done).containsExactly("orders");
+  }
+
   private boolean arrive(String execution, String module)
       throws MojoExecutionException, MojoFailureException {
     return new Postponement(shared, execution).run(module, KOTLIN, () -> done.add(module));

@@ -110,7 +110,8 @@ final class Results {
     return new BuildCheck(
         GoalSettings.of(settings),
         List.of(),
-        ResultCache.OFF.run(),
-        () -> new BuildAnalysis(result, reactor, settings, Duration.ZERO));
+        new LocalOutputs(
+            ResultCache.OFF.run(),
+            () -> new BuildAnalysis(result, reactor, settings, Duration.ZERO)));
   }
 }

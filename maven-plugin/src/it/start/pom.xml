@@ -1,0 +1,37 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <groupId>com.shelfwise</groupId>
+  <artifactId>prices</artifactId>
+  <version>1.0.0</version>
+  <packaging>pom</packaging>
+
+  <description>Starts the analysis in the parent. The first module has a finding, and the last one is compiled.</description>
+
+  <modules>
+    <module>relay</module>
+    <module>last</module>
+  </modules>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>dev.eoslint</groupId>
+        <artifactId>eoslint-maven-plugin</artifactId>
+        <version>@project.version@</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>start</goal>
+              <goal>check</goal>
+            </goals>
+            <configuration>
+              <minimumSeverity>warning</minimumSeverity>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,172 @@
+package dev.eoslint.maven;
+
+import dev.eoslint.maven.Messages.Collect;
+import dev.eoslint.maven.Messages.Collected;
+import dev.eoslint.maven.Messages.Failed;
+import dev.eoslint.maven.Messages.Order;
+import dev.eoslint.maven.Messages.Rendered;
+import dev.eoslint.reports.Printable;
+import dev.eoslint.reports.cache.Transcript;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugin.logging.Log;
+
+/** Maven's end of the pipes to a JVM that runs {@link AnalysisMain}. */
+final class AnalysisProcess implements Outputs {
+
+  private static final int SECONDS_TO_END = 5;
+  private static final int LINES_OF_REASON = 20;
+
+  private final Process process;
+  private final Log log;
+
+  /** A large order fills the pipe, and the build must not wait until the JVM is up and reads. */
+  private final ExecutorService sender = Executors.newSingleThreadExecutor(AnalysisProcess::daemon);
+
+  /** An empty answer tells that the output of the process has ended. */
+  private final BlockingQueue<Optional<Object>> answers = new LinkedBlockingQueue<>();
+
+  private final BlockingQueue<String> printed = new LinkedBlockingQueue<>();
+  private Optional<String> death = Optional.empty();
+
+  /** Has a process, whose standard error goes to its standard output, begin with an order. */
+  AnalysisProcess(Process process, Order order, Log log) {
+    this.process = process;
+    this.log = log;
+    daemon(this::receive).start();
+    send(order);
+  }
+
+  /** Waits for an early analysis, and tells whether its result still holds. */
+  Collected collect() throws MojoExecutionException {
+    return (Collected) ask(new Collect());
+  }
+
+  @Override
+  public Transcript get(GoalOutput output) throws MojoExecutionException {
+    Object answer = ask(output);
+    if (answer instanceof Failed failed) {
+      MojoExecutionException failure = new MojoExecutionException(failed.message());
+      // Maven would append the text of a cause to the message, also without -e.
+      failure.addSuppressed(new Exception(failed.trace()));
+      throw failure;
+    }
+    try {
+      return ((Rendered) answer).decode();
+    } catch (IOException damaged) {
+      throw Analyzer.fault(damaged);
+    }
+  }
+
+  @Override
+  public boolean areReused() {
+    return false;
+  }
+
+  /** Ends the process. It first gets time to delete its temporary files. */
+  void end() {
+    if (!sender.isShutdown()) {
+      sender.execute(this::closeInput);
+      sender.shutdown();
+    }
+    try {
+      if (!process.waitFor(SECONDS_TO_END, TimeUnit.SECONDS)) {
+        process.destroyForcibly();
+      }
+    } catch (InterruptedException interrupted) {
+      process.destroyForcibly();
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Object ask(Object request) throws MojoExecutionException {
+    try {
+      if (death.isEmpty()) {
+        send(request);
+        Optional<Object> answer = answers.take();
+        if (answer.isPresent()) {
+          takePrinted().forEach(log::info);
+          return answer.get();
+        }
+        death = Optional.of(reasonOfDeath());
+      }
+      throw new MojoExecutionException(death.get());
+    } catch (InterruptedException interrupted) {
+      death = Optional.of("eoslint was interrupted.");
+      end();
+      Thread.currentThread().interrupt();
+      throw new MojoExecutionException(death.get(), interrupted);
+    }
+  }
+
+  private String reasonOfDeath() throws InterruptedException {
+    if (!process.waitFor(SECONDS_TO_END, TimeUnit.SECONDS)) {
+      process.destroyForcibly();
+    }
+    List<String> lines = new ArrayList<>();
+    lines.add("The JVM of eoslint ended with exit code %s.".formatted(process.waitFor()));
+    List<String> last = takePrinted();
+    lines.addAll(last.subList(Math.max(0, last.size() - LINES_OF_REASON), last.size()));
+    lines.add(
+        "Check the parameter 'jvmArgs' and the free memory, or analyze in Maven's JVM with"
+            + " -Deoslint.fork=false.");
+    return String.join("\n", lines);
+  }
+
+  /** Maven's own JVM has already told which options it picked up from the environment. */
+  private List<String> takePrinted() {
+    List<String> lines = new ArrayList<>();
+    printed.drainTo(lines);
+    return lines.stream()
+        .filter(line -> !line.matches("(NOTE: )?Picked up \\w+: .*"))
+        .map(Printable::lines)
+        .toList();
+  }
+
+  private void send(Object message) {
+    sender.execute(
+        () -> {
+          try {
+            MessageLines.write(message, process.getOutputStream());
+          } catch (IOException ended) {
+            // The receiver sees the end too, with the reason that the process has printed.
+          } catch (RuntimeException unsendable) {
+            printed.add(unsendable.toString());
+            process.destroy();
+          }
+        });
+  }
+
+  private void closeInput() {
+    try {
+      process.getOutputStream().close();
+    } catch (IOException ended) {
+      // The process is gone already.
+    }
+  }
+
+  private void receive() {
+    try {
+      MessageLines.read(
+          process.getInputStream(), answer -> answers.add(Optional.of(answer)), printed::add);
+    } catch (IOException | RuntimeException unreadable) {
+      printed.add(unreadable.toString());
+    } finally {
+      answers.add(Optional.empty());
+    }
+  }
+
+  private static Thread daemon(Runnable work) {
+    Thread thread = new Thread(work, "eoslint-pipe");
+    thread.setDaemon(true);
+    return thread;
+  }
+}

@@ -1,0 +1,21 @@
+package dev.eoslint.maven;
+
+import dev.eoslint.reports.cache.ResultCache;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tells any JVM how to open the result cache.
+ *
+ * @param folder empty if results are not kept
+ * @param pluginJars the plugin with the dependencies that it has in this build
+ */
+record CacheLocation(Optional<Path> folder, List<Path> pluginJars) {
+
+  static final CacheLocation OFF = new CacheLocation(Optional.empty(), List.of());
+
+  ResultCache open() {
+    return folder.map(path -> ResultCache.in(path, pluginJars)).orElse(ResultCache.OFF);
+  }
+}

@@ -1,0 +1,49 @@
+package dev.eoslint.maven;
+
+import dev.eoslint.reports.cache.Transcript;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * What Maven and the JVM of the analysis say to each other. Maven sends an {@link Order}, which has
+ * no answer. It may then send a {@link Collect}, and any number of {@link GoalOutput}s.
+ */
+final class Messages {
+
+  private Messages() {}
+
+  /**
+   * Starts the analysis.
+   *
+   * @param early whether the build goes on meanwhile, and so may change what is read
+   */
+  record Order(CheckJob job, CacheLocation cache, boolean early) {}
+
+  /** Waits for an early analysis, and asks whether its result still holds. */
+  record Collect() {}
+
+  /**
+   * Answers {@link Collect}.
+   *
+   * @param analyzed false if there was no need, since the cache had the result
+   * @param changed a file or folder that has changed since it was read
+   */
+  record Collected(boolean analyzed, Optional<Path> changed) {}
+
+  /** Answers a {@link GoalOutput}. */
+  @SuppressWarnings("ArrayRecordComponent") // It is only sent, and never compared.
+  record Rendered(byte[] transcript) {
+
+    Transcript decode() throws IOException {
+      return Transcript.decode(transcript);
+    }
+  }
+
+  /**
+   * Answers a {@link GoalOutput} that cannot be made.
+   *
+   * @param trace the stack trace, for {@code mvn -e}
+   */
+  record Failed(String message, String trace) {}
+}
