@@ -2,7 +2,6 @@ package dev.eoslint.maven;
 
 import dev.eoslint.maven.Messages.Collect;
 import dev.eoslint.maven.Messages.Collected;
-import dev.eoslint.maven.Messages.Failed;
 import dev.eoslint.maven.Messages.Order;
 import dev.eoslint.maven.Messages.Rendered;
 import dev.eoslint.reports.Printable;
@@ -53,11 +52,8 @@ final class AnalysisProcess implements Outputs {
   @Override
   public Transcript get(GoalOutput output) throws MojoExecutionException {
     Object answer = ask(output);
-    if (answer instanceof Failed failed) {
-      MojoExecutionException failure = new MojoExecutionException(failed.message());
-      // Maven would append the text of a cause to the message, also without -e.
-      failure.addSuppressed(new Exception(failed.trace()));
-      throw failure;
+    if (answer instanceof RemoteFailure failure) {
+      throw failure.toException();
     }
     try {
       return ((Rendered) answer).decode();

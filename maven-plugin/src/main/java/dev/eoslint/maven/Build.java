@@ -25,6 +25,7 @@ import org.apache.maven.project.ProjectDependenciesResolver;
 final class Build {
 
   private static final String SHARED = Build.class.getName();
+  private static final String BUILD_CACHE = "org.apache.maven.buildcache.";
 
   private final MavenSession session;
   private final MojoExecution execution;
@@ -143,7 +144,17 @@ final class Build {
             .anyMatch(phases::reach);
   }
 
-  Phases phases() {
+  /**
+   * Returns whether a module may pass before its check has run. It must not be deployed then, nor
+   * stored by Maven's build cache, which would skip the check in the next build.
+   */
+  boolean mayPassUnchecked() {
+    return !phases().deploy()
+        && StackWalker.getInstance()
+            .walk(callers -> callers.noneMatch(it -> it.getClassName().startsWith(BUILD_CACHE)));
+  }
+
+  private Phases phases() {
     String byDefault =
         Objects.requireNonNullElse(session.getTopLevelProject().getDefaultGoal(), "");
     return new Phases(

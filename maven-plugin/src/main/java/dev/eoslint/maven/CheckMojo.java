@@ -237,7 +237,7 @@ public final class CheckMojo extends GateMojo {
 
   /** The first module, often a parent POM, would wait for the analysis with nothing built yet. */
   private boolean waitsForAllModules() {
-    return !build.phases().deploy() && new EarlyAnalyses(build.shared()).wereBegun();
+    return build.mayPassUnchecked() && new EarlyAnalyses(build.shared()).wereBegun();
   }
 
   private ReportTargets targets() throws MojoExecutionException {

@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /**
  * What Maven and the JVM of the analysis say to each other. Maven sends an {@link Order}, which has
- * no answer. It may then send a {@link Collect}, and any number of {@link GoalOutput}s.
+ * no answer. It may then send a {@link Collect}, and any number of {@link GoalOutput}s. One that
+ * cannot be made is answered with a {@link RemoteFailure}.
  */
 final class Messages {
 
@@ -39,11 +40,4 @@ final class Messages {
       return Transcript.decode(transcript);
     }
   }
-
-  /**
-   * Answers a {@link GoalOutput} that cannot be made.
-   *
-   * @param trace the stack trace, for {@code mvn -e}
-   */
-  record Failed(String message, String trace) {}
 }

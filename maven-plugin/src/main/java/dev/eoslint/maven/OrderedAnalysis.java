@@ -1,26 +1,20 @@
 package dev.eoslint.maven;
 
 import dev.eoslint.maven.Messages.Collected;
-import dev.eoslint.maven.Messages.Failed;
 import dev.eoslint.maven.Messages.Order;
 import dev.eoslint.maven.Messages.Rendered;
 import dev.eoslint.reports.cache.CachedRun;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.Optional;
 import org.apache.maven.plugin.MojoExecutionException;
 
 /** The analysis that Maven has ordered, as the JVM that runs it sees it. */
 final class OrderedAnalysis {
 
-  private static final String OUT_OF_MEMORY =
-      "eoslint ran out of memory. Give it more with -Deoslint.jvmArgs=-Xmx2g.";
-
   private final CachedRun run;
   private final LocalOutputs outputs;
   private boolean analyzed;
-  private Optional<Failed> failure = Optional.empty();
+  private Optional<RemoteFailure> failure = Optional.empty();
 
   private OrderedAnalysis(Order order) {
     run = order.job().runIn(order.cache().open());
@@ -52,7 +46,7 @@ final class OrderedAnalysis {
     try {
       outputs.analyze();
     } catch (MojoExecutionException cause) {
-      failure = Optional.of(failed(cause));
+      failure = Optional.of(RemoteFailure.of(cause));
     }
   }
 
@@ -64,17 +58,7 @@ final class OrderedAnalysis {
     try {
       return failure.isPresent() ? failure.get() : new Rendered(outputs.get(output).encode());
     } catch (MojoExecutionException cause) {
-      return failed(cause);
+      return RemoteFailure.of(cause);
     }
-  }
-
-  private static Failed failed(MojoExecutionException failure) {
-    StringWriter trace = new StringWriter();
-    failure.printStackTrace(new PrintWriter(trace));
-    return new Failed(
-        failure.getCause() instanceof OutOfMemoryError
-            ? OUT_OF_MEMORY
-            : String.valueOf(failure.getMessage()),
-        trace.toString());
   }
 }
