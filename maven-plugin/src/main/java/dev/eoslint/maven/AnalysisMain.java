@@ -30,7 +30,8 @@ public final class AnalysisMain {
       throws IOException, InterruptedException, ExecutionException {
     Files.deleteIfExists(Path.of(arguments[0]));
     BlockingQueue<Object> requests = new LinkedBlockingQueue<>();
-    CompletionService<Void> threads = new ExecutorCompletionService<>(AnalysisMain::startDaemon);
+    CompletionService<Void> threads =
+        new ExecutorCompletionService<>(work -> Daemons.of(work).start());
     var unusedReader =
         threads.submit(
             () -> {
@@ -48,11 +49,5 @@ public final class AnalysisMain {
             });
     // The first thread to end, with the input or by a fault, ends the JVM.
     threads.take().get();
-  }
-
-  private static void startDaemon(Runnable work) {
-    Thread thread = new Thread(work, "eoslint");
-    thread.setDaemon(true);
-    thread.start();
   }
 }

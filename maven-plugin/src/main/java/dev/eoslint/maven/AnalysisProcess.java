@@ -28,7 +28,7 @@ final class AnalysisProcess implements Outputs {
   private final Log log;
 
   /** A large order fills the pipe, and the build must not wait until the JVM is up and reads. */
-  private final ExecutorService sender = Executors.newSingleThreadExecutor(AnalysisProcess::daemon);
+  private final ExecutorService sender = Executors.newSingleThreadExecutor(Daemons::of);
 
   /** An empty answer tells that the output of the process has ended. */
   private final BlockingQueue<Optional<Object>> answers = new LinkedBlockingQueue<>();
@@ -40,7 +40,7 @@ final class AnalysisProcess implements Outputs {
   AnalysisProcess(Process process, Order order, Log log) {
     this.process = process;
     this.log = log;
-    daemon(this::receive).start();
+    Daemons.of(this::receive).start();
     send(order);
   }
 
@@ -158,11 +158,5 @@ final class AnalysisProcess implements Outputs {
     } finally {
       answers.add(Optional.empty());
     }
-  }
-
-  private static Thread daemon(Runnable work) {
-    Thread thread = new Thread(work, "eoslint-pipe");
-    thread.setDaemon(true);
-    return thread;
   }
 }

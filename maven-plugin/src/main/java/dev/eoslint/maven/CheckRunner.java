@@ -4,6 +4,7 @@ import dev.eoslint.maven.Messages.Order;
 import dev.eoslint.reports.cache.CachedRun;
 import dev.eoslint.reports.cache.ResultCache;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.logging.Log;
 
@@ -15,22 +16,40 @@ import org.apache.maven.plugin.logging.Log;
 record CheckRunner(Build build, CacheLocation cache, Optional<AnalysisJvm> jvm, Log log) {
 
   /** Begins the analysis beside the build, unless another module has, or it must stay in Maven. */
-  void startEarly(AnalysisOptions options) throws MojoExecutionException {
+  void startEarly(AnalysisOptions options) {
     EarlyAnalyses early = new EarlyAnalyses(build.shared());
     synchronized (build.shared()) {
-      if (jvm.isPresent() && !early.has(options)) {
-        CheckJob job = job(options, cache.open());
-        early.add(job, launch(jvm.get(), new Order(job, cache, /* early= */ true)));
-        log.info("eoslint analyzes beside the build.");
+      if (jvm.isEmpty() || early.has(options)) {
+        return;
+      }
+      ResultCache results = cache.open();
+      DownloadMark downloaded = new DownloadMark(results.run(options, build.dependencyHashes()));
+      FutureTask<EarlyAnalysis> begun =
+          new FutureTask<>(
+              () -> {
+                CheckJob job = job(options, results);
+                downloaded.setIfComplete(job.modules());
+                return new EarlyAnalysis(
+                    job, launch(jvm.get(), new Order(job, cache, /* early= */ true)));
+              });
+      early.add(options, begun);
+      // A process that starts after the end of a short build would be left behind.
+      build.end().add(() -> EarlyAnalyses.await(begun, log));
+      log.info("eoslint analyzes beside the build.");
+      if (downloaded.isSet()) {
+        Daemons.of(begun).start();
+      } else {
+        begun.run();
       }
     }
   }
 
   /** Returns the check, with the early analysis if its result still holds. */
   BuildCheck check(AnalysisOptions options) throws MojoExecutionException {
+    Optional<EarlyAnalysis> begun = new EarlyAnalyses(build.shared()).take(options, log);
     ResultCache results = cache.open();
     CheckJob job = job(options, results);
-    Optional<Outputs> early = new EarlyAnalyses(build.shared()).collect(job, log);
+    Optional<Outputs> early = begun.isPresent() ? begun.get().collect(job, log) : Optional.empty();
     return job.checkWith(early.orElseGet(() -> onDemand(job, job.runIn(results))));
   }
 

@@ -1,12 +1,10 @@
 package dev.eoslint.maven;
 
-import dev.eoslint.analyzer.source.path.FileNames;
-import dev.eoslint.maven.Messages.Collected;
-import dev.eoslint.reports.Printable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.maven.plugin.MojoExecutionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import org.apache.maven.plugin.logging.Log;
 
 /**
@@ -29,40 +27,30 @@ record EarlyAnalyses(Map<Object, Object> shared) {
     return shared.containsKey(begun(options));
   }
 
-  void add(CheckJob job, AnalysisProcess process) {
-    AnalysisOptions options = job.inputs().options();
-    shared.put(waiting(options), new Early(job, process));
+  void add(AnalysisOptions options, Future<EarlyAnalysis> analysis) {
+    shared.put(waiting(options), analysis);
     shared.put(begun(options), true);
     shared.put(ANY, true);
   }
 
-  /**
-   * Waits for the early analysis of a job.
-   *
-   * @return empty if there is none, or its result no longer holds
-   * @throws MojoExecutionException when its JVM has died
-   */
-  Optional<Outputs> collect(CheckJob job, Log log) throws MojoExecutionException {
-    if (!(shared.remove(waiting(job.inputs().options())) instanceof Early early)) {
-      return Optional.empty();
-    }
-    if (early.job().equals(job)) {
-      Collected state = early.process().collect();
-      if (state.analyzed() && state.changed().isEmpty()) {
-        return Optional.of(early.process());
-      }
-      state
-          .changed()
-          .ifPresent(path -> log.info(again("'" + FileNames.toString(path) + "' has changed")));
-    } else {
-      log.info(again("The source folders or settings have changed"));
-    }
-    early.process().end();
-    return Optional.empty();
+  /** Returns the analysis with these options, to the first caller only. */
+  Optional<EarlyAnalysis> take(AnalysisOptions options, Log log) {
+    return shared.remove(waiting(options)) instanceof Future<?> analysis
+        ? await(analysis, log).map(EarlyAnalysis.class::cast)
+        : Optional.empty();
   }
 
-  private static String again(String reason) {
-    return Printable.lines(reason + " since 'start', so eoslint analyzes again.");
+  /** Waits until an analysis has begun; empty if it could not. */
+  static <T> Optional<T> await(Future<T> analysis, Log log) {
+    try {
+      return Optional.of(analysis.get());
+    } catch (ExecutionException failure) {
+      // A later phase may have brought the settings file. If not, the check fails with the reason.
+      log.debug("eoslint could not start early.", failure);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    return Optional.empty();
   }
 
   /** Modules with class loaders of their own share this key, which holds only texts. */
@@ -71,8 +59,6 @@ record EarlyAnalyses(Map<Object, Object> shared) {
   }
 
   private static List<Object> waiting(AnalysisOptions options) {
-    return List.of(Early.class, options);
+    return List.of(EarlyAnalysis.class, options);
   }
-
-  private record Early(CheckJob job, AnalysisProcess process) {}
 }

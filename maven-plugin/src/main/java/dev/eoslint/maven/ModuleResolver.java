@@ -68,10 +68,7 @@ final class ModuleResolver {
   }
 
   private ResolvedModule resolve(MavenProject project, boolean built) throws IOException {
-    Map<String, String> managed =
-        project.getDependencyManagement() == null
-            ? Map.of()
-            : versions(project.getDependencyManagement().getDependencies());
+    Map<String, String> managed = managedVersions(project);
     Map<String, String> dependencies =
         known.once("versions", project, each -> dependencies(each, managed, built));
     // The analysis works on real paths, while Maven keeps symbolic links.
@@ -108,6 +105,16 @@ final class ModuleResolver {
         new CompiledClasses(
             List.of(real.apply(project.getBuild().getOutputDirectory())),
             built && kotlin.isDone()));
+  }
+
+  static int hashOfDependencies(MavenProject project) {
+    return List.of(versions(project.getDependencies()), managedVersions(project)).hashCode();
+  }
+
+  private static Map<String, String> managedVersions(MavenProject project) {
+    return project.getDependencyManagement() == null
+        ? Map.of()
+        : versions(project.getDependencyManagement().getDependencies());
   }
 
   private Map<String, String> dependencies(

@@ -46,15 +46,8 @@ public final class StartMojo extends GateMojo {
 
   @Override
   public void execute() throws MojoExecutionException {
-    if (skip || IdeMarkers.areShownBy(context) || !build.willCheck() || build.awaitsKotlin()) {
-      return;
-    }
-    AnalysisOptions options = checkOptions();
-    try {
-      runner(build).startEarly(options);
-    } catch (MojoExecutionException notYet) {
-      // A later phase may still bring the settings file. If not, 'check' fails with the reason.
-      getLog().debug("eoslint cannot start early.", notYet);
+    if (!skip && !IdeMarkers.areShownBy(context) && build.willCheck() && !build.awaitsKotlin()) {
+      runner(build).startEarly(checkOptions());
     }
   }
 }

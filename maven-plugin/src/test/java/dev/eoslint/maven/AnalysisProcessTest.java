@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.junit.jupiter.api.AfterEach;
@@ -48,7 +47,6 @@ final class AnalysisProcessTest {
   @TempDir private Path root;
   @TempDir private Path cacheFolder;
   private final RecordingLog log = new RecordingLog();
-  private final EarlyAnalyses early = new EarlyAnalyses(new ConcurrentHashMap<>());
   private final List<Process> started = new ArrayList<>();
   private CacheLocation cache = CacheLocation.OFF;
   private Path source;
@@ -70,7 +68,7 @@ final class AnalysisProcessTest {
   @Test
   void earlyResultIsThatOfMavensJvm() throws Exception {
     CheckJob job = job("shop", Comparison.BASELINE);
-    early.add(job, start(job, "-Xlog:gc"));
+    EarlyAnalysis early = new EarlyAnalysis(job, start(job, "-Xlog:gc"));
     GoalOutput report =
         new GoalOutput.ReportFile(
             ReportFormat.SARIF, new ReportOptions("1", root, FailingLevel.WARNING, false));
@@ -88,7 +86,7 @@ final class AnalysisProcessTest {
     Files.writeString(root.resolve("pom.xml"), "<project><artifactId>shop</artifactId></project>");
     CheckJob job = job("shop", Comparison.BASELINE);
     AnalysisProcess process = start(job);
-    early.add(job, process);
+    EarlyAnalysis early = new EarlyAnalysis(job, process);
     process.collect();
 
     Files.writeString(Files.createDirectories(root.resolve("target")).resolve("Made.java"), "");
@@ -105,7 +103,7 @@ final class AnalysisProcessTest {
   @Test
   void earlyResultOfAnotherJobIsDropped() throws Exception {
     CheckJob job = job("shop", Comparison.BASELINE);
-    early.add(job, start(job));
+    EarlyAnalysis early = new EarlyAnalysis(job, start(job));
 
     assertThat(early.collect(job("other", Comparison.BASELINE), log)).isEmpty();
     assertThat(started).noneMatch(Process::isAlive);

@@ -1,0 +1,50 @@
+package dev.eoslint.maven;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.check.Comparison;
+import dev.eoslint.analyzer.lint.RuleSelection;
+import dev.eoslint.analyzer.rule.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.junit.jupiter.api.Test;
+
+final class EarlyAnalysesTest {
+
+  private static final AnalysisOptions ALL =
+      new AnalysisOptions(
+          Optional.empty(),
+          List.of(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          RuleSelection.NONE,
+          Comparison.BASELINE);
+
+  private final EarlyAnalyses early = new EarlyAnalyses(new ConcurrentHashMap<>());
+  private final RecordingLog log = new RecordingLog();
+
+  @Test
+  void onlyTheFirstCheckWithTheSameOptionsTakesAnAnalysis() {
+    EarlyAnalysis analysis = new EarlyAnalysis(null, null);
+    early.add(ALL, CompletableFuture.completedFuture(analysis));
+
+    assertThat(early.take(ALL.withMinimumSeverity(Optional.of(Severity.ERROR)), log)).isEmpty();
+    assertThat(early.take(ALL, log)).containsSame(analysis);
+    assertThat(early.take(ALL, log)).isEmpty();
+    assertThat(early.has(ALL)).isTrue();
+  }
+
+  @Test
+  void analysisThatCouldNotBeginIsLeftToTheCheck() {
+    early.add(ALL, CompletableFuture.failedFuture(new MojoExecutionException("No settings.")));
+
+    assertThat(early.take(ALL, log)).isEmpty();
+    assertThat(log.lines()).containsExactly("[DEBUG] eoslint could not start early.");
+  }
+}
