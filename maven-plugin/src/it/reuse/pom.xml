@@ -22,6 +22,7 @@
         <executions>
           <execution>
             <goals>
+              <goal>start</goal>
               <goal>check</goal>
             </goals>
           </execution>
