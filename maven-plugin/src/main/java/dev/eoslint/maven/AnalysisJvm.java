@@ -1,5 +1,6 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.File;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.apache.maven.plugin.MojoExecutionException;
  *
  * @param userOptions the parameter {@code jvmArgs}, which wins over the other options
  */
+@DirectFileAccess("The JVM that it starts notes its own inputs.")
 record AnalysisJvm(List<Path> classPath, List<String> userOptions) {
 
   private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC\\b");

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.FailingLevel;
-import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.maven.Messages.Collected;
 import dev.eoslint.maven.Messages.Order;
 import dev.eoslint.reports.ReportFormat;
@@ -168,17 +167,7 @@ final class AnalysisProcessTest {
   }
 
   private CheckJob job(String module, Comparison comparison) throws MojoExecutionException {
-    AnalysisOptions options =
-        new AnalysisOptions(
-            Optional.empty(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            RuleSelection.NONE,
-            comparison);
+    AnalysisOptions options = Results.options(comparison);
     Reactor reactor = new Reactor(List.of(new BuildModule(module, root, BuildModule.Role.REPORTS)));
     return new CheckInputs(reactor, root, options, "3.9.9")
         .complete(BuildLibraries.NONE, ResultCache.OFF);

@@ -3,9 +3,7 @@ package dev.eoslint.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.check.Comparison;
-import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Severity;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,17 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class EarlyAnalysesTest {
 
-  private static final AnalysisOptions ALL =
-      new AnalysisOptions(
-          Optional.empty(),
-          List.of(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          RuleSelection.NONE,
-          Comparison.BASELINE);
+  private static final AnalysisOptions ALL = Results.options(Comparison.BASELINE);
 
   private final EarlyAnalyses early = new EarlyAnalyses(new ConcurrentHashMap<>());
   private final RecordingLog log = new RecordingLog();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.maven.BuildModule.Role;
 import dev.eoslint.maven.FakeIde.Marker;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,17 +33,7 @@ final class IdeMarkersTest {
         }
       }
       """;
-  private static final AnalysisOptions OPTIONS =
-      new AnalysisOptions(
-          Optional.empty(),
-          List.of(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          RuleSelection.NONE,
-          Comparison.BASELINE);
+  private static final AnalysisOptions OPTIONS = Results.options(Comparison.BASELINE);
 
   @TempDir private Path root;
   private final FakeIde ide = new FakeIde();

@@ -1,9 +1,11 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.Coverage;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.LintSummary;
+import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
@@ -102,6 +104,20 @@ final class Results {
         result.sources(),
         Coverage.EMPTY.withGaps(List.of(gap)),
         result.docsUrl());
+  }
+
+  /** Returns the options of a build that sets no parameter but for the comparison. */
+  static AnalysisOptions options(Comparison comparison) {
+    return new AnalysisOptions(
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        RuleSelection.NONE,
+        comparison);
   }
 
   /** Returns a check that has this result and uses no cache. */
