@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.knowledge.library;
 
-import java.util.List;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The traits that {@code library-methods.txt} gives to the methods of libraries. */
 public enum LibraryMethod {
@@ -84,13 +86,17 @@ public enum LibraryMethod {
   /** Ends the process. Listed by type. */
   EXITS;
 
-  private static final Map<String, List<LibraryMethod>> TRAITS =
+  private static final Map<String, Set<LibraryMethod>> TRAITS =
       NameTable.read(
-          "library-methods.txt", row -> row.stream().map(LibraryMethod::valueOf).toList());
+          "library-methods.txt",
+          row ->
+              row.stream()
+                  .map(LibraryMethod::valueOf)
+                  .collect(Collectors.toCollection(() -> EnumSet.noneOf(LibraryMethod.class))));
 
   /** Returns whether the methods of this name have the trait. */
   public boolean has(String method) {
-    List<LibraryMethod> traits = TRAITS.get(method);
+    Set<LibraryMethod> traits = TRAITS.get(method);
     return traits != null && traits.contains(this);
   }
 

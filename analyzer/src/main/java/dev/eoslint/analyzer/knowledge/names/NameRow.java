@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,6 +20,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A row of a table of names. The head of {@code guesses.txt} describes the format. */
 final class NameRow {
+  private static final int MOST_ANSWERS = 2_000;
+  private static final int LONGEST_NAME = 120;
+
+  /**
+   * A search asks about the same few names in each of its runs. The bounds keep an editor small.
+   */
+  private final Map<String, Boolean> answers = new ConcurrentHashMap<>();
+
   private final Map<String, List<String>> fields;
   private final Set<String> words;
   private final boolean partial;
@@ -78,8 +87,16 @@ final class NameRow {
     if (!words.isEmpty()) {
       return words.contains(name);
     }
+    Boolean known = answers.get(name);
+    if (known != null) {
+      return known;
+    }
     Matcher matcher = pattern().matcher(name);
-    return partial ? matcher.find() : matcher.matches();
+    boolean answer = partial ? matcher.find() : matcher.matches();
+    if (answers.size() < MOST_ANSWERS && name.length() <= LONGEST_NAME) {
+      answers.put(name, answer);
+    }
+    return answer;
   }
 
   /** Returns, for each match, the first group that takes part in it. */
