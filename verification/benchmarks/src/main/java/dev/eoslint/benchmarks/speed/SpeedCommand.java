@@ -124,6 +124,8 @@ public final class SpeedCommand implements Callable<Integer> {
     }
     out.printf("%n== Public trees: median seconds of %d rounds%n", rounds);
     out.print(SpeedReport.publicTrees(measured));
+    out.printf("%n== Cold runs that ask for less: seconds, and PMD / eoslint%n");
+    out.print(SpeedReport.modes(measured));
     out.flush();
   }
 
@@ -136,6 +138,9 @@ public final class SpeedCommand implements Callable<Integer> {
                 eoslint(SpeedReport.REPEATED, "check", "--fail-on=never"),
                 eoslint(),
                 eoslint(SpeedReport.VERSION, "--version")));
+    for (String options : SpeedReport.MODES) {
+      competitors.add(eoslint(options, ("check --no-cache --fail-on=never " + options).split(" ")));
+    }
     if (pmd.isPresent() && pmdRule.isPresent()) {
       Competitor cached =
           pmd(SpeedReport.PMD_CACHED, pmd.get(), pmdRule.get(), "--cache=" + pmdCache);

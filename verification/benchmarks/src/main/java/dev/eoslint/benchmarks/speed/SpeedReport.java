@@ -16,6 +16,11 @@ final class SpeedReport {
   static final String PMD_CACHED = "PMD cached";
   static final String REPEATED = "repeated";
   static final String VERSION = "--version";
+  static final List<String> MODES =
+      List.of(
+          "--select=main-checks",
+          "--min-severity=warning",
+          "--select=main-checks --min-severity=warning");
 
   static final String WITHOUT_JARS = "without jars";
   static final String COLD = "jars, cold cache";
@@ -74,6 +79,18 @@ final class SpeedReport {
                 tree.goal(),
                 pmdOver(measured, REPEATED),
                 decimal(measured.getOrDefault(EOSLINT, new Series()).peakMebibytes(), 0)));
+    return table.render();
+  }
+
+  /** Returns a row for each tree and each of the {@link #MODES}. */
+  static String modes(Map<PublicTree, Map<String, Series>> trees) {
+    TextTable table = new TextTable(2, "tree", "options", "cold", "PMD / cold");
+    trees.forEach(
+        (tree, measured) ->
+            MODES.forEach(
+                mode ->
+                    table.row(
+                        tree.repository(), mode, median(measured, mode), pmdOver(measured, mode))));
     return table.render();
   }
 

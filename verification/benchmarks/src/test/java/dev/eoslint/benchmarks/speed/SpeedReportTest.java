@@ -47,6 +47,16 @@ final class SpeedReportTest {
   }
 
   @Test
+  void comparesEachModeWithPmd() {
+    Map<String, Series> measured =
+        Map.of(SpeedReport.PMD, series(900, 6), "--min-severity=warning", series(90, 4));
+
+    assertThat(SpeedReport.modes(Map.of(new PublicTree("acme/shop", "abc", "1"), measured)))
+        .containsPattern("acme/shop +--min-severity=warning +4.00 +1.50")
+        .containsPattern("acme/shop +--select=main-checks +- +-");
+  }
+
+  @Test
   void leavesOutWhatWasNotMeasured() {
     Map<String, Series> measured = Map.of(SpeedReport.EOSLINT, series(90, 0.2));
 
