@@ -174,6 +174,7 @@ final class CheckCommand implements Command {
       result =
           new Checker(linter.get(), request)
               .withProgress(progress)
+              .comparingVerdicts(choices.stream().anyMatch(it -> it.format().comparesVerdicts()))
               .run(comparison)
               .withFixesBuilt();
     }

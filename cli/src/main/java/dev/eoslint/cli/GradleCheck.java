@@ -50,7 +50,13 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
     String inputs = inputs(request);
     Comparison comparison =
         new Comparison(!values.isOn("noBaseline"), values.value("changedSince"));
-    LintResult result = new Checker(linter.get(), request).run(comparison).withFixesBuilt();
+    LintResult result =
+        new Checker(linter.get(), request)
+            .comparingVerdicts(
+                Stream.concat(printed.stream(), files.values().stream())
+                    .anyMatch(ReportFormat::comparesVerdicts))
+            .run(comparison)
+            .withFixesBuilt();
 
     new RunDetails(build.arguments(), surroundings).ofVersions(result);
     LintSettings settings = request.settings();

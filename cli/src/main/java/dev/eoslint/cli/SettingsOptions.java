@@ -113,9 +113,12 @@ final class SettingsOptions {
         ALL.stream().filter(option -> !List.of(others).contains(option)).toList());
   }
 
-  /** Returns {@code request} without its minimum of severity, for a command that shows verdicts. */
+  /**
+   * Returns {@code request} for a command that shows verdicts, and so needs all pipelines searched.
+   */
   static LintRequest forVerdicts(LintRequest request) {
-    return request.withSettings(request.settings().withMinimumSeverity(Severity.INFO));
+    return request.withSettings(
+        request.settings().withMinimumSeverity(Severity.INFO).withSelective(false));
   }
 
   List<String> excludes() {

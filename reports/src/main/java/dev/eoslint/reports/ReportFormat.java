@@ -84,4 +84,9 @@ public enum ReportFormat {
         SarifOptions.reproducible(options.toolVersion())
             .withRepositoryRoot(SitePaths.repositoryOf(result)));
   }
+
+  /** Returns whether it lists the guarantees that are weaker than in the merge base. */
+  public boolean comparesVerdicts() {
+    return this == MARKDOWN;
+  }
 }

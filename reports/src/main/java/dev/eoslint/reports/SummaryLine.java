@@ -94,10 +94,7 @@ final class SummaryLine {
     addCount(parts, coverage.consumers(), "consumer");
     addCount(parts, coverage.streamsApplications(), "Streams application");
     if (coverage.pipelines() > 0) {
-      int unknown = coverage.unknownPipelines();
-      parts.add(
-          counted(coverage.pipelines(), "pipeline")
-              + (unknown == 0 ? "" : " (" + unknown + " with an unknown guarantee)"));
+      parts.add(counted(coverage.pipelines(), "pipeline") + withoutVerdict(result));
     }
     if (parts.isEmpty()) {
       boolean looksClean = result.summary().usesKafka() && result.findings().isEmpty();
@@ -110,6 +107,19 @@ final class SummaryLine {
                 + counted(coverage.partlyKnownClients(), "client")
                 + " are not fully known";
     return " Checked " + String.join(", ", parts) + partlyKnown + ".";
+  }
+
+  private static String withoutVerdict(LintResult result) {
+    int unknown = result.coverage().unknownPipelines();
+    long skipped = result.guarantees().pipelines().stream().filter(it -> !it.isSearched()).count();
+    List<String> parts = new ArrayList<>();
+    if (unknown > 0) {
+      parts.add(unknown + " with an unknown guarantee");
+    }
+    if (skipped > 0) {
+      parts.add(skipped + " not searched for losses");
+    }
+    return parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")";
   }
 
   private static String analyzed(LintResult result, Optional<Duration> elapsed) {

@@ -112,7 +112,8 @@ public final class ApplicationReader {
             libraries,
             dialects,
             options.progress(),
-            Map.of());
+            Map.of(),
+            options.demand());
     AnalyzedUnits analyzed =
         AnalyzedUnits.of(workspace, sources, kotlin.inPlaceOf(reported), options);
     List<UnitFacts> units = analyzed.units();

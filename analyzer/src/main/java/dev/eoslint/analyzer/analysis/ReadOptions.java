@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.kotlin.ClassLocations;
+import dev.eoslint.analyzer.model.Demand;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.source.Progress;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param cache what earlier analyses of the project have left
  * @param classPaths where the jars of the applications are
  * @param classes where compiled Kotlin is
+ * @param demand which flows to search
  */
 public record ReadOptions(
     Optional<KafkaVersion> kafkaVersion,
@@ -22,4 +24,5 @@ public record ReadOptions(
     Progress progress,
     AnalysisCache cache,
     ClassPaths classPaths,
-    ClassLocations classes) {}
+    ClassLocations classes,
+    Demand demand) {}

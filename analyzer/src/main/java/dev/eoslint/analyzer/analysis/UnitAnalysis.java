@@ -98,6 +98,7 @@ final class UnitAnalysis {
             workspace.libraries().keys(),
             versions,
             workspace.classPathOf(unit),
+            inputs.demand(),
             facts);
     // As in Spring, the conditions of a class are decided before it adds its property sources.
     this.configurations = withoutJars.with(Dialects.jarClasses(initial));

@@ -54,7 +54,7 @@ final class UnitCache {
       UnitFacts facts) {
 
     boolean holdsFor(UnitInputs current, Workspace workspace) {
-      return inputs.equals(current)
+      return inputs.cover(current)
           && reads.holdsIn(workspace.files().treeOf(current.visible()))
           && configuration.entrySet().stream()
               .allMatch(

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.analysis;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.library.ClassPath;
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.Demand;
 import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.project.AnalysisUnit;
@@ -19,6 +20,7 @@ import java.util.Optional;
  *
  * @param modules the class path, and then the modules whose folders enclose the unit
  * @param claimed what applications have covered of those modules
+ * @param demand which of its flows to search
  */
 record UnitInputs(
     AnalysisUnit unit,
@@ -26,7 +28,8 @@ record UnitInputs(
     KafkaVersions versions,
     List<String> activeProfiles,
     ClassPath classPath,
-    Claims claimed) {
+    Claims claimed,
+    Demand demand) {
 
   record VisibleModule(
       ApplicationModule module,
@@ -53,13 +56,27 @@ record UnitInputs(
         workspace.activeProfiles(),
         workspace.classPathOf(unit),
         Claims.union(
-            visible.stream().map(module -> claims.getOrDefault(module, Claims.NONE)).toList()));
+            visible.stream().map(module -> claims.getOrDefault(module, Claims.NONE)).toList()),
+        workspace
+            .demand()
+            .within(
+                entry ->
+                    workspace.files().treeOf(visible).file(entry.file()).isPresent()
+                        || entry.library().isPresent()));
   }
 
   private static KafkaVersions versionsOf(List<ApplicationModule> modules, KafkaVersions all) {
     Map<ApplicationModule, Optional<KafkaVersion>> own = new HashMap<>();
     modules.forEach(module -> own.compute(module, (key, none) -> all.ofModules().get(key)));
     return new KafkaVersions(all.assumed(), own);
+  }
+
+  /** Returns whether the facts for these inputs serve {@code other}, which may search less. */
+  boolean cover(UnitInputs other) {
+    return demand.covers(other.demand)
+        && other.equals(
+            new UnitInputs(
+                unit, modules, versions, activeProfiles, classPath, claimed, other.demand));
   }
 
   /** Returns the modules whose files the unit can read. */

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.infra.deployment.DeploymentEnvironment;
 import dev.eoslint.analyzer.library.ClassPath;
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.Demand;
 import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.ModuleFiles;
@@ -24,7 +25,8 @@ record Workspace(
     KnownLibraries libraries,
     List<Dialect> dialects,
     Progress progress,
-    Map<ApplicationModule, ClassPath> classPaths) {
+    Map<ApplicationModule, ClassPath> classPaths,
+    Demand demand) {
 
   ClassPath classPathOf(AnalysisUnit unit) {
     return classPaths.getOrDefault(unit.main(), ClassPath.UNKNOWN);
@@ -42,6 +44,7 @@ record Workspace(
         libraries,
         dialects,
         progress,
-        jars.classPaths());
+        jars.classPaths(),
+        demand);
   }
 }

@@ -144,6 +144,7 @@ final class BaselineMatch {
         (finding, key) ->
             matching
                 .counterpartOf(finding)
+                .filter(any -> scope.vouchesFor(finding))
                 .ifPresent(
                     line -> {
                       if (accepts(finding)) {
@@ -164,6 +165,7 @@ final class BaselineMatch {
    */
   List<FindingKey> newEntries(Predicate<Finding> toAdd) {
     return findings.keySet().stream()
+        .filter(scope::vouchesFor)
         .filter(each -> merged.containsKey(each) || (toAdd.test(each) && !accepts(each)))
         .map(this::key)
         .toList();

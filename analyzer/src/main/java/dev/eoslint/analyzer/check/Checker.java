@@ -35,12 +35,13 @@ public final class Checker {
   private final LintRequest request;
   private final Predicate<Path> reported;
   private final Progress progress;
-  private final BiFunction<LintRequest, Progress, LintResult> lint;
+  private final Optional<Function<LintRequest, LintResult>> delegate;
+  private final boolean comparesVerdicts;
   private final BaselineFile baseline;
 
   /** Creates a checker for all inputs of the request. */
   public Checker(Linter linter, LintRequest request) {
-    this(linter, request, file -> true, Progress.NONE, linter::lint);
+    this(linter, request, file -> true, Progress.NONE, Optional.empty(), true);
   }
 
   private Checker(
@@ -48,12 +49,14 @@ public final class Checker {
       LintRequest request,
       Predicate<Path> reported,
       Progress progress,
-      BiFunction<LintRequest, Progress, LintResult> lint) {
+      Optional<Function<LintRequest, LintResult>> delegate,
+      boolean comparesVerdicts) {
     this.linter = linter;
     this.request = request;
     this.reported = reported;
     this.progress = progress;
-    this.lint = lint;
+    this.delegate = delegate;
+    this.comparesVerdicts = comparesVerdicts;
     this.baseline =
         new BaselineFile(request.root().normalize(), request.folders().baselineFolder());
   }
@@ -63,17 +66,26 @@ public final class Checker {
    * baseline entry is added, dropped or called stale for the others.
    */
   public Checker restrictedTo(Predicate<Path> files) {
-    return new Checker(linter, request, files, progress, lint);
+    return new Checker(linter, request, files, progress, delegate, comparesVerdicts);
   }
 
   /** Returns a checker that reports its progress. */
   public Checker withProgress(Progress listener) {
-    return new Checker(linter, request, reported, listener, lint);
+    return new Checker(linter, request, reported, listener, delegate, comparesVerdicts);
   }
 
   /** Returns a checker that has {@code other}, such as a session, lint the project as it is now. */
   public Checker lintingWith(Function<LintRequest, LintResult> other) {
-    return new Checker(linter, request, reported, progress, (each, unused) -> other.apply(each));
+    return new Checker(linter, request, reported, progress, Optional.of(other), comparesVerdicts);
+  }
+
+  /**
+   * Returns a checker that is told whether the caller will ask for the weakened guarantees. If not,
+   * the merge base is analyzed only as deeply as the open findings need. They can still be asked
+   * for, at the cost of another run.
+   */
+  public Checker comparingVerdicts(boolean expected) {
+    return new Checker(linter, request, reported, progress, delegate, expected);
   }
 
   /** Returns a result whose open findings are the new ones. Nothing in the project is written. */
@@ -84,9 +96,11 @@ public final class Checker {
           comparison.changedSince().isPresent()
               ? Optional.of(MergeBase.find(request.root(), comparison.changedSince().get()))
               : Optional.empty();
-      return entries.isEmpty() && base.isEmpty()
-          ? lint.apply(request, progress)
-          : compare(entries, base);
+      LintResult result =
+          entries.isEmpty() && base.isEmpty()
+              ? lint(request, linter.forRevisions())
+              : compare(entries, base);
+      return result.withMinimumSeverity(request.settings().minimumSeverity());
     } catch (BaselineException | GitException unusable) {
       throw new CheckException(unusable);
     } catch (IOException failure) {
@@ -113,17 +127,27 @@ public final class Checker {
 
   private LintResult compare(Map<Integer, FindingKey> entries, Optional<MergeBase> base)
       throws GitException, IOException {
-    LintResult result = lint.apply(atAnyConfidence(), progress);
+    BiFunction<LintRequest, Progress, LintResult> revisions = linter.forRevisions();
+    LintResult result = lint(atAnyConfidence(), revisions);
     CurrentFindings keys = keysOf(result);
     BaselineMatch match = match(entries, keys, result);
+    MergeBaseRun run = new MergeBaseRun(revisions, linter.catalogue(), request, result);
     MergeBaseRun.Outcome earlier = MergeBaseRun.Outcome.NONE;
-    if (base.isPresent()
-        && !result.unfolded().stream().filter(this::isShown).allMatch(match::acceptsForCertain)) {
-      earlier = new MergeBaseRun(linter, request, result).compare(base.get(), keys, progress);
+    List<Finding> open =
+        result.unfolded().stream()
+            .filter(this::isShown)
+            .filter(Predicate.not(match::acceptsForCertain))
+            .toList();
+    if (base.isPresent() && !open.isEmpty()) {
+      earlier =
+          comparesVerdicts
+              ? run.compare(base.get(), keys, progress)
+              : run.compareOnly(
+                  open, open.stream().anyMatch(match::accepts), base.get(), keys, progress);
       // Otherwise a new finding could take the entry of an old one, and both would be left out.
       match = match(entries, keys.preferring(earlier.preexisting()::contains), result);
     } else if (base.isPresent()) {
-      earlier = new MergeBaseRun(linter, request, result).postpone(base.get());
+      earlier = run.postpone(base.get());
     }
     Predicate<Finding> accepted = base.isPresent() ? acceptedSince(earlier, match) : match::accepts;
     KnownFindings known =
@@ -135,13 +159,22 @@ public final class Checker {
         Stream.of(
                 earlier.notes(),
                 match.replacedEntries(baseline.pathInRoot(), this::isShown),
-                match.vagueEntries(baseline.pathInRoot(), known.baselined()))
+                match.vagueEntries(
+                    baseline.pathInRoot(),
+                    known.baselined().stream().filter(this::isAskedFor).toList()))
             .flatMap(List::stream)
             .toList();
     return result
         .withKnown(known, notes)
         .withGuarantees(result.guarantees().since(earlier.verdicts()))
         .withMinimumConfidence(request.settings().minimumConfidence());
+  }
+
+  private LintResult lint(
+      LintRequest current, BiFunction<LintRequest, Progress, LintResult> revisions) {
+    return delegate.isPresent()
+        ? delegate.get().apply(current)
+        : revisions.apply(current, progress);
   }
 
   /** The merge base tells what an entry of an earlier release does not. */
@@ -156,7 +189,7 @@ public final class Checker {
   private BaselineUpdate updateBaseline(Predicate<Finding> toAdd) throws CheckException {
     try {
       Map<Integer, FindingKey> entries = baseline.read();
-      LintResult result = lint.apply(atAnyConfidence(), progress);
+      LintResult result = lint(atAnyConfidence(), linter.forRevisions());
       CurrentFindings keys = keysOf(result);
       BaselineMatch match = match(entries, keys, result);
       List<FindingKey> added = match.newEntries(toAdd);
@@ -164,7 +197,11 @@ public final class Checker {
       List<FindingKey> updated = Stream.concat(kept.stream(), added.stream()).toList();
       baseline.write(updated);
       return new BaselineUpdate(
-          baseline.path(), updated.size(), added.size(), entries.size() - kept.size(), result);
+          baseline.path(),
+          updated.size(),
+          added.size(),
+          entries.size() - kept.size(),
+          result.withMinimumSeverity(request.settings().minimumSeverity()));
     } catch (BaselineException unusable) {
       throw new CheckException(unusable);
     }
@@ -197,7 +234,12 @@ public final class Checker {
 
   private boolean isShown(Finding finding) {
     return finding.confidence().isAtLeast(request.settings().minimumConfidence())
+        && isAskedFor(finding)
         && isReported(finding.site().file());
+  }
+
+  private boolean isAskedFor(Finding finding) {
+    return finding.severity().isAtLeast(request.settings().minimumSeverity());
   }
 
   private boolean isReported(String file) {

@@ -7,10 +7,13 @@ import dev.eoslint.analyzer.git.GitException;
 import dev.eoslint.analyzer.git.MergeBase;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.RuleCatalogue;
+import dev.eoslint.analyzer.lint.suppression.SiblingRules;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.RelevantFiles;
@@ -19,18 +22,29 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Lints a copy of the merge base to learn which findings were there before. A diff cannot tell: a
  * change in one file causes findings in others.
+ *
+ * @param revisions has linted the current revision, and reuses the modules that the change has not
+ *     touched
  */
-record MergeBaseRun(Linter linter, LintRequest request, LintResult current) {
+record MergeBaseRun(
+    BiFunction<LintRequest, Progress, LintResult> revisions,
+    RuleCatalogue catalogue,
+    LintRequest request,
+    LintResult current) {
 
   /**
    * The result of a comparison.
@@ -73,6 +87,42 @@ record MergeBaseRun(Linter linter, LintRequest request, LintResult current) {
         });
   }
 
+  /**
+   * Looks only for findings of the rules and severities of those that are {@code open}.
+   *
+   * @param vague whether a baseline entry without a severity accepts one of them, so that it
+   *     matters whether that was an info before
+   */
+  Outcome compareOnly(
+      List<Finding> open, boolean vague, MergeBase base, CurrentFindings keys, Progress progress)
+      throws GitException, IOException {
+    Set<String> rules =
+        open.stream().map(each -> SiblingRules.generalOf(each.rule())).collect(Collectors.toSet());
+    if (rules.contains(RunScope.UNUSED_SUPPRESSION)) {
+      return compare(base, keys, progress);
+    }
+    Severity lowest =
+        open.stream()
+            .flatMap(each -> Stream.of(each.severity(), current.mistakes().defaultSeverityOf(each)))
+            .min(Comparator.naturalOrder())
+            .filter(any -> !vague)
+            .orElse(Severity.INFO);
+    LintSettings narrow =
+        request
+            .settings()
+            .withoutRules(
+                catalogue.names().stream()
+                    .filter(rule -> !rules.contains(SiblingRules.generalOf(rule)))
+                    .toList())
+            .withMinimumSeverity(lowest)
+            .withSelective(true);
+    Outcome found =
+        new MergeBaseRun(revisions, catalogue, request.withSettings(narrow), current)
+            .compare(base, keys, progress);
+    return new Outcome(
+        found.preexisting(), found.worsened(), found.notes(), postpone(base).verdicts());
+  }
+
   Outcome compare(MergeBase base, CurrentFindings keys, Progress progress)
       throws GitException, IOException {
     Map<String, String> renames = base.renames();
@@ -87,7 +137,7 @@ record MergeBaseRun(Linter linter, LintRequest request, LintResult current) {
       EarlierRequest earlier = new EarlierRequest(request, current, copy, files);
       Set<String> added = request.settings().runtime().peers().isEmpty() ? Set.of() : base.added();
       return match(
-          linter.lint(earlier.create(renames, added, linter.catalogue()), progress),
+          revisions.apply(earlier.create(renames, added, catalogue), progress),
           renames,
           keys,
           kotlin);

@@ -5,8 +5,11 @@ import dev.eoslint.analyzer.kotlin.KotlinText;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
+import dev.eoslint.analyzer.lint.suppression.SiblingRules;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RuleDescription;
+import dev.eoslint.analyzer.rule.Severity;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -16,12 +19,13 @@ import java.util.stream.Collectors;
 final class RunScope {
 
   /** Its findings disappear when the suppressed rule does not run. */
-  private static final String UNUSED_SUPPRESSION = "unused-suppression";
+  static final String UNUSED_SUPPRESSION = "unused-suppression";
 
   private final LintResult result;
   private final Predicate<FindingKey> reported;
   private final Set<String> rules;
   private final boolean complete;
+  private final Severity minimum;
 
   RunScope(
       LintResult result,
@@ -29,16 +33,24 @@ final class RunScope {
       LintSettings settings,
       Predicate<String> reported) {
     this.result = result;
+    this.minimum = settings.minimumSeverity();
     this.complete = isComplete(result);
     this.reported =
         entry ->
             reported.test(entry.file())
+                && entry.extent().stream().allMatch(it -> it.severity().isAtLeast(minimum))
                 && catalogue.reportsIn(entry.rule(), entry.file(), settings);
     this.rules =
         result.rules().stream()
             .map(RuleDescription::name)
             .collect(Collectors.toCollection(HashSet::new));
-    if (!rules.containsAll(catalogue.onByDefault())) {
+    // The finding of an entry can also be one that another rule has taken over.
+    Set<String> partial =
+        result.coverage().partialRules().stream()
+            .map(SiblingRules::generalOf)
+            .collect(Collectors.toSet());
+    rules.removeIf(rule -> partial.contains(SiblingRules.generalOf(rule)));
+    if (!rules.containsAll(catalogue.onByDefault()) || minimum != Severity.INFO) {
       rules.remove(UNUSED_SUPPRESSION);
     }
   }
@@ -54,6 +66,11 @@ final class RunScope {
                 gap ->
                     gap.kind() == CoverageGap.Kind.UNSUPPORTED_LANGUAGE
                         && KotlinText.isKotlin(gap.site().file()));
+  }
+
+  /** A finding below the minimum severity may be one that a search would have refuted. */
+  boolean vouchesFor(Finding finding) {
+    return finding.severity().isAtLeast(minimum);
   }
 
   boolean isComplete() {

@@ -17,4 +17,9 @@ public interface Adviser {
    */
   List<AroundAdvice> around(
       MethodSymbol method, Frame frame, Function<MethodSymbol, Routine> lower);
+
+  /** Returns whether its advice can move a call of {@code method} to another thread. */
+  default boolean mayRunElsewhere(MethodSymbol method) {
+    return false;
+  }
 }

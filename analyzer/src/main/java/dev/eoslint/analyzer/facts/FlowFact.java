@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.DeadBranch;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Review;
 import dev.eoslint.analyzer.model.Site;
@@ -13,6 +14,7 @@ import dev.eoslint.analyzer.model.UsedGuess;
 import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +45,7 @@ public final class FlowFact implements Frame.Processing {
   private final Set<Suspect> suspects = new LinkedHashSet<>();
   private final Set<DeadBranch> deadBranches = new LinkedHashSet<>();
   private final Set<UsedGuess> guesses = new LinkedHashSet<>();
+  private final Set<FlowTrait> unsearched = EnumSet.noneOf(FlowTrait.class);
   private Optional<Flow.PlugIn> plugIn = Optional.empty();
 
   /** As {@link Flow.Output}. */
@@ -227,6 +230,11 @@ public final class FlowFact implements Frame.Processing {
     }
   }
 
+  /** Says that the run has no use for a search of this flow, which has these traits. */
+  public void isNotSearched(Set<FlowTrait> traits) {
+    unsearched.addAll(traits);
+  }
+
   public Review review() {
     return new Review(
         List.copyOf(walked),
@@ -234,6 +242,7 @@ public final class FlowFact implements Frame.Processing {
         List.copyOf(deadBranches),
         guesses.stream()
             .sorted(Comparator.comparing(UsedGuess::site).thenComparing(UsedGuess::id))
-            .toList());
+            .toList(),
+        unsearched);
   }
 }

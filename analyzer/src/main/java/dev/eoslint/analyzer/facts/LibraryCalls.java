@@ -31,8 +31,19 @@ public final class LibraryCalls {
     NEW_TRANSACTION
   }
 
-  /** A call. Its type is qualified, and empty if it is not known. */
-  public record Call(Site site, String type, String method, int arguments, Role role, Frame frame) {
+  /**
+   * A call. Its type is qualified, and empty if it is not known.
+   *
+   * @param takesObject whether its first argument is an object or a function of the program
+   */
+  public record Call(
+      Site site,
+      String type,
+      String method,
+      int arguments,
+      boolean takesObject,
+      Role role,
+      Frame frame) {
     public String simpleType() {
       return type.substring(type.lastIndexOf('.') + 1);
     }
@@ -54,6 +65,7 @@ public final class LibraryCalls {
                 call.typeName(),
                 call.method(),
                 call.arguments().size(),
+                call.arguments().stream().limit(1).anyMatch(first -> !first.references().isEmpty()),
                 role.get(),
                 call.frame()));
   }

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -18,9 +19,12 @@ import java.util.stream.Stream;
  * @param partlyKnownClients how many of the producers, consumers and Streams applications have
  *     settings that the sources do not fully determine
  * @param gaps what was not checked, in natural order
- * @param unknownPipelines how many of the pipelines have the verdict {@code unknown}
+ * @param unknownPipelines how many of the pipelines were searched and have the verdict {@code
+ *     unknown}
  * @param gapsWithFinding the gaps of verdicts whose problem a finding or a headline gap reports, in
  *     natural order; they are not among {@code gaps}
+ * @param partialRules the rules that may have findings below the minimum severity, which the result
+ *     lacks
  */
 public record Coverage(
     int producers,
@@ -30,7 +34,8 @@ public record Coverage(
     int partlyKnownClients,
     List<CoverageGap> gaps,
     int unknownPipelines,
-    List<CoverageGap> gapsWithFinding) {
+    List<CoverageGap> gapsWithFinding,
+    Set<String> partialRules) {
 
   /** No clients and no gaps. */
   public static final Coverage EMPTY = new Coverage(0, 0, 0, 0, 0, List.of());
@@ -38,6 +43,29 @@ public record Coverage(
   public Coverage {
     gaps = gaps.stream().distinct().sorted().toList();
     gapsWithFinding = gapsWithFinding.stream().distinct().sorted().toList();
+    partialRules = Set.copyOf(partialRules);
+  }
+
+  /** Creates the coverage of a run that lacks no finding. */
+  public Coverage(
+      int producers,
+      int consumers,
+      int streamsApplications,
+      int pipelines,
+      int partlyKnownClients,
+      List<CoverageGap> gaps,
+      int unknownPipelines,
+      List<CoverageGap> gapsWithFinding) {
+    this(
+        producers,
+        consumers,
+        streamsApplications,
+        pipelines,
+        partlyKnownClients,
+        gaps,
+        unknownPipelines,
+        gapsWithFinding,
+        Set.of());
   }
 
   /** Creates a coverage in which no gap has a finding. */
@@ -102,7 +130,21 @@ public record Coverage(
         partlyKnownClients,
         others,
         unknownPipelines,
-        withFinding);
+        withFinding,
+        partialRules);
+  }
+
+  Coverage withPartialRules(Set<String> rules) {
+    return new Coverage(
+        producers,
+        consumers,
+        streamsApplications,
+        pipelines,
+        partlyKnownClients,
+        gaps,
+        unknownPipelines,
+        gapsWithFinding,
+        rules);
   }
 
   /** Returns the gaps at the given sites, and counts only those of {@code all} that start there. */
@@ -116,12 +158,16 @@ public record Coverage(
         partlyKnownClients,
         gaps.stream().filter(gap -> sites.test(gap.site())).toList(),
         unknownPipelines - unknownAmong(dropped),
-        gapsWithFinding.stream().filter(gap -> sites.test(gap.site())).toList());
+        gapsWithFinding.stream().filter(gap -> sites.test(gap.site())).toList(),
+        partialRules);
   }
 
   static int unknownAmong(List<PipelineVerdict> pipelines) {
     return (int)
-        pipelines.stream().filter(each -> each.verdict().guarantee() == Guarantee.UNKNOWN).count();
+        pipelines.stream()
+            .filter(PipelineVerdict::isSearched)
+            .filter(each -> each.verdict().guarantee() == Guarantee.UNKNOWN)
+            .count();
   }
 
   /** Returns whether Kafka is used from an unsupported language or framework. */

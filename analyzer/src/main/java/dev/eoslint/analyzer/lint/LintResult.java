@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -256,6 +257,33 @@ public record LintResult(
   /** Returns this result without the findings of lower confidence. */
   public LintResult withMinimumConfidence(Confidence minimum) {
     return filter(finding -> finding.confidence().isAtLeast(minimum), site -> true);
+  }
+
+  /**
+   * Returns this result without the findings of lower severity. A finding that stays keeps all its
+   * parts.
+   */
+  public LintResult withMinimumSeverity(Severity minimum) {
+    Predicate<Finding> kept = finding -> finding.severity().isAtLeast(minimum);
+    Set<String> partial = new HashSet<>(coverage.partialRules());
+    findings.stream()
+        .filter(kept.negate())
+        .flatMap(finding -> finding.unfolded().stream())
+        .forEach(part -> partial.add(part.rule()));
+    return new LintResult(
+        root,
+        findings.stream().filter(kept).toList(),
+        suppressed.stream().filter(each -> kept.test(each.finding())).toList(),
+        notices,
+        rules,
+        summary,
+        sources,
+        coverage.withPartialRules(partial),
+        docsUrl,
+        known.filter(kept),
+        guarantees,
+        fixes,
+        mistakes);
   }
 
   private LintResult filter(Predicate<Finding> kept, Predicate<Site> sites) {

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.lint.peer.PeerFiles;
 import dev.eoslint.analyzer.lint.suppression.SuppressionReader;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Demand;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.KafkaVersions;
@@ -66,6 +67,7 @@ final class LintRun {
   private final LintSettings settings;
   private final List<RuleDescription> active;
 
+  private final Demands demands;
   private final Set<Notice> notices = new TreeSet<>();
 
   private PeerFiles peerFiles = PeerFiles.NONE;
@@ -83,6 +85,7 @@ final class LintRun {
     this.selection = new Selection(request);
     this.settings = SettingsFile.relativeTo(request.root(), request.settings());
     this.active = catalogue.active(settings);
+    this.demands = new Demands(rules, active, settings);
   }
 
   /** Reads the maps of the peers. It comes first, as they are not among the files of the run. */
@@ -106,7 +109,16 @@ final class LintRun {
         settings.includeTests());
   }
 
+  /** Returns the result, with those findings below the minimum severity that it has met. */
   LintResult result(Project project, SourceReader reader, AnalysisCache cache, Progress progress) {
+    boolean promised =
+        !settings.guarantees().isEmpty() || PromiseComment.mayBeIn(project.sources());
+    return result(project, reader, cache, progress, demands.initial(promised));
+  }
+
+  private LintResult result(
+      Project project, SourceReader reader, AnalysisCache cache, Progress progress, Demand demand) {
+    notices.clear();
     SourceTree sources = project.sources();
     List<SourceFile> reported =
         sources.files().stream().filter(file -> selection.contains(file.path())).toList();
@@ -122,7 +134,8 @@ final class LintRun {
                 cache,
                 classPaths(),
                 new ClassLocations(
-                    request.modules(), settings.libraries().classes(), request.buffers())));
+                    request.modules(), settings.libraries().classes(), request.buffers()),
+                demand));
     progress.checkCancelled();
     redaction = new Redaction(SecretSearch.of(read.application(), sources));
     Neighborhood neighborhood = neighborhood(project, read.application());
@@ -147,6 +160,10 @@ final class LintRun {
     LibraryProblems libraries = new LibraryProblems(amongPeers.flows(), amongPeers.peers());
     RuleRunner runner = new RuleRunner(active, stakes, libraries, findings, notices::add);
     List<Finding> judged = runner.judge(rules, amongPeers);
+    Demand wider = demands.widened(demand, judged, amongPeers.flows());
+    if (!wider.equals(demand)) {
+      return result(project, reader, cache, progress, wider);
+    }
     judged.addAll(
         runner.judge(
             UnmetGuarantee.class,
@@ -164,7 +181,8 @@ final class LintRun {
     notices.removeIf(notice -> !notice.site().equals(NO_FILE) && !isOwnAndSelected(notice.site()));
     Coverage coverage =
         new CoverageSurvey(sources, selection::contains)
-            .of(read, notices, verdicts.flows(), verdicts.reported());
+            .of(read, notices, verdicts.flows(), verdicts.reported())
+            .withPartialRules(demands.unfinished(amongPeers.flows()));
     boolean usesKafka = read.usesKafka() || coverage.hasUnsupportedCode();
     Optional<SkippedKafkaFile> skipped =
         usesKafka ? Optional.empty() : reader.skippedKafkaFile(sources);

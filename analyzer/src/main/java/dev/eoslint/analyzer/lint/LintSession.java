@@ -43,9 +43,9 @@ public final class LintSession {
       ProjectReader projects,
       AnalysisCache analysis) {
 
-    static Memory of(SourceRequest scope, List<DeclaredClient> clients) {
+    static Memory of(SourceRequest scope, List<DeclaredClient> clients, AnalysisCache analysis) {
       SourceReader sources = new SourceReader(scope);
-      return new Memory(scope, clients, sources, new ProjectReader(sources), new AnalysisCache());
+      return new Memory(scope, clients, sources, new ProjectReader(sources), analysis);
     }
   }
 
@@ -72,6 +72,12 @@ public final class LintSession {
 
   /** Lints like {@link Linter#lint(LintRequest, Progress)}. */
   public synchronized LintResult lint(LintRequest request, Progress progress) {
+    return lintUnfiltered(request, progress)
+        .withMinimumSeverity(request.settings().minimumSeverity());
+  }
+
+  /** Also returns the findings below the minimum severity that the run has met on its way. */
+  synchronized LintResult lintUnfiltered(LintRequest request, Progress progress) {
     LintRun run = runs.apply(request);
     peers = run.readPeers(peers);
     Memory current = memoryFor(run.scope(), request.settings().clients());
@@ -104,11 +110,11 @@ public final class LintSession {
   }
 
   private Memory memoryFor(SourceRequest scope, List<DeclaredClient> clients) {
-    if (resetWanted.getAndSet(false)
-        || memory == null
-        || !memory.scope().equals(scope)
-        || !memory.clients().equals(clients)) {
-      memory = Memory.of(scope, clients);
+    if (resetWanted.getAndSet(false) || memory == null || !memory.clients().equals(clients)) {
+      memory = Memory.of(scope, clients, new AnalysisCache());
+    } else if (!memory.scope().equals(scope)) {
+      // A copy of another revision has most modules in common with the project.
+      memory = Memory.of(scope, clients, memory.analysis());
     }
     return memory;
   }

@@ -37,6 +37,8 @@ import java.util.function.Consumer;
  * @param libraries whether and from where the code of dependencies is read
  * @param strict whether warnings keep their severity whatever their evidence class
  * @param minimumSeverity findings of a lower severity are neither looked for nor reported
+ * @param selective whether the rules were chosen for this run alone, so that pipelines which none
+ *     of them needs may stay without a verdict
  */
 public record LintSettings(
     List<String> excludes,
@@ -53,7 +55,8 @@ public record LintSettings(
     List<GuaranteeSetting> guarantees,
     LibrarySettings libraries,
     boolean strict,
-    Severity minimumSeverity) {
+    Severity minimumSeverity,
+    boolean selective) {
 
   /** Copies the collections. */
   public LintSettings {
@@ -95,7 +98,8 @@ public record LintSettings(
         guarantees,
         libraries,
         strict,
-        Severity.INFO);
+        Severity.INFO,
+        false);
   }
 
   /** Creates settings that are not strict. */
@@ -257,6 +261,11 @@ public record LintSettings(
     return with(copy -> copy.minimumSeverity = minimum);
   }
 
+  /** Returns these settings with or without the verdicts that no active rule needs. */
+  public LintSettings withSelective(boolean on) {
+    return with(copy -> copy.selective = on);
+  }
+
   /** Returns these settings for an application that runs with this version of Kafka's clients. */
   public LintSettings withKafkaVersion(KafkaVersion version) {
     return with(copy -> copy.kafkaVersion = Optional.of(version));
@@ -371,7 +380,8 @@ public record LintSettings(
         copy.guarantees,
         copy.libraries,
         copy.strict,
-        copy.minimumSeverity);
+        copy.minimumSeverity,
+        copy.selective);
   }
 
   private final class MutableCopy {
@@ -389,6 +399,7 @@ public record LintSettings(
     List<GuaranteeSetting> guarantees = guarantees();
     LibrarySettings libraries = libraries();
     boolean strict = strict();
+    boolean selective = selective();
     Severity minimumSeverity = minimumSeverity();
   }
 }

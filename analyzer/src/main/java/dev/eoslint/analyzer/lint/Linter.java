@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.analysis.ReadOptions;
 import dev.eoslint.analyzer.coverage.UnsupportedCode;
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
@@ -18,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -95,6 +97,23 @@ public final class Linter {
     } finally {
       session.close();
     }
+  }
+
+  /**
+   * Returns what lints several revisions of a project for a comparison, and analyzes the modules
+   * that they have in common once. Its results are not cut at the minimum severity, since a finding
+   * that has become an info must not be taken for another one.
+   */
+  @Internal
+  public BiFunction<LintRequest, Progress, LintResult> forRevisions() {
+    LintSession session = openSession();
+    return (request, progress) -> {
+      try {
+        return session.lintUnfiltered(request, progress);
+      } finally {
+        session.close();
+      }
+    };
   }
 
   /** Returns a session, which reuses its earlier runs where an edit does not affect them. */

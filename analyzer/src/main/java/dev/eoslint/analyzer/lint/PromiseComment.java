@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.source.Derivation;
 import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -56,6 +58,17 @@ record PromiseComment(Site site, Optional<String> word, Site scope) {
                 .filter(file -> kotlin.contains(file.path())))
         .flatMap(file -> sources.derived(file, IN_FILE).stream())
         .toList();
+  }
+
+  /** Returns whether the sources have one, before it is known which Kotlin files are read. */
+  static boolean mayBeIn(SourceTree sources) {
+    return !in(
+            sources,
+            sources.mattering(FileKind.OTHER_JVM_SOURCE).stream()
+                .map(SourceFile::path)
+                .filter(KotlinText::isKotlin)
+                .collect(Collectors.toSet()))
+        .isEmpty();
   }
 
   private static List<PromiseComment> in(SourceText text) {

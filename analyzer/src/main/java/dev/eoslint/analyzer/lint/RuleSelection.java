@@ -36,6 +36,7 @@ public record RuleSelection(List<String> select, List<String> ignore) {
    */
   public LintSettings over(LintSettings settings, RuleCatalogue catalogue) {
     return (select.isEmpty() ? settings : settings.withOnlyRules(select, catalogue))
+        .withSelective(settings.selective() || !equals(NONE))
         .withoutRules(
             ignore.stream()
                 .flatMap(name -> catalogue.rulesNamed(name).stream())

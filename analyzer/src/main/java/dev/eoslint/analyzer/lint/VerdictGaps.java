@@ -32,6 +32,10 @@ final class VerdictGaps {
     }
     for (PipelineVerdict pipeline : pipelines) {
       for (Grounds.Gap open : pipeline.verdict().grounds().gaps()) {
+        if (open.kind() == Grounds.GapKind.NOT_SEARCHED) {
+          // The user has chosen that, and the summary says it.
+          continue;
+        }
         CoverageGap gap =
             byPlace.getOrDefault(
                 new Place(open.site(), open.remedy()),
@@ -56,7 +60,7 @@ final class VerdictGaps {
       case UNSEEN_CODE -> Kind.UNSEEN_CODE;
       case ANALYSIS_LIMIT, UNREACHED_CALL -> Kind.ANALYSIS_LIMIT;
       case UNKNOWN_SETTING -> Kind.UNKNOWN_SETTING;
-      case UNDECIDED, FINDING, REJECTED_CALL, UNKNOWN_CONDITION -> Kind.UNDECIDED;
+      case UNDECIDED, FINDING, REJECTED_CALL, UNKNOWN_CONDITION, NOT_SEARCHED -> Kind.UNDECIDED;
     };
   }
 }

@@ -120,7 +120,9 @@ public record Grounds(
     /** A harm depends on a condition whose outcome is not known. */
     UNKNOWN_CONDITION,
     /** No failure was tried at a call. */
-    UNREACHED_CALL
+    UNREACHED_CALL,
+    /** The run asked for no finding that a search of the pipeline could give. */
+    NOT_SEARCHED
   }
 
   /** What a failure can do to a record. */

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.model;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * What the suspect pass has made of a flow.
@@ -9,12 +10,14 @@ import java.util.List;
  * @param suspects in the order of their sites
  * @param deadBranches the code with work that it is taken never to run
  * @param guesses what it has guessed from names, in the order of their sites
+ * @param unsearched the traits of a flow that the run did not search; empty if it did
  */
 public record Review(
     List<Site> code,
     List<Suspect> suspects,
     List<DeadBranch> deadBranches,
-    List<UsedGuess> guesses) {
+    List<UsedGuess> guesses,
+    @Internal Set<FlowTrait> unsearched) {
 
   /** That of a flow without code. */
   public static final Review NONE = new Review(List.of(), List.of());
@@ -25,6 +28,16 @@ public record Review(
     suspects = List.copyOf(suspects);
     deadBranches = List.copyOf(deadBranches);
     guesses = List.copyOf(guesses);
+    unsearched = Set.copyOf(unsearched);
+  }
+
+  /** Creates that of a flow that was searched. */
+  public Review(
+      List<Site> code,
+      List<Suspect> suspects,
+      List<DeadBranch> deadBranches,
+      List<UsedGuess> guesses) {
+    this(code, suspects, deadBranches, guesses, Set.of());
   }
 
   /** Creates one without guesses. */
@@ -35,5 +48,10 @@ public record Review(
   /** Creates one without dead branches. */
   public Review(List<Site> code, List<Suspect> suspects) {
     this(code, suspects, List.of());
+  }
+
+  /** Returns whether the run has looked for losses and duplicates in the flow. */
+  public boolean isSearched() {
+    return unsearched.isEmpty();
   }
 }

@@ -7,7 +7,9 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.FlowFacts;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Demand;
 import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.pipeline.call.CallDefaults;
@@ -20,6 +22,7 @@ import dev.eoslint.analyzer.pipeline.evidence.MemoryState;
 import dev.eoslint.analyzer.pipeline.evidence.Outputs;
 import dev.eoslint.analyzer.pipeline.evidence.UnsavedChanges;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
+import dev.eoslint.analyzer.pipeline.program.FlowTraits;
 import dev.eoslint.analyzer.pipeline.program.Ownership;
 import dev.eoslint.analyzer.pipeline.program.Programs;
 import dev.eoslint.analyzer.pipeline.search.HazardGrounds;
@@ -32,13 +35,14 @@ import dev.eoslint.analyzer.pipeline.suspect.TrustedResults;
 import dev.eoslint.analyzer.source.Workers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
  * Takes the flows of one unit from their recorded events to their losses and the evidence for their
  * verdicts.
  */
-record FlowAnalysis(FactCollector facts, CallDefaults defaults, ClassPathHint hint) {
+record FlowAnalysis(FactCollector facts, CallDefaults defaults, ClassPathHint hint, Demand demand) {
 
   void run() {
     Ownership ownership = new Ownership(facts);
@@ -61,7 +65,7 @@ record FlowAnalysis(FactCollector facts, CallDefaults defaults, ClassPathHint hi
     for (FlowCode code : flows) {
       code.reached().forEach(code.flow()::reaches);
       code.trace().givenUp().map(FlowFacts::givenUp).ifPresent(code.flow()::note);
-      guarded(code, () -> searches.add(PreparedSearch.of(code, Programs.of(code))));
+      guarded(code, () -> searches.add(prepare(code)));
     }
     List<Supplier<List<Result>>> results = Workers.map(searches, 1, FlowAnalysis::outcomeOf);
     for (int index = 0; index < searches.size(); index++) {
@@ -69,6 +73,18 @@ record FlowAnalysis(FactCollector facts, CallDefaults defaults, ClassPathHint hi
       Supplier<List<Result>> result = results.get(index);
       guarded(search.code(), () -> complete(search, flows, result.get(), hazards));
     }
+  }
+
+  private PreparedSearch prepare(FlowCode code) {
+    List<Programs.Plan> plans = Programs.of(code);
+    if (!demand.equals(Demand.EVERYTHING)) {
+      Set<FlowTrait> traits = FlowTraits.of(code, plans);
+      if (!demand.includes(code.flow().entry(), traits)) {
+        code.flow().isNotSearched(traits);
+        return PreparedSearch.skipped(code);
+      }
+    }
+    return PreparedSearch.of(code, plans);
   }
 
   /**
@@ -122,9 +138,12 @@ record FlowAnalysis(FactCollector facts, CallDefaults defaults, ClassPathHint hi
     Search search = Search.of(prepared, results, hazards);
     FlowCode code = prepared.code();
     FlowFact flow = code.flow();
-    new Decision(code, search, facts, flows).decide(Suspects.of(code, prepared.plans(), defaults));
-    code.trace().guesses().forEach(flow::guessed);
-    DeadBranches.of(prepared, flows, defaults).forEach(flow::skips);
+    if (!prepared.skipped()) {
+      new Decision(code, search, facts, flows)
+          .decide(Suspects.of(code, prepared.plans(), defaults));
+      code.trace().guesses().forEach(flow::guessed);
+      DeadBranches.of(prepared, flows, defaults).forEach(flow::skips);
+    }
     new Outputs(code, search).find().forEach(flow::add);
     new Effects(code, search, facts.flows()).addTo(flow);
     new UnsavedChanges(code, facts).addTo(flow);

@@ -82,7 +82,7 @@ public final class FlowDialect implements Dialect {
 
       @Override
       public void conclude() {
-        new FlowAnalysis(facts, defaults, new ClassPathHint(module)).run();
+        new FlowAnalysis(facts, defaults, new ClassPathHint(module), module.demand()).run();
       }
     };
   }

@@ -68,8 +68,13 @@ public final class ReadSet {
       return false;
     }
     for (int index = 0; index < current.size(); index++) {
-      if (current.get(index) != revisions.get(index)
-          && isAffected(revisions.get(index), current.get(index))) {
+      Revision before = revisions.get(index);
+      Revision after = current.get(index);
+      if (before.isCopiedTo(after)) {
+        if (read.contains(before)) {
+          read.add(after);
+        }
+      } else if (before != after && isAffected(before, after)) {
         return false;
       }
     }
@@ -79,7 +84,7 @@ public final class ReadSet {
 
   private boolean isAffected(Revision before, Revision after) {
     return read.contains(before)
-        || !before.file().equals(after.file())
+        || !before.isOfSameFileAs(after)
         || (after.file().kind() == FileKind.JAVA && changesSearch(before, after))
         || summaries.getOrDefault(after.file().path(), Set.of()).stream()
             .anyMatch(summary -> !before.derived(summary).equals(after.derived(summary)));

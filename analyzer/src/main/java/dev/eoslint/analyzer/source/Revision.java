@@ -70,6 +70,23 @@ final class Revision {
     return this;
   }
 
+  /** Returns whether {@code other} is the same file with the same bytes, in a copy of the tree. */
+  boolean isCopiedTo(Revision other) {
+    return checksum == other.checksum
+        && !file.location().equals(other.file.location())
+        && isOfSameFileAs(other)
+        && !isFaulty();
+  }
+
+  /** Returns whether both are of one file, which can be in two copies of the tree. */
+  boolean isOfSameFileAs(Revision other) {
+    return file.path().equals(other.file.path())
+        && file.kind() == other.file.kind()
+        && file.test() == other.file.test()
+        && file.matters() == other.file.matters()
+        && (!file.isInLibrary() || file.location().equals(other.file.location()));
+  }
+
   /**
    * Returns whether a reader gave up on the file. That depends on what was asked of it, so such a
    * revision serves one run only.

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -30,6 +31,12 @@ import java.util.stream.Stream;
 
 /** Joins the outputs and effects of all flows of one pipeline into its verdict. */
 final class PipelineJudge {
+
+  private static final Set<Grounds.GapKind> UNREAD =
+      Set.of(
+          Grounds.GapKind.UNSEEN_CODE,
+          Grounds.GapKind.ANALYSIS_LIMIT,
+          Grounds.GapKind.UNKNOWN_SETTING);
 
   private final NamedPipeline pipeline;
   private final Surroundings surroundings;
@@ -70,7 +77,7 @@ final class PipelineJudge {
         sent,
         changed,
         whole,
-        Advisor.on(flow, whole),
+        isSearched() ? Advisor.on(flow, whole) : List.of(),
         promises,
         pipeline.flows().stream().flatMap(PipelineJudge::extent).distinct().sorted().toList());
   }
@@ -127,6 +134,9 @@ final class PipelineJudge {
 
   /** A verdict that rules out any harm does so only if the dead branches are dead. */
   private Verdict verdict(Grounds grounds) {
+    if (!isSearched()) {
+      return withoutSearch(grounds);
+    }
     Verdict verdict = Verdict.of(SecondaryGaps.foldedIn(grounds));
     if (Guarantee.NONE.satisfies(verdict.guarantee())) {
       return verdict;
@@ -142,6 +152,24 @@ final class PipelineJudge {
                         Grounds.Assumption.Kind.DEAD_BRANCH))
             .toList();
     return Verdict.of(verdict.grounds().and(new Grounds(List.of(), List.of(), dead, List.of())));
+  }
+
+  private boolean isSearched() {
+    return pipeline.flows().stream().allMatch(flow -> flow.review().isSearched());
+  }
+
+  /** Only what could not be read is certain without a search, and it may hide any finding. */
+  private Verdict withoutSearch(Grounds grounds) {
+    List<Grounds.Gap> unread =
+        grounds.gaps().stream().filter(gap -> UNREAD.contains(gap.kind())).toList();
+    return Verdict.of(
+        Grounds.open(
+                Grounds.GapKind.NOT_SEARCHED,
+                Grounds.Doubt.LOSS_AND_DUPLICATE,
+                pipeline.first().entry(),
+                "This pipeline was not searched, since it cannot have a finding that the run asks for.",
+                "Run without a minimum severity and without a selection of rules.")
+            .and(new Grounds(List.of(), List.of(), List.of(), unread)));
   }
 
   private static List<Site> sites(List<Part> parts) {

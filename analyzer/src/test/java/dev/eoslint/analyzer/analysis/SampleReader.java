@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.analysis;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.kotlin.ClassLocations;
+import dev.eoslint.analyzer.model.Demand;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.project.BuildFiles;
 import dev.eoslint.analyzer.project.Project;
@@ -36,6 +37,7 @@ public final class SampleReader {
         Progress.NONE,
         new AnalysisCache(),
         ClassPaths.NONE,
-        new ClassLocations(List.of(), List.of(), Map.of()));
+        new ClassLocations(List.of(), List.of(), Map.of()),
+        Demand.EVERYTHING);
   }
 }

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.BrokerCluster;
 import dev.eoslint.analyzer.model.DeclaredTopic;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -28,6 +29,7 @@ import java.util.Optional;
     infoIf = "min.insync.replicas is at or above the replication factor",
     confidence = Confidence.MEDIUM,
     tags = {"broker", "durability"})
+@Needs
 public final class BrokerDataDurability implements Rule {
 
   @Override

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.BrokerCount;
 import dev.eoslint.analyzer.model.BrokerCount.Precision;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
         "the replication factor is 2, min.isr is 1 with only two brokers, or the cluster is one for development",
     confidence = Confidence.MEDIUM,
     tags = {"broker", "transactions", "durability"})
+@Needs
 public final class BrokerTransactionLogDurability implements Rule {
 
   private static final int IN_SYNC = 2;

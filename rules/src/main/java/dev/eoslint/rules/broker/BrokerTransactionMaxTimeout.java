@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.kafka.BrokerKey;
 import dev.eoslint.analyzer.model.BrokerCluster;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -27,6 +28,7 @@ import java.util.Optional;
     infoIf = "the limit is above one hour",
     confidence = Confidence.MEDIUM,
     tags = {"broker", "transactions", "timeout"})
+@Needs
 public final class BrokerTransactionMaxTimeout implements Rule {
 
   private static final long VERY_LONG = 3_600_000;

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.BrokerCluster;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.TransactionVersion;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -28,6 +29,7 @@ import java.util.Set;
     confidence = Confidence.MEDIUM,
     kafkaVersions = "brokers 3.6 and later",
     tags = {"broker", "transactions"})
+@Needs
 public final class BrokerTransactionVerificationDisabled implements Rule {
 
   private static final Set<String> OLD_PROTOCOLS = Set.of("0", "1");

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.CreatedTopic;
 import dev.eoslint.analyzer.model.DeclaredTopic;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -27,6 +28,7 @@ import java.util.Optional;
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
     tags = {"broker", "durability"})
+@Needs
 public final class BrokerUncleanElection implements Rule {
 
   private static final BrokerKey KEY = BrokerKey.UNCLEAN_LEADER_ELECTION;

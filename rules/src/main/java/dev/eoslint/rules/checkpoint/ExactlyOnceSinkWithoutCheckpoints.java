@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.Effective;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -24,6 +25,7 @@ import java.util.Optional;
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "flink"})
+@Needs
 public final class ExactlyOnceSinkWithoutCheckpoints implements Rule {
 
   private static final String NO_COMMIT =

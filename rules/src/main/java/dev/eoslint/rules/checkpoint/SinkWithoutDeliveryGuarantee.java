@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Mitigation;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
     infoIf = "the guarantee is explicitly NONE and the job asks for no more",
     confidence = Confidence.HIGH,
     tags = {"producer", "durability", "flink"})
+@Needs
 public final class SinkWithoutDeliveryGuarantee implements Rule {
 
   private static final String LOSS =

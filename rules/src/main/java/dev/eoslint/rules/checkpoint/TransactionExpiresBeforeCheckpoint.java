@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -30,6 +31,7 @@ import java.util.Optional;
     infoIf = "the value is a placeholder's default and another reason for a warning holds",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "timeouts", "flink"})
+@Needs
 public final class TransactionExpiresBeforeCheckpoint implements Rule {
 
   /** The default of the broker's {@code transaction.max.timeout.ms}. */

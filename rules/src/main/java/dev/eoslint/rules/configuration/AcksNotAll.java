@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.OffsetRead;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Mitigation;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -29,6 +30,7 @@ import java.util.Optional;
     confidence = Confidence.MEDIUM,
     fixable = true,
     tags = {"producer", "durability", "configuration"})
+@Needs
 public final class AcksNotAll implements Rule {
   private static final String SILENT_LOSS =
       "A record that never reaches the broker is lost without an error.";

@@ -2,6 +2,7 @@ package dev.eoslint.rules.configuration;
 
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -25,6 +26,7 @@ import java.util.Optional;
     warningIf = "the value is only a placeholder's default",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "configuration"})
+@Needs
 public final class BlankTransactionalId implements Rule {
 
   @Override

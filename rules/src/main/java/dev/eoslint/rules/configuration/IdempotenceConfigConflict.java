@@ -2,6 +2,7 @@ package dev.eoslint.rules.configuration;
 
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"producer", "idempotence", "configuration"})
+@Needs
 public final class IdempotenceConfigConflict implements Rule {
 
   @Override

@@ -3,6 +3,7 @@ package dev.eoslint.rules.configuration;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Mitigation;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -28,6 +29,7 @@ import java.util.List;
     confidence = Confidence.MEDIUM,
     fixable = true,
     tags = {"producer", "idempotence", "configuration"})
+@Needs
 public final class IdempotenceLost implements Rule {
 
   private static final long ONE_IN_FLIGHT = 1;

@@ -3,6 +3,7 @@ package dev.eoslint.rules.configuration;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -31,6 +32,7 @@ import java.util.List;
     kafkaVersions = "3.0.1 and later; all with explicit idempotence or a transactional id",
     fixable = true,
     tags = {"producer", "idempotence", "configuration"})
+@Needs
 public final class InFlightAboveIdempotentLimit implements Rule {
 
   @Override

@@ -3,6 +3,7 @@ package dev.eoslint.rules.configuration;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.FixIntent;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"producer", "consumer", "configuration"})
+@Needs
 public final class InvalidGuaranteeValue implements Rule {
 
   @Override

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.FixIntent;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -35,6 +36,7 @@ import java.util.function.Predicate;
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"producer", "consumer", "configuration"})
+@Needs
 public final class MisspelledGuaranteeKey implements Rule {
 
   @Override

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -30,6 +31,7 @@ import java.util.Optional;
     confidence = Confidence.HIGH,
     kafkaVersions = "up to 4.4",
     tags = {"producer", "transactions", "configuration"})
+@Needs
 public final class TwoPhaseCommitFlagWithoutEffect implements Rule {
 
   private static final KafkaVersion FIRST_WITH_KEY = KafkaVersion.of(4, 1);

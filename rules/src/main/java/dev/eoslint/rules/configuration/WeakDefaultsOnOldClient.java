@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.DeliveryDependency;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
     confidence = Confidence.MEDIUM,
     kafkaVersions = "up to 2.8, 3.0.0, 3.1.0",
     tags = {"producer", "durability", "configuration"})
+@Needs
 public final class WeakDefaultsOnOldClient implements Rule {
 
   private static final KafkaVersion STRONG_ACKS = KafkaVersion.of(3, 0);

@@ -3,6 +3,7 @@ package dev.eoslint.rules.connect;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -23,6 +24,7 @@ import java.util.List;
     errorIf = "Kafka Connect rejects the configuration",
     confidence = Confidence.HIGH,
     tags = {"connect", "transactions", "configuration"})
+@Needs
 public final class ConnectorExactlyOnceNotEnabled implements Rule {
 
   private static final HazardText TEXT =

@@ -2,8 +2,10 @@ package dev.eoslint.rules.delivery;
 
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.AcknowledgmentMismatch;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
     tags = {"consumer", "offsets"})
+@Needs(FlowTrait.POLL_LOOP)
 public final class AckModeMismatch implements Rule {
 
   @Override

@@ -1,10 +1,12 @@
 package dev.eoslint.rules.delivery;
 
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.RepeatedSend;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Mitigation;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -28,6 +30,7 @@ import java.util.List;
     confidence = Confidence.MEDIUM,
     showsFailure = true,
     tags = {"producer", "idempotence"})
+@Needs({FlowTrait.TRANSACTION, FlowTrait.POLL_LOOP})
 public final class ApplicationLevelResend implements Rule {
 
   @Override

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PlainConsuming;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -28,6 +29,7 @@ import java.util.Map;
     severity = Severity.INFO,
     confidence = Confidence.MEDIUM,
     tags = {"consumer", "offsets"})
+@Needs
 public final class AsyncCommitWithoutFinalSync implements Rule {
 
   @Override

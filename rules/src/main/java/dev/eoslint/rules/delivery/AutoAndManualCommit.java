@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.ConsumerCommit;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -28,6 +29,7 @@ import java.util.Optional;
     severity = Severity.INFO,
     confidence = Confidence.HIGH,
     tags = {"consumer", "offsets"})
+@Needs
 public final class AutoAndManualCommit implements Rule {
 
   @Override

@@ -2,8 +2,10 @@ package dev.eoslint.rules.delivery;
 
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -28,6 +30,9 @@ import java.util.List;
     showsFailure = true,
     evidence = {EvidenceClass.EARLY_COMMIT, EvidenceClass.PRECAUTION, EvidenceClass.UNCONFIRMED},
     tags = {"consumer", "offsets", "threads"})
+@Needs(
+    value = {FlowTrait.TRANSACTION, FlowTrait.EARLY_COMMIT},
+    forInfos = FlowTrait.CONSUMER)
 public final class AutoCommitWithAsyncProcessing implements Rule {
 
   @Override

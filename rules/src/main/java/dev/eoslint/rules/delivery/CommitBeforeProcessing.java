@@ -2,9 +2,11 @@ package dev.eoslint.rules.delivery;
 
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -30,6 +32,9 @@ import java.util.List;
     showsFailure = true,
     evidence = {EvidenceClass.EARLY_COMMIT, EvidenceClass.BUFFER, EvidenceClass.UNCONFIRMED},
     tags = {"consumer", "offsets"})
+@Needs(
+    value = {FlowTrait.TRANSACTION, FlowTrait.EARLY_COMMIT},
+    forInfos = FlowTrait.CONSUMER)
 public final class CommitBeforeProcessing implements Rule {
 
   @Override

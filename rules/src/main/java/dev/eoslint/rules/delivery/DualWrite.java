@@ -3,10 +3,12 @@ package dev.eoslint.rules.delivery;
 import dev.eoslint.analyzer.model.DeliveryHazard.SplitWrite;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.SideWork;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Mitigation;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -29,6 +31,7 @@ import java.util.List;
     confidence = Confidence.MEDIUM,
     evidence = {EvidenceClass.DUAL_WRITE},
     tags = {"producer", "database"})
+@Needs(value = FlowTrait.TRANSACTION, forInfos = FlowTrait.SENDER)
 public final class DualWrite implements Rule {
   private static final String OUTBOX =
       "Insert the event into an outbox table in the same database transaction, and let a relay"

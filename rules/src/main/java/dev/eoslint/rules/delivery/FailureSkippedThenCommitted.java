@@ -3,8 +3,10 @@ package dev.eoslint.rules.delivery;
 import dev.eoslint.analyzer.model.DeliveryHazard.ContainerDefault;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -45,6 +47,9 @@ import java.util.stream.Stream;
       EvidenceClass.EARLY_COMMIT
     },
     tags = {"consumer", "offsets", "failures"})
+@Needs(
+    value = {FlowTrait.TRANSACTION, FlowTrait.EARLY_COMMIT},
+    forInfos = FlowTrait.CONSUMER)
 public final class FailureSkippedThenCommitted implements Rule {
 
   @Override

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.Resend;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -29,6 +30,7 @@ import java.util.Optional;
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
     tags = {"producer", "idempotence"})
+@Needs
 public final class IdempotenceMistakenForDedup implements Rule {
 
   @Override

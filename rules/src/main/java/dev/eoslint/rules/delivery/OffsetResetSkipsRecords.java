@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -33,6 +34,7 @@ import java.util.Optional;
     severity = Severity.INFO,
     confidence = Confidence.MEDIUM,
     tags = {"consumer", "offsets"})
+@Needs
 public final class OffsetResetSkipsRecords implements Rule {
 
   @Override

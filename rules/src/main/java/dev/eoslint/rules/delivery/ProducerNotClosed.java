@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.AbandonedProducer;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -23,6 +24,7 @@ import java.util.List;
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
     tags = {"producer", "durability"})
+@Needs
 public final class ProducerNotClosed implements Rule {
 
   @Override

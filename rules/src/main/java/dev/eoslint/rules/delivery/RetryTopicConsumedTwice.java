@@ -3,6 +3,7 @@ package dev.eoslint.rules.delivery;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -21,6 +22,7 @@ import java.util.List;
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
     tags = {"consumer", "failures"})
+@Needs
 public final class RetryTopicConsumedTwice implements Rule {
 
   @Override

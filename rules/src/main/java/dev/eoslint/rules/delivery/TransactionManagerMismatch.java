@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
     infoIf = "a send misses its transaction, but the topic is named for logs, metrics or traces",
     confidence = Confidence.MEDIUM,
     tags = {"transactions", "database"})
+@Needs
 public final class TransactionManagerMismatch implements Rule {
 
   @Override

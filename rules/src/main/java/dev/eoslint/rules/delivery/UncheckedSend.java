@@ -3,10 +3,12 @@ package dev.eoslint.rules.delivery;
 import dev.eoslint.analyzer.model.DeliveryDependency;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnobservedSend;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -41,6 +43,9 @@ import java.util.stream.Stream;
       EvidenceClass.UNCONFIRMED
     },
     tags = {"producer", "durability"})
+@Needs(
+    value = FlowTrait.TRANSACTION,
+    forInfos = {FlowTrait.CONSUMER, FlowTrait.SENDER})
 public final class UncheckedSend implements Rule {
 
   /** One finding covers the sends of a producer in a file that matter equally. */

@@ -3,10 +3,12 @@ package dev.eoslint.rules.effect;
 import dev.eoslint.analyzer.model.DatabaseCommit;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Repetition;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -31,6 +33,7 @@ import java.util.List;
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
     tags = {"transactions", "effects", "database"})
+@Needs(FlowTrait.TRANSACTION)
 public final class DatabaseCommitInTransaction implements Rule {
 
   @Override

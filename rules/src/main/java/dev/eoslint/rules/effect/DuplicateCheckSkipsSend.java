@@ -3,12 +3,14 @@ package dev.eoslint.rules.effect;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.GuardedSend;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -35,6 +37,7 @@ import java.util.stream.Stream;
     showsFailure = true,
     evidence = {EvidenceClass.CONDITION, EvidenceClass.UNCONFIRMED},
     tags = {"transactions", "effects", "idempotency"})
+@Needs(value = FlowTrait.TRANSACTION, forInfos = FlowTrait.CONSUMER)
 public final class DuplicateCheckSkipsSend implements Rule {
 
   @Override

@@ -2,8 +2,10 @@ package dev.eoslint.rules.effect;
 
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm.Kind;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -22,6 +24,7 @@ import java.util.List;
     showsFailure = true,
     evidence = {EvidenceClass.CONDITION, EvidenceClass.UNCONFIRMED},
     tags = {"consumer", "effects", "idempotency"})
+@Needs(value = FlowTrait.TRANSACTION, forInfos = FlowTrait.CONSUMER)
 public final class DuplicateCheckSkipsWork implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {

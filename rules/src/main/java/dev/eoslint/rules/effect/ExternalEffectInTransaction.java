@@ -4,12 +4,14 @@ import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.HarmContext;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -36,6 +38,7 @@ import java.util.stream.Stream;
     confidence = Confidence.HIGH,
     showsFailure = true,
     tags = {"transactions", "effects", "idempotency"})
+@Needs(FlowTrait.TRANSACTION)
 public final class ExternalEffectInTransaction implements Rule {
 
   private static final RepeatedEffects EFFECTS =

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
@@ -14,6 +15,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Mitigation;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -51,6 +53,7 @@ import java.util.stream.Stream;
       EvidenceClass.UNCONFIRMED
     },
     tags = {"consumer", "effects", "idempotency"})
+@Needs(value = FlowTrait.TRANSACTION, forInfos = FlowTrait.CONSUMER)
 public final class ExternalEffectWithoutIdempotencyKey implements Rule {
 
   private static final RepeatedEffects EFFECTS =

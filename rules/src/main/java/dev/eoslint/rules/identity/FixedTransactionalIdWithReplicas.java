@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -29,6 +30,7 @@ import java.util.Optional;
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"producer", "transactions", "identity", "deployment"})
+@Needs
 public final class FixedTransactionalIdWithReplicas implements Rule {
 
   @Override

@@ -3,6 +3,7 @@ package dev.eoslint.rules.identity;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
     confidence = Confidence.MEDIUM,
     fixable = true,
     tags = {"producer", "transactions", "identity"})
+@Needs
 public final class HardcodedTransactionalId implements Rule {
 
   @Override

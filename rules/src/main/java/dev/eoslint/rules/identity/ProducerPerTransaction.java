@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.ShortLivedProducer;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -24,6 +25,7 @@ import java.util.List;
     severity = Severity.WARNING,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "identity"})
+@Needs
 public final class ProducerPerTransaction implements Rule {
 
   @Override

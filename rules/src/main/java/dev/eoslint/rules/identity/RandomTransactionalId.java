@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -37,6 +38,7 @@ import java.util.Set;
         "the producer is not a Flink sink, and it sends no offsets or its consumer group fences zombies",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "identity"})
+@Needs
 public final class RandomTransactionalId implements Rule {
 
   /** The timeout that Kafka Streams sets, in milliseconds ({@code StreamsConfig}). */

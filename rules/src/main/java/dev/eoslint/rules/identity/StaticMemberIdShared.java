@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -30,6 +31,7 @@ import java.util.List;
     confidence = Confidence.HIGH,
     kafkaVersions = "2.3 and later",
     tags = {"consumer", "identity", "deployment"})
+@Needs
 public final class StaticMemberIdShared implements Rule {
 
   /** Older clients have no such key. */

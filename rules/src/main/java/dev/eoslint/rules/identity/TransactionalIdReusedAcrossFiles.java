@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.Servers;
 import dev.eoslint.analyzer.model.Service;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -29,6 +30,7 @@ import java.util.Optional;
     confidence = Confidence.MEDIUM,
     fixable = true,
     tags = {"producer", "transactions", "identity"})
+@Needs
 public final class TransactionalIdReusedAcrossFiles implements Rule {
 
   private static final String OWN_ID =

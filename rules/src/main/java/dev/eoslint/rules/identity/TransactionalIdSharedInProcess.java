@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -24,6 +25,7 @@ import java.util.List;
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"producer", "transactions", "identity"})
+@Needs
 public final class TransactionalIdSharedInProcess implements Rule {
 
   @Override

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.GroupReference;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.TransactionalOffsets;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -25,6 +26,7 @@ import java.util.List;
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "transactions", "offsets"})
+@Needs
 public final class BareConsumerGroupMetadata implements Rule {
 
   private static final KafkaVersion FIRST_WITH_METADATA = KafkaVersion.of(2, 5);

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -36,6 +37,7 @@ import java.util.Optional;
         "the consumer joins a new group at each start, or group.id is blank and the Kafka version is unknown",
     confidence = Confidence.HIGH,
     tags = {"consumer", "configuration", "offsets"})
+@Needs
 public final class GroupIdMissing implements Rule {
 
   /** Since then the default is no group at all, instead of a group with an empty name. */

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -26,6 +27,7 @@ import java.util.List;
     confidence = Confidence.MEDIUM,
     kafkaVersions = "4.0 and later",
     tags = {"consumer", "offsets"})
+@Needs
 public final class NextOffsetsDropped implements Rule {
 
   private static final KafkaVersion HAVE_NEXT_OFFSETS = KafkaVersion.of(4, 0);

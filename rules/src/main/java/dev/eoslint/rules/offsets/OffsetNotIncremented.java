@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.rule.Change;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.FixIntent;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -25,6 +26,7 @@ import java.util.List;
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "offsets"})
+@Needs
 public final class OffsetNotIncremented implements Rule {
 
   @Override

@@ -3,8 +3,10 @@ package dev.eoslint.rules.offsets;
 import dev.eoslint.analyzer.model.AheadOffsets;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -31,6 +33,7 @@ import java.util.List;
     showsFailure = true,
     evidence = {EvidenceClass.CONDITION, EvidenceClass.UNCONFIRMED},
     tags = {"consumer", "transactions", "offsets"})
+@Needs(value = FlowTrait.TRANSACTION, forInfos = FlowTrait.CONSUMER)
 public final class OffsetsAheadOfProcessing implements Rule {
 
   @Override

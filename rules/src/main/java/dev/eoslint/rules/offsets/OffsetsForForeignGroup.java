@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.GroupReference;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.TransactionalOffsets;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -29,6 +30,7 @@ import java.util.stream.Collectors;
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
     tags = {"consumer", "transactions", "offsets"})
+@Needs
 public final class OffsetsForForeignGroup implements Rule {
 
   @Override

@@ -3,6 +3,7 @@ package dev.eoslint.rules.offsets;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.ProducerCall;
@@ -10,6 +11,7 @@ import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.TransactionEnd;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -38,6 +40,7 @@ import java.util.List;
     confidence = Confidence.HIGH,
     showsFailure = true,
     tags = {"consumer", "transactions", "offsets"})
+@Needs(FlowTrait.TRANSACTION)
 public final class OffsetsNotInTransaction implements Rule {
 
   @Override

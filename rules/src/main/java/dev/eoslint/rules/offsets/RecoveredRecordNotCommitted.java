@@ -3,6 +3,7 @@ package dev.eoslint.rules.offsets;
 import dev.eoslint.analyzer.model.DeliveryHazard.ContainerDefault;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -23,6 +24,7 @@ import java.util.List;
     severity = Severity.INFO,
     confidence = Confidence.HIGH,
     tags = {"consumer", "offsets", "failures"})
+@Needs
 public final class RecoveredRecordNotCommitted implements Rule {
 
   @Override

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.GroupReference;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.TransactionalOffsets;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -27,6 +28,7 @@ import java.util.Optional;
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "transactions", "offsets"})
+@Needs
 public final class SendOffsetsOverloadRemoved implements Rule {
 
   private static final KafkaVersion FIRST_WITH_METADATA = KafkaVersion.of(2, 5);

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.FixIntent;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -37,6 +38,7 @@ import java.util.Optional;
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "transactions", "offsets"})
+@Needs
 public final class AutoCommitInTransactionalLoop implements Rule {
 
   @Override

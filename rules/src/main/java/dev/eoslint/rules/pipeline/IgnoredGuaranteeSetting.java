@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.IgnoredSetting;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
         "the setting is auto.offset.reset, max.poll.interval.ms, transaction.timeout.ms or an automatic ack-mode",
     confidence = Confidence.HIGH,
     tags = {"producer", "consumer", "configuration"})
+@Needs
 public final class IgnoredGuaranteeSetting implements Rule {
 
   /** The values that ask for a guarantee. All that match for one key mean the same. */

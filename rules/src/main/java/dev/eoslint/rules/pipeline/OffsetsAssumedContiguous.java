@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
         "the consumer has read_committed, but nothing shows that its topic is written in transactions",
     confidence = Confidence.HIGH,
     tags = {"consumer", "transactions", "offsets"})
+@Needs
 public final class OffsetsAssumedContiguous implements Rule {
 
   @Override

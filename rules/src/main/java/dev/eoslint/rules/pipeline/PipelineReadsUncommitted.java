@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.FixIntent;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -34,6 +35,7 @@ import java.util.Set;
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "transactions", "isolation"})
+@Needs
 public final class PipelineReadsUncommitted implements Rule {
 
   private static final String READER = "Transactional pipeline";

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.model.StreamsApplication;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.TransactionalOffsets;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -37,6 +38,7 @@ import java.util.Optional;
     warningIf = "only the names of the variables that hold the addresses differ",
     confidence = Confidence.HIGH,
     tags = {"consumer", "producer", "transactions", "offsets"})
+@Needs
 public final class PipelineSpansClusters implements Rule {
 
   private static final String MAIN_CONSUMER_SERVERS = "main.consumer." + Keys.BOOTSTRAP_SERVERS;

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.ShareConsumer;
 import dev.eoslint.analyzer.model.ShareUse;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -27,6 +28,7 @@ import java.util.Optional;
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
     tags = {"consumer", "transactions", "share-groups"})
+@Needs
 public final class ShareConsumerInTransaction implements Rule {
 
   private static final List<String> REJECTED =

@@ -3,6 +3,7 @@ package dev.eoslint.rules.pipeline;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.SpanningTransaction;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -21,6 +22,7 @@ import java.util.List;
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
     tags = {"consumer", "transactions", "rebalance"})
+@Needs
 public final class TransactionAcrossRebalance implements Rule {
 
   @Override

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.TransactionEnd;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -25,6 +26,7 @@ import java.util.List;
     severity = Severity.INFO,
     confidence = Confidence.MEDIUM,
     tags = {"transactions", "offsets"})
+@Needs
 public final class TransactionWithoutOutput implements Rule {
 
   @Override

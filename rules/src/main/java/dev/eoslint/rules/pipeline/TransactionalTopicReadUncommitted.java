@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.FixIntent;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "transactions", "isolation"})
+@Needs
 public final class TransactionalTopicReadUncommitted implements Rule {
 
   @Override

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -28,6 +29,7 @@ import java.util.List;
     evidence = {EvidenceClass.FAILING_ABORT, EvidenceClass.UNPROVEN},
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "errors"})
+@Needs
 public final class AbortOnFatalError implements Rule {
 
   @Override

@@ -3,6 +3,7 @@ package dev.eoslint.rules.protocol;
 import dev.eoslint.analyzer.model.DeliveryHazard.ContainerDefault;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.ProducerCall;
@@ -10,6 +11,7 @@ import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -37,6 +39,7 @@ import java.util.List;
     confidence = Confidence.HIGH,
     showsFailure = true,
     tags = {"consumer", "transactions", "offsets"})
+@Needs(FlowTrait.TRANSACTION)
 public final class AbortWithoutRewind implements Rule {
 
   @Override

@@ -2,11 +2,13 @@ package dev.eoslint.rules.protocol;
 
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -36,6 +38,7 @@ import java.util.function.Predicate;
     confidence = Confidence.HIGH,
     showsFailure = true,
     tags = {"producer", "transactions", "errors"})
+@Needs(FlowTrait.TRANSACTION)
 public final class ErrorSwallowedInTransaction implements Rule {
 
   /** A failed future of a send has marked the transaction: its commit fails as well. */

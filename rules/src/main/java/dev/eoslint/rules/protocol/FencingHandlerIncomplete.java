@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.SwallowedFencing;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -29,6 +30,7 @@ import java.util.Optional;
     confidence = Confidence.MEDIUM,
     kafkaVersions = "2.7 and later",
     tags = {"producer", "transactions", "errors"})
+@Needs
 public final class FencingHandlerIncomplete implements Rule {
 
   private static final KafkaVersion TWO_ERRORS = KafkaVersion.of(2, 7);

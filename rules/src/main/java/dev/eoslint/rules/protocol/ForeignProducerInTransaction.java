@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionEnd;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -30,6 +31,7 @@ import java.util.List;
     infoIf = "a framework's send goes to a topic that is named for logs, metrics or traces",
     confidence = Confidence.MEDIUM,
     tags = {"producer", "transactions"})
+@Needs
 public final class ForeignProducerInTransaction implements Rule {
 
   @Override

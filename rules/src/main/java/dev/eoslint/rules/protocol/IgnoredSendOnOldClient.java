@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.UncheckedSend;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -27,6 +28,7 @@ import java.util.List;
     confidence = Confidence.HIGH,
     kafkaVersions = "up to 3.1",
     tags = {"producer", "transactions", "errors"})
+@Needs
 public final class IgnoredSendOnOldClient implements Rule {
 
   private static final KafkaVersion FIXED_IN = KafkaVersion.of(3, 2);

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.AbandonedTransaction;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -26,6 +27,7 @@ import java.util.List;
     evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.MEDIUM,
     tags = {"producer", "transactions", "shutdown"})
+@Needs
 public final class OpenTransactionAbandoned implements Rule {
 
   @Override

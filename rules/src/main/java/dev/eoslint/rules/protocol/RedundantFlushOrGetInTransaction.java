@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.RedundantWait;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -24,6 +25,7 @@ import java.util.List;
     confidence = Confidence.HIGH,
     kafkaVersions = "3.2 and later",
     tags = {"producer", "transactions", "performance"})
+@Needs
 public final class RedundantFlushOrGetInTransaction implements Rule {
 
   private static final KafkaVersion FAILS_THE_COMMIT = KafkaVersion.of(3, 2);

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.TransactionEnd;
 import dev.eoslint.analyzer.model.TransactionEnd.Outcome;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
         "a throw, an unhandled exception or close() ends the processing, or the transaction is a framework's",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "protocol"})
+@Needs
 public final class TransactionNotCompleted implements Rule {
 
   private static final String BLOCKS_CONSUMERS =

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.ConcurrentTransaction.Threads;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -26,6 +27,7 @@ import java.util.List;
     evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "threads"})
+@Needs
 public final class TransactionalProducerSharedAcrossThreads implements Rule {
 
   @Override

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -28,6 +29,7 @@ import java.util.Optional;
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
     tags = {"streams", "transactions", "timeouts"})
+@Needs
 public final class StreamsCommitIntervalAboveTransactionTimeout implements Rule {
 
   private static final String PREFIXED = "producer." + Keys.TRANSACTION_TIMEOUT;

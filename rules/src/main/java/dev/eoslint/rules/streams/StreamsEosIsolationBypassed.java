@@ -3,6 +3,7 @@ package dev.eoslint.rules.streams;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -24,6 +25,7 @@ import java.util.List;
     severity = Severity.ERROR,
     confidence = Confidence.HIGH,
     tags = {"streams", "consumer", "isolation"})
+@Needs
 public final class StreamsEosIsolationBypassed implements Rule {
 
   private static final List<String> PREFIXES =

@@ -3,6 +3,7 @@ package dev.eoslint.rules.streams;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -29,6 +30,7 @@ import java.util.Set;
     warningIf = "delivery.timeout.ms is below 120000",
     confidence = Confidence.HIGH,
     tags = {"streams", "producer"})
+@Needs
 public final class StreamsEosProducerWeakened implements Rule {
 
   private static final String PRODUCER = "producer.";

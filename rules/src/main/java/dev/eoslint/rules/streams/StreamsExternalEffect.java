@@ -1,10 +1,12 @@
 package dev.eoslint.rules.streams;
 
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.TopologyStep;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -31,6 +33,7 @@ import java.util.Optional;
     confidence = Confidence.HIGH,
     evidence = {EvidenceClass.REPEATED_WRITE, EvidenceClass.REPEATED_REQUEST},
     tags = {"streams", "effects", "idempotency"})
+@Needs(value = FlowTrait.TRANSACTION, forInfos = FlowTrait.CONSUMER)
 public final class StreamsExternalEffect implements Rule {
 
   @Override

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Change;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.FixIntent;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"streams", "versions"})
+@Needs
 public final class StreamsGuaranteeValueRemoved implements Rule {
 
   private static final KafkaVersion DEPRECATED_IN = KafkaVersion.of(3, 0);

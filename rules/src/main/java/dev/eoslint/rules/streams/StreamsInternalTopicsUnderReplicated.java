@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
     tags = {"streams", "durability"})
+@Needs
 public final class StreamsInternalTopicsUnderReplicated implements Rule {
 
   private static final KafkaVersion BROKER_DECIDES_SINCE = KafkaVersion.of(3, 0);

@@ -3,6 +3,7 @@ package dev.eoslint.rules.streams;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -24,6 +25,7 @@ import java.util.List;
     severity = Severity.INFO,
     confidence = Confidence.HIGH,
     tags = {"streams", "configuration"})
+@Needs
 public final class StreamsOverrideIgnored implements Rule {
 
   @Override

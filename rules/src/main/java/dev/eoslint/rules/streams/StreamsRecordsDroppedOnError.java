@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.StreamsHandler;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Mitigation;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -24,6 +25,7 @@ import java.util.List;
         "the handler is meant to continue, and the topology is neither exactly-once nor promised",
     confidence = Confidence.HIGH,
     tags = {"streams", "errors"})
+@Needs
 public final class StreamsRecordsDroppedOnError implements Rule {
 
   @Override

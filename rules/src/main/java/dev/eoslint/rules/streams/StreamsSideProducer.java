@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.TopologyStep;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -28,6 +29,7 @@ import java.util.Optional;
     infoIf = "the application is not exactly-once, or the topic is named for errors or auditing",
     confidence = Confidence.HIGH,
     tags = {"streams", "producer", "transactions"})
+@Needs
 public final class StreamsSideProducer implements Rule {
 
   @Override

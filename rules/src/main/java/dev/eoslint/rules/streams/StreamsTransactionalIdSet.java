@@ -3,6 +3,7 @@ package dev.eoslint.rules.streams;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
     infoIf = "the application is exactly-once, where Kafka Streams replaces the id",
     confidence = Confidence.HIGH,
     tags = {"streams", "producer", "transactions"})
+@Needs
 public final class StreamsTransactionalIdSet implements Rule {
 
   private static final List<String> KEYS =

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -32,6 +33,7 @@ import java.util.Optional;
     confidence = Confidence.HIGH,
     kafkaVersions = "2.1 and later",
     tags = {"producer", "timeouts", "configuration"})
+@Needs
 public final class DeliveryTimeoutTooSmall implements Rule {
 
   /** Older clients have no such key (KIP-91). */

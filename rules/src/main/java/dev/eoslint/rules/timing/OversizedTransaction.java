@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.TimedCommit;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.WholeInput;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -34,6 +35,7 @@ import java.util.Optional;
     infoIf = "a main method publishes a table once",
     confidence = Confidence.MEDIUM,
     tags = {"transactions", "size"})
+@Needs
 public final class OversizedTransaction implements Rule {
 
   private static final long MOST_RECORDS = 10_000;

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -31,6 +32,7 @@ import java.util.Optional;
     severity = Severity.WARNING,
     confidence = Confidence.MEDIUM,
     tags = {"consumer", "transactions", "timeouts"})
+@Needs
 public final class PollIntervalShorterThanTransaction implements Rule {
 
   @Override

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Wait;
 import dev.eoslint.analyzer.model.Wait.Length;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -29,6 +30,7 @@ import java.util.Optional;
     errorIf = "unconditional waits of known length reach the timeout",
     confidence = Confidence.MEDIUM,
     tags = {"producer", "transactions", "timeouts"})
+@Needs
 public final class TransactionOutlivesTimeout implements Rule {
 
   private static final HazardText LATE =

@@ -3,6 +3,7 @@ package dev.eoslint.rules.timing;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
     infoIf = "both reasons for a warning hold",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "timeouts"})
+@Needs
 public final class TransactionTimeoutOutOfRange implements Rule {
 
   @Override

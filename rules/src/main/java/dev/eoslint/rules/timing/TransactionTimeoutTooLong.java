@@ -2,6 +2,7 @@ package dev.eoslint.rules.timing;
 
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -26,6 +27,7 @@ import java.util.List;
     infoIf = "the timeout is at most 300000 ms, or the value is only a placeholder's default",
     confidence = Confidence.MEDIUM,
     tags = {"producer", "transactions", "timeouts"})
+@Needs
 public final class TransactionTimeoutTooLong implements Rule {
 
   private static final long MILLISECONDS_PER_SECOND = 1_000;

@@ -41,6 +41,12 @@ public final class Advices {
 
   private Advices() {}
 
+  /** Returns whether some call of {@code method} can get {@link AroundAdvice.Async}. */
+  public static boolean mayRunElsewhere(List<Adviser> advisers, MethodSymbol method) {
+    return advisers.stream().anyMatch(adviser -> adviser.mayRunElsewhere(method))
+        || Annotated.find(method.declaration().annotations(), ASYNC, method.owner()).isPresent();
+  }
+
   public static List<AroundAdvice> around(
       List<Adviser> advisers,
       MethodSymbol method,

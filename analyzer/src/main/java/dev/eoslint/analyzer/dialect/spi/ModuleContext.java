@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ConfigConstants;
 import dev.eoslint.analyzer.kafka.ConfigKeys;
 import dev.eoslint.analyzer.library.ClassPath;
+import dev.eoslint.analyzer.model.Demand;
 import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.ModuleDependencies;
@@ -23,6 +24,7 @@ import dev.eoslint.analyzer.symbols.JavaProject;
  * @param versions the releases of Kafka that the modules are built with
  * @param classPath the jars that the application runs with; what is read of them is in {@code
  *     project}
+ * @param demand which flows to search
  * @param facts collects what the dialects find
  */
 public record ModuleContext(
@@ -34,12 +36,13 @@ public record ModuleContext(
     ConfigKeys keys,
     KafkaVersions versions,
     ClassPath classPath,
+    Demand demand,
     FactCollector facts) {
 
   /** Returns this context with another view of the configuration. */
   public ModuleContext with(Configurations other) {
     return new ModuleContext(
-        unit, project, other, modules, constants, keys, versions, classPath, facts);
+        unit, project, other, modules, constants, keys, versions, classPath, demand, facts);
   }
 
   /** Returns the dependencies of the module under analysis. */

@@ -20,6 +20,11 @@ import java.util.function.Function;
 record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals transactionals)
     implements Adviser {
   @Override
+  public boolean mayRunElsewhere(MethodSymbol method) {
+    return ProxyAnnotations.async(method).isPresent();
+  }
+
+  @Override
   public List<AroundAdvice> around(
       MethodSymbol method, Frame frame, Function<MethodSymbol, Routine> lower) {
     List<AroundAdvice> found = new ArrayList<>(Synchronizations.around(method).stream().toList());

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.model.guarantee;
 
 import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +79,12 @@ public record PipelineVerdict(
         promises,
         extent,
         Optional.empty());
+  }
+
+  /** Returns whether the run has searched it. If not, all its verdicts are {@code unknown}. */
+  public boolean isSearched() {
+    return verdict.grounds().gaps().stream()
+        .noneMatch(gap -> gap.kind() == Grounds.GapKind.NOT_SEARCHED);
   }
 
   /** Returns whether a finding or gap at {@code place} concerns this pipeline. */

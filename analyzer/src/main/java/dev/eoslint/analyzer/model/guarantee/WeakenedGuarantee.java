@@ -46,6 +46,7 @@ public record WeakenedGuarantee(
       earlier
           .pipeline(pipeline.id())
           .or(() -> renamed(pipeline, gone))
+          .filter(old -> old.isSearched() && pipeline.isSearched())
           .ifPresent(old -> weakened.addAll(between(old, pipeline)));
     }
     return List.copyOf(weakened);

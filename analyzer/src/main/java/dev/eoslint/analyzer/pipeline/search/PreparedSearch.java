@@ -9,12 +9,19 @@ import java.util.List;
 /**
  * The lowered programs of one flow. Lowering reads the symbols of the unit, which belong to one
  * thread. The checker reads only the programs, so it can run for several flows at once.
+ *
+ * @param skipped whether the run has no use for this search, which then has no programs
  */
 public record PreparedSearch(
-    FlowCode code, List<Programs.Plan> plans, List<Programs.Described> programs) {
+    FlowCode code, List<Programs.Plan> plans, List<Programs.Described> programs, boolean skipped) {
   public static PreparedSearch of(FlowCode code, List<Programs.Plan> plans) {
     return new PreparedSearch(
-        code, plans, plans.stream().flatMap(plan -> plan.lower().stream()).toList());
+        code, plans, plans.stream().flatMap(plan -> plan.lower().stream()).toList(), false);
+  }
+
+  /** Returns a search that finds nothing. */
+  public static PreparedSearch skipped(FlowCode code) {
+    return new PreparedSearch(code, List.of(), List.of(), true);
   }
 
   /** Runs the checker, and returns a result for each program. */

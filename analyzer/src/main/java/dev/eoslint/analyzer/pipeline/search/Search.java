@@ -98,7 +98,7 @@ public final class Search {
 
   public static Search of(PreparedSearch prepared, List<Result> results, HazardGrounds hazards) {
     Search whole = new Search(prepared, results, hazards);
-    return whole.polls()
+    return whole.polls() || prepared.skipped()
         ? whole
         : Programs.ofLoopAlone(prepared.code())
             .map(plan -> PreparedSearch.of(prepared.code(), List.of(plan)))

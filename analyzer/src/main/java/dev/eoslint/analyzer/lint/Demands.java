@@ -1,0 +1,103 @@
+package dev.eoslint.analyzer.lint;
+
+import dev.eoslint.analyzer.model.Demand;
+import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.FlowTrait;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Needs;
+import dev.eoslint.analyzer.rule.Rule;
+import dev.eoslint.analyzer.rule.RuleDescription;
+import dev.eoslint.analyzer.rule.Severity;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Works out which flows a run must search to give exactly the findings that it asks for. */
+record Demands(Map<String, Rule> rules, List<RuleDescription> active, LintSettings settings) {
+
+  /**
+   * Returns the flows that the active rules need.
+   *
+   * @param promised whether a comment or a setting promises a guarantee
+   */
+  Demand initial(boolean promised) {
+    boolean wantsInfos = settings.minimumSeverity() == Severity.INFO;
+    if ((wantsInfos && !settings.selective())
+        || promised
+        || settings.strict()
+        || settings.failOnGaps()
+        || names().anyMatch(this::isRaised)) {
+      return Demand.EVERYTHING;
+    }
+    return new Demand(
+        names().flatMap(rule -> needsOf(rule, wantsInfos).stream()).collect(Collectors.toSet()),
+        Set.of());
+  }
+
+  /**
+   * Adds the flows that run the code of a finding. A helper that several listeners share has one
+   * finding, and what each of them does there decides its severity and its related places.
+   */
+  Demand widened(Demand demand, List<Finding> findings, List<Flow> flows) {
+    List<Site> places =
+        findings.stream()
+            .filter(finding -> finding.severity().isAtLeast(settings.minimumSeverity()))
+            .filter(finding -> !needsOf(finding.rule(), true).isEmpty())
+            .map(Finding::site)
+            .toList();
+    return demand.and(
+        flows.stream()
+            .filter(flow -> !flow.review().isSearched())
+            .filter(
+                flow ->
+                    places.stream()
+                        .anyMatch(
+                            place ->
+                                FlowPlaces.bearsOn(place, flow)
+                                    || FlowPlaces.isWorkOf(place, flow)))
+            .map(Flow::entry)
+            .toList());
+  }
+
+  /** Returns the rules that could have more findings in the flows that were not searched. */
+  Set<String> unfinished(List<Flow> flows) {
+    Set<FlowTrait> skipped =
+        flows.stream()
+            .flatMap(flow -> flow.review().unsearched().stream())
+            .collect(Collectors.toSet());
+    return names()
+        .filter(rule -> !Collections.disjoint(needsOf(rule, true), skipped))
+        .collect(Collectors.toSet());
+  }
+
+  private Stream<String> names() {
+    return active.stream().map(RuleDescription::name);
+  }
+
+  /** A chosen severity also holds for the findings that the rule would give as infos. */
+  private boolean isRaised(String rule) {
+    return Stream.concat(
+            Stream.of(settings.rules()), settings.overrides().stream().map(PathOverride::rules))
+        .flatMap(chosen -> Stream.ofNullable(chosen.get(rule)))
+        .flatMap(setting -> setting.severity().stream())
+        .anyMatch(severity -> severity.isAtLeast(Severity.WARNING));
+  }
+
+  /** The rules on suppressions and promises are not among {@code rules}, and read no flows. */
+  private List<FlowTrait> needsOf(String name, boolean withInfos) {
+    Rule rule = rules.get(name);
+    if (rule == null) {
+      return List.of();
+    }
+    Needs needs = rule.getClass().getAnnotation(Needs.class);
+    return needs == null
+        ? List.of(FlowTrait.values())
+        : Stream.concat(
+                Stream.of(needs.value()), withInfos ? Stream.of(needs.forInfos()) : Stream.empty())
+            .toList();
+  }
+}

@@ -1,0 +1,19 @@
+package dev.eoslint.analyzer.model;
+
+/** What is known of a flow before its crash search, and limits the findings that this can give. */
+@Internal
+public enum FlowTrait {
+  /** It reads records. */
+  CONSUMER,
+  /** It sends records and reads none. */
+  SENDER,
+  /** It calls {@code poll()} itself. */
+  POLL_LOOP,
+  /** It uses a Kafka transaction, or a producer with a transactional id. */
+  TRANSACTION,
+  /**
+   * An offset may be committed while its work is under way: the code commits or acknowledges by
+   * itself, or starts work that can outlast the call of the listener.
+   */
+  EARLY_COMMIT
+}
