@@ -170,9 +170,11 @@ final class Analyzer {
         settings.libraries().read() ? libraries.addedTo(reactor.resolved()) : reactor.resolved());
   }
 
-  /** A verdict needs the whole analysis, whatever minimum of severity the settings file has. */
+  /** A verdict needs the whole analysis, whatever rules and severities are asked for. */
   private LintRequest requestForVerdicts(AnalysisOptions options) throws MojoExecutionException {
-    return request(options.withMinimumSeverity(Optional.of(Severity.INFO)));
+    LintRequest request = request(options);
+    return request.withSettings(
+        request.settings().withMinimumSeverity(Severity.INFO).withSelective(false));
   }
 
   /** Returns the settings file with the options put over it. No jar is fetched. */
@@ -192,8 +194,9 @@ final class Analyzer {
     return options.rules().over(settings.withLibraries(reading), linter.catalogue());
   }
 
+  /** Few builds write a report with weakened guarantees, and those analyze the merge base then. */
   private Checker checker(LintRequest request) {
-    return new Checker(linter, request).restrictedTo(this::isBuilt);
+    return new Checker(linter, request).restrictedTo(this::isBuilt).comparingVerdicts(false);
   }
 
   private boolean isBuilt(Path file) {

@@ -2,7 +2,7 @@ package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
-import dev.eoslint.analyzer.rule.RuleDescription;
+import dev.eoslint.reports.GroupListing;
 import dev.eoslint.reports.RuleExplanation;
 import dev.eoslint.rules.BuiltInRules;
 import org.apache.maven.plugin.AbstractMojo;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class ExplainMojo extends AbstractMojo {
 
   /**
-   * The name of the rule.
+   * The name of the rule, or of a group to list its rules.
    *
    * @since 0.1.0
    */
@@ -32,9 +32,12 @@ public final class ExplainMojo extends AbstractMojo {
               .formatted(String.join(", ", catalogue.names())));
     }
     String name = rule;
-    RuleDescription description =
-        catalogue.find(name).orElseThrow(() -> new MojoExecutionException(catalogue.unknown(name)));
-    String text = new RuleExplanation(description, catalogue.onByDefault().contains(name)).text();
+    String text =
+        catalogue
+            .find(name)
+            .map(found -> new RuleExplanation(found, catalogue.onByDefault().contains(name)).text())
+            .or(() -> catalogue.findGroup(name).map(new GroupListing(catalogue)::explanation))
+            .orElseThrow(() -> new MojoExecutionException(catalogue.unknown(name)));
     getLog().info(System.lineSeparator() + text);
   }
 }
