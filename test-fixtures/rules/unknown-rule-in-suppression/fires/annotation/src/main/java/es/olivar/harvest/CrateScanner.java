@@ -6,7 +6,7 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-@SuppressWarnings({"unused", "eoslint:auto-commit"}) // expect: unknown-rule-in-suppression
+@SuppressWarnings({"unused", "eoslint:commit-mode"}) // expect: unknown-rule-in-suppression
 public final class CrateScanner {
 
   private final KafkaProducer<String, String> producer;
