@@ -12,13 +12,13 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Gives each problem of a delivery rule the evidence class of its place. */
@@ -27,8 +27,13 @@ final class EvidenceIndex {
   /** The classes of the losses that the search or the suspect pass has decided. */
   private final Map<Site, Set<EvidenceClass>> decided = new HashMap<>();
 
-  /** The classes of what a framework's settings or an effect show by themselves. */
+  /** The classes of what a framework's settings show by themselves. */
   private final Map<Site, Set<EvidenceClass>> stated = new HashMap<>();
+
+  /** The classes that effects have outside a Kafka transaction. */
+  private final Map<Site, Set<EvidenceClass>> ofEffects = new HashMap<>();
+
+  private final Map<Site, List<Flow>> callers = new HashMap<>();
 
   EvidenceIndex(KafkaApplication application) {
     application.flows().stream()
@@ -43,20 +48,20 @@ final class EvidenceIndex {
         .protocol()
         .pollingFaults(PollingFault.Kind.COMMITS_DISCARDED_RECORDS)
         .forEach(fault -> add(stated, fault.site(), EvidenceClass.EARLY_COMMIT));
-    // An effect that a Kafka transaction repeats belongs to a headline check, which has no class.
-    Set<Site> inTransactions =
-        application.flows().stream()
-            .filter(Flow::isTransactional)
-            .flatMap(flow -> flow.effects().stream())
-            .map(each -> each.effect().site())
-            .collect(Collectors.toSet());
+    for (Flow flow : application.flows()) {
+      flow.effects()
+          .forEach(
+              each ->
+                  callers
+                      .computeIfAbsent(each.effect().site(), first -> new ArrayList<>())
+                      .add(flow));
+    }
     Stream.concat(
             application.flows().stream()
                 .flatMap(flow -> flow.effects().stream())
                 .map(Flow.SideEffect::effect),
             application.pipelines().stream().flatMap(pipeline -> pipeline.effects().stream()))
-        .filter(effect -> !inTransactions.contains(effect.site()))
-        .forEach(effect -> add(stated, effect.site(), of(effect)));
+        .forEach(effect -> add(ofEffects, effect.site(), of(effect)));
   }
 
   private static void add(Map<Site, Set<EvidenceClass>> index, Site site, EvidenceClass evidence) {
@@ -123,7 +128,10 @@ final class EvidenceIndex {
 
   /** One call can have findings of several rules, so only the classes of this rule count. */
   private Optional<EvidenceClass> classOf(Problem problem, List<EvidenceClass> ofRule) {
-    return Stream.of(decided, stated)
+    // An effect that a Kafka transaction repeats belongs to a headline check, which has no class.
+    return (isInTransaction(problem)
+            ? Stream.of(decided, stated)
+            : Stream.of(decided, stated, ofEffects))
         .flatMap(
             index -> ofRule.stream().filter(index.getOrDefault(problem.site(), Set.of())::contains))
         .findFirst()
@@ -132,6 +140,12 @@ final class EvidenceIndex {
                 isRepetition(evidence) && problem.counterexample().isEmpty()
                     ? EvidenceClass.UNCONFIRMED
                     : evidence);
+  }
+
+  /** A listener without a transaction can share its helper with one that has. */
+  private boolean isInTransaction(Problem problem) {
+    return FlowPlaces.closestTo(problem, callers.getOrDefault(problem.site(), List.of())).stream()
+        .anyMatch(Flow::isTransactional);
   }
 
   private static boolean isRepetition(EvidenceClass evidence) {

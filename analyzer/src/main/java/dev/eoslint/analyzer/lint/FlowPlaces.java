@@ -5,8 +5,15 @@ import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.RelatedSite;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tells which places in code and settings belong to a flow. */
 final class FlowPlaces {
@@ -39,6 +46,24 @@ final class FlowPlaces {
         || flow.reached().stream().anyMatch(code -> code.contains(place))
         || flow.claims().stream().anyMatch(claim -> claim.site().equals(place))
         || flow.grounds().weaknesses().stream().anyMatch(weakness -> weakness.site().equals(place));
+  }
+
+  /** Returns those of the flows through its line that a problem is about. */
+  static List<Flow> closestTo(Problem problem, Collection<Flow> flows) {
+    return closestTo(Stream.concat(problem.path().stream(), problem.related().stream()), flows);
+  }
+
+  /** Returns those of some flows that run the most of {@code places}, in their order. */
+  static List<Flow> closestTo(Stream<RelatedSite> places, Collection<Flow> flows) {
+    List<Site> sites = places.map(RelatedSite::site).toList();
+    NavigableMap<Long, List<Flow>> byShare =
+        flows.stream()
+            .collect(
+                Collectors.groupingBy(
+                    flow -> sites.stream().filter(site -> bearsOn(site, flow)).count(),
+                    TreeMap::new,
+                    Collectors.toList()));
+    return byShare.isEmpty() ? List.of() : byShare.lastEntry().getValue();
   }
 
   /** Returns whether {@code place} creates or configures a client. */
