@@ -12,6 +12,8 @@ import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -20,9 +22,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The last lines of a build that fails on findings: how many there are, and what to do next. */
+/**
+ * The last lines of a build that fails on findings: how many there are, the first of them, and what
+ * to do next.
+ */
 public final class BuildFailure {
 
+  private static final int MOST_NAMED = 5;
   private static final String ABOUT_SUPPRESSIONS = "suppressions";
   private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./:-]+");
 
@@ -51,15 +57,19 @@ public final class BuildFailure {
 
   /** Returns several lines, of which the first names the {@code report}. */
   public String message(Path report) {
-    List<Finding> failing =
-        result.findings().stream()
-            .filter(finding -> failOn.includes(finding.severity()))
-            .sorted(Finding.WORST_FIRST)
-            .toList();
+    return message(report, result);
+  }
+
+  /**
+   * Returns the failure of one module. It ends the {@code build}, so it counts and names for all.
+   */
+  public String message(Path report, LintResult build) {
+    List<Finding> failing = failingIn(result);
     List<String> lines = new ArrayList<>();
     lines.add(
         "eoslint found %s, and 'failOn' is '%s': see the lines above or the report '%s'."
-            .formatted(counts(), failOn.word(), report));
+            .formatted(counts(build), failOn.word(), report));
+    lines.addAll(firstFindings(build));
     lines.add(
         "To fix a finding, follow its 'fix:' line." + fixable(failing).map(" "::concat).orElse(""));
     failing.stream()
@@ -73,7 +83,40 @@ public final class BuildFailure {
     return lines.stream().map(Printable::oneLine).collect(Collectors.joining("\n"));
   }
 
-  private String counts() {
+  private List<Finding> failingIn(LintResult part) {
+    return part.findings().stream()
+        .filter(finding -> failOn.includes(finding.severity()))
+        .sorted(Finding.WORST_FIRST)
+        .toList();
+  }
+
+  /** A quiet build shows nothing but these lines. The module's own findings come first. */
+  private List<String> firstFindings(LintResult build) {
+    Set<Finding> own = Set.copyOf(result.unfolded());
+    List<Finding> all =
+        failingIn(build).stream()
+            .sorted(Comparator.comparing(each -> Collections.disjoint(own, each.unfolded())))
+            .toList();
+    List<String> lines = new ArrayList<>();
+    for (Finding finding : all.subList(0, Math.min(all.size(), MOST_NAMED))) {
+      lines.add(
+          "  %s: %s: %s (%s)"
+              .formatted(
+                  placeOf(finding.site()),
+                  finding.severity().word(),
+                  finding.message(),
+                  finding.rule()));
+      if (!finding.fix().isEmpty()) {
+        lines.add("    fix: " + finding.fix());
+      }
+    }
+    if (all.size() > MOST_NAMED) {
+      lines.add("  and %s more".formatted(all.size() - MOST_NAMED));
+    }
+    return lines;
+  }
+
+  private static String counts(LintResult result) {
     return Stream.of(Severity.ERROR, Severity.WARNING, Severity.INFO)
         .filter(severity -> result.count(severity) > 0)
         .map(severity -> Wording.counted(result.count(severity), severity.word()))
@@ -128,14 +171,17 @@ public final class BuildFailure {
                     rule.name().equals(finding.rule()) && rule.tags().contains(ABOUT_SUPPRESSIONS));
   }
 
-  /** The command is pasted into a shell, which must not interpret the name of a file. */
-  private String argument(Site site) {
+  private String placeOf(Site site) {
     Path file = FileNames.resolve(result.root(), site.file());
     Path shown = file.startsWith(workingFolder) ? workingFolder.relativize(file) : file;
-    String place =
-        FileNames.toString(shown).replace(file.getFileSystem().getSeparator(), "/")
-            + ":"
-            + site.startLine();
+    return FileNames.toString(shown).replace(file.getFileSystem().getSeparator(), "/")
+        + ":"
+        + site.startLine();
+  }
+
+  /** The command is pasted into a shell, which must not interpret the name of a file. */
+  private String argument(Site site) {
+    String place = placeOf(site);
     return PLAIN_WORD.matcher(place).matches() ? place : "'" + place.replace("'", "'\\''") + "'";
   }
 }

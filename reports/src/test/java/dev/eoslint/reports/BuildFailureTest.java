@@ -30,6 +30,9 @@ final class BuildFailureTest {
     assertThat(message().lines())
         .containsExactly(
             "eoslint found 1 error, 2 warnings, 1 info, and 'failOn' is 'warning': see the lines above or the report 'eoslint.sarif'.",
+            "  B.java:1: error: Something is wrong here. It should be right. (a-rule)",
+            "  A.java:1: warning: Something is wrong here. It should be right. (a-rule)",
+            "  application.yml:1: warning: Something is wrong here. It should be right. (a-rule)",
             "To fix a finding, follow its 'fix:' line.",
             "To see what it rests on: mvn eoslint:why -Deoslint.at=B.java:1",
             "To accept one, give the reason in a comment, as above line 1 of B.java:",
@@ -37,6 +40,15 @@ final class BuildFailureTest {
             "or above line 1 of application.yml:",
             "    # eoslint:ignore[a-rule] REASON",
             "To accept all current findings, and fail only on new ones: mvn eoslint:baseline");
+  }
+
+  @Test
+  void namesFiveFindingsAndCountsTheRest() {
+    for (char name = 'A'; name <= 'G'; name++) {
+      add(name + ".java", "class " + name + " {}", Severity.WARNING);
+    }
+
+    assertThat(message()).contains("E.java:1: warning", "and 2 more").doesNotContain("F.java");
   }
 
   @Test
