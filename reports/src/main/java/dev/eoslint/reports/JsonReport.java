@@ -106,6 +106,9 @@ public final class JsonReport implements Report {
         json.writeStringField("minimumSeverity", summary.minimumSeverity().word());
       }
       json.writeNumberField("suppressed", result.suppressed().size());
+      if (result.owners().countOutside() > 0) {
+        json.writeNumberField("outsideSelection", result.owners().countOutside());
+      }
       KnownFindings known = result.known();
       if (!known.equals(KnownFindings.NONE)) {
         json.writeNumberField("baselined", known.baselined().size());

@@ -150,6 +150,7 @@ final class SummaryLine {
     addCount(parts, result.count(Severity.WARNING), "warning");
     addCount(parts, result.count(Severity.INFO), "info");
     KnownFindings known = result.known();
+    int outside = result.owners().countOutside();
     if (parts.isEmpty()) {
       String none = known.all().findAny().isPresent() ? "No new findings" : "No findings";
       parts.add(allChecked ? none : none + " in what could be checked");
@@ -162,6 +163,9 @@ final class SummaryLine {
     }
     if (!known.preexisting().isEmpty()) {
       parts.add(known.preexisting().size() + " from before this change");
+    }
+    if (outside > 0) {
+      parts.add(outside + " outside the selection");
     }
     return String.join(", ", parts) + ".";
   }

@@ -1,10 +1,12 @@
 package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -13,7 +15,8 @@ import java.util.stream.Stream;
  * @param withLibraries the sources and the files of those libraries
  * @param gaps the jars that could not be read
  */
-record AnalyzedUnits(List<UnitFacts> units, SourceTree withLibraries, List<CoverageGap> gaps) {
+record AnalyzedUnits(
+    Map<AnalysisUnit, UnitFacts> units, SourceTree withLibraries, List<CoverageGap> gaps) {
   /** An SDK, the client that it wraps, and what that one uses. */
   private static final int MAX_ROUNDS = 3;
 
@@ -32,9 +35,9 @@ record AnalyzedUnits(List<UnitFacts> units, SourceTree withLibraries, List<Cover
             reported)) {
       Iterator<UnitCache> caches =
           Stream.iterate(options.cache().units, UnitCache::nextRound).iterator();
-      List<UnitFacts> units = withinBudget(workspace, jars, reported, caches);
-      for (int round = 0; round < MAX_ROUNDS && jars.addRecipients(units); round++) {
-        List<UnitFacts> deeper = withinBudget(workspace, jars, reported, caches);
+      Map<AnalysisUnit, UnitFacts> units = withinBudget(workspace, jars, reported, caches);
+      for (int round = 0; round < MAX_ROUNDS && jars.addRecipients(units.values()); round++) {
+        Map<AnalysisUnit, UnitFacts> deeper = withinBudget(workspace, jars, reported, caches);
         // A library that uses up the budget would hide the application's own code after it.
         if (exhausted(deeper) > exhausted(units)) {
           break;
@@ -45,23 +48,23 @@ record AnalyzedUnits(List<UnitFacts> units, SourceTree withLibraries, List<Cover
     }
   }
 
-  private static List<UnitFacts> withinBudget(
+  private static Map<AnalysisUnit, UnitFacts> withinBudget(
       Workspace workspace,
       LibraryReading jars,
       List<SourceFile> reported,
       Iterator<UnitCache> caches) {
-    List<UnitFacts> units;
+    Map<AnalysisUnit, UnitFacts> units;
     do {
       units =
           new Scheduler(
                   jars.classPaths().isEmpty() ? workspace : workspace.with(jars), caches.next())
               .factsFor(reported);
-    } while (jars.dropOverruns(units));
+    } while (jars.dropOverruns(units.values()));
     return units;
   }
 
-  private static long exhausted(List<UnitFacts> units) {
-    return units.stream()
+  private static long exhausted(Map<AnalysisUnit, UnitFacts> units) {
+    return units.values().stream()
         .flatMap(unit -> unit.gaps().stream())
         .filter(
             gap ->

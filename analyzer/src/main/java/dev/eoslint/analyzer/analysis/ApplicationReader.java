@@ -12,15 +12,19 @@ import dev.eoslint.analyzer.frontend.java.JavaFrontend;
 import dev.eoslint.analyzer.frontend.java.parse.JavaFileParser;
 import dev.eoslint.analyzer.infra.broker.BrokerReader;
 import dev.eoslint.analyzer.infra.broker.BrokerSettings;
+import dev.eoslint.analyzer.infra.broker.BrokerSide;
 import dev.eoslint.analyzer.infra.deployment.DeploymentReader;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
 import dev.eoslint.analyzer.infra.deployment.StatedDeployments;
 import dev.eoslint.analyzer.link.Linker;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.model.RuntimeFacts;
+import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.BuildFiles;
 import dev.eoslint.analyzer.project.ModuleFiles;
 import dev.eoslint.analyzer.project.ModuleVersions;
@@ -34,6 +38,7 @@ import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.TriggerWords;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,22 +121,32 @@ public final class ApplicationReader {
             options.demand());
     AnalyzedUnits analyzed =
         AnalyzedUnits.of(workspace, sources, kotlin.inPlaceOf(reported), options);
-    List<UnitFacts> units = analyzed.units();
+    Collection<UnitFacts> units = analyzed.units().values();
 
     Map<SourceFile, ConfigFile> aboutKafka = new LinkedHashMap<>();
     sources.files().stream()
         .filter(Configurations::isRelevant)
         .filter(SourceFile::matters)
         .forEach(file -> files.read(file).ifPresent(content -> aboutKafka.put(file, content)));
-    KafkaApplication application =
-        Linker.link(
-            units.stream().map(UnitFacts::model).toList(),
-            libraries.keys(),
-            versions,
-            stated.addTo(deployments.all()),
-            BrokerReader.read(files, deployments.containers(), modules),
-            BrokerSettings.in(aboutKafka),
-            runtime.transactionalTopics());
+    List<Deployment> deployed = stated.addTo(deployments.all());
+    BrokerSide brokers = BrokerReader.read(files, deployments.containers(), modules);
+    List<Setting> brokerSettings = BrokerSettings.in(aboutKafka);
+    Map<AnalysisUnit, KafkaApplication> byUnit = new LinkedHashMap<>();
+    analyzed.units().forEach((unit, facts) -> byUnit.put(unit, facts.model()));
+    UnitModels models =
+        new UnitModels(
+            modules,
+            byUnit,
+            parts ->
+                Linker.link(
+                    parts,
+                    libraries.keys(),
+                    versions,
+                    deployed,
+                    brokers,
+                    brokerSettings,
+                    runtime.transactionalTopics()));
+    KafkaApplication application = models.linked(byUnit.keySet());
 
     notices.addAll(sources.notices());
     notices.addAll(stated.notes());
@@ -153,6 +168,7 @@ public final class ApplicationReader {
         reported,
         new ReadApplication(
             application,
+            models,
             List.copyOf(notices),
             List.copyOf(gaps),
             Brokers.ofKafka(

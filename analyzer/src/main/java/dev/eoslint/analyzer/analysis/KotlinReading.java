@@ -81,6 +81,7 @@ final class KotlinReading {
             new Results(read.application(), notices, List.copyOf(gaps), read.endpoints()));
     return new ReadApplication(
         moved.application(),
+        read.units().andThen(kotlin::inKotlin),
         List.copyOf(new TreeSet<>(moved.notices())),
         List.copyOf(new TreeSet<>(moved.gaps())),
         moved.endpoints(),

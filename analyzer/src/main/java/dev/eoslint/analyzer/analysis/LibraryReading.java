@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,7 +83,7 @@ final class LibraryReading implements AutoCloseable {
    * Adds the libraries that got the records of the applications, and returns whether there are new
    * ones.
    */
-  boolean addRecipients(List<UnitFacts> units) {
+  boolean addRecipients(Collection<UnitFacts> units) {
     boolean added =
         add(
             units.stream()
@@ -124,7 +125,7 @@ final class LibraryReading implements AutoCloseable {
   }
 
   /** Leaves out the jars that units had no budget for, and returns whether there are any. */
-  boolean dropOverruns(List<UnitFacts> units) {
+  boolean dropOverruns(Collection<UnitFacts> units) {
     List<LibraryBudget.Overrun> overruns =
         units.stream().flatMap(unit -> unit.overrun().stream()).toList();
     drop(overruns);

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
  * A tree after it was understood.
  *
  * @param application the model
+ * @param units the parts that it was linked from
  * @param notices what had to be given up, in their natural order
  * @param gaps what was not checked, in natural order
  * @param endpoints where the analyzed modules consume or send
@@ -27,6 +28,7 @@ import java.util.function.Predicate;
  */
 public record ReadApplication(
     KafkaApplication application,
+    UnitModels units,
     List<Notice> notices,
     List<CoverageGap> gaps,
     List<Endpoint> endpoints,

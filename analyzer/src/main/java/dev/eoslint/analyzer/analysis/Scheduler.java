@@ -8,9 +8,9 @@ import dev.eoslint.analyzer.source.Workers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** Analyses units in parallel. The result does not depend on the number of threads. */
 final class Scheduler {
@@ -27,7 +27,7 @@ final class Scheduler {
    * Returns, in folder order, the facts of the units that findings in {@code reported} can depend
    * on.
    */
-  List<UnitFacts> factsFor(List<SourceFile> reported) {
+  Map<AnalysisUnit, UnitFacts> factsFor(List<SourceFile> reported) {
     List<AnalysisUnit> units =
         AnalysisUnits.of(workspace.modules()).stream()
             .filter(unit -> workspace.files().of(unit.classPath()).anyMatch(SourceFile::matters))
@@ -38,7 +38,9 @@ final class Scheduler {
     if (analysed.size() < units.size()) {
       analyse(selection.connectedTo(analysed));
     }
-    return units.stream().map(analysed::get).filter(Objects::nonNull).toList();
+    Map<AnalysisUnit, UnitFacts> ordered = new LinkedHashMap<>();
+    units.forEach(unit -> ordered.computeIfAbsent(unit, analysed::get));
+    return ordered;
   }
 
   /** Applications go first: they give shared code and files the context that these lack alone. */

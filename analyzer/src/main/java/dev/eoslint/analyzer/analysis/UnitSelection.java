@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
+import dev.eoslint.analyzer.coverage.Inventory;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.CreatedTopic;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -38,8 +39,23 @@ record UnitSelection(Workspace workspace, List<AnalysisUnit> units) {
         files.stream()
             .map(file -> workspace.modules().owning(file.path()))
             .collect(Collectors.toSet());
+    Set<ApplicationModule> used =
+        owners.stream()
+            .flatMap(owner -> workspace.modules().partsOf(owner).stream())
+            .collect(Collectors.toSet());
     return withTheirUsers(
-        units.stream().filter(unit -> !Collections.disjoint(owners, unit.classPath())).toList());
+        units.stream()
+            .filter(
+                unit ->
+                    !Collections.disjoint(owners, unit.classPath()) || sharesListeners(unit, used))
+            .toList());
+  }
+
+  /** A framework starts the listeners of a shared library, although no application calls them. */
+  private boolean sharesListeners(AnalysisUnit unit, Set<ApplicationModule> used) {
+    return unit.kind() == AnalysisUnit.Kind.SHARED_LIBRARY
+        && !Collections.disjoint(used, unit.members())
+        && Inventory.mayHaveListeners(workspace.files().treeOf(unit.members()));
   }
 
   private static boolean mayBeInfrastructure(SourceFile file) {

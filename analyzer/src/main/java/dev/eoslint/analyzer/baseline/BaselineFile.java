@@ -41,6 +41,7 @@ public final class BaselineFile {
   public static final String NAME = BaselineName.USUAL;
 
   private static final int VERSION = 1;
+  private static final String UP = "../";
   private static final String VERSION_FIELD = "eoslintBaseline";
   private static final String HEADER = "{\"" + VERSION_FIELD + "\": " + VERSION + "}";
   private static final List<String> FIELDS = List.of("file", "rule", "symbol", "checksum");
@@ -116,7 +117,7 @@ public final class BaselineFile {
     String lineEnd = before.contains("\r\n") ? "\r\n" : "\n";
     byte[] content =
         sorted.stream()
-            .map(key -> line(key.withFile(Folders.inside(folder, key.file()))))
+            .map(key -> line(key.withFile(fromFolder(key.file()))))
             .collect(Collectors.joining("", HEADER + "\n", ""))
             .replace("\n", lineEnd)
             .getBytes(StandardCharsets.UTF_8);
@@ -126,6 +127,17 @@ public final class BaselineFile {
     } catch (IOException failure) {
       throw error("The baseline cannot be written: " + AtomicFiles.reason(failure) + ".");
     }
+  }
+
+  /** A service's baseline also accepts its findings in a library or manifest beside it. */
+  private String fromFolder(String file) {
+    StringBuilder up = new StringBuilder();
+    String common = folder;
+    while (!common.isEmpty() && !file.startsWith(common + "/")) {
+      up.append(UP);
+      common = Folders.parent(common);
+    }
+    return up + Folders.inside(common, file);
   }
 
   private boolean holds(List<FindingKey> entries) {
@@ -258,11 +270,16 @@ public final class BaselineFile {
             : Optional.empty();
     FindingKey key =
         new FindingKey(values.get(0), values.get(1), values.get(2), values.get(3), extent);
-    if (Stream.of(key.file().split("/", -1))
-        .anyMatch(name -> name.isEmpty() || name.equals(".."))) {
+    String base = folder;
+    String file = key.file();
+    while (!base.isEmpty() && file.startsWith(UP)) {
+      base = Folders.parent(base);
+      file = file.substring(UP.length());
+    }
+    if (Stream.of(file.split("/", -1)).anyMatch(name -> name.isEmpty() || name.equals(".."))) {
       throw error(line, "The file of a baseline entry must be a relative path inside the project.");
     }
-    return key.withFile(Folders.child(folder, key.file()));
+    return key.withFile(Folders.child(base, file));
   }
 
   private Extent extent(Map<String, String> fields, int line) throws BaselineException {

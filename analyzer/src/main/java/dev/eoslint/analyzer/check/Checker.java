@@ -6,6 +6,8 @@ import dev.eoslint.analyzer.baseline.CurrentFindings;
 import dev.eoslint.analyzer.baseline.FindingKey;
 import dev.eoslint.analyzer.git.GitException;
 import dev.eoslint.analyzer.git.MergeBase;
+import dev.eoslint.analyzer.lint.EffectCallers;
+import dev.eoslint.analyzer.lint.FindingOwners;
 import dev.eoslint.analyzer.lint.KnownFindings;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
@@ -20,6 +22,7 @@ import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,7 +117,7 @@ public final class Checker {
 
   /** Adds the current findings to the baseline and drops its stale entries. */
   public BaselineUpdate acceptFindings() throws CheckException {
-    return updateBaseline(this::isShown);
+    return updateBaseline(/* accept= */ true);
   }
 
   /** Drops the stale entries of the baseline and adds none. */
@@ -122,7 +125,7 @@ public final class Checker {
     if (!Disk.exists(baseline.path())) {
       throw new CheckException("There is no baseline '%s' to prune.".formatted(baseline.path()));
     }
-    return updateBaseline(finding -> false);
+    return updateBaseline(/* accept= */ false);
   }
 
   private LintResult compare(Map<Integer, FindingKey> entries, Optional<MergeBase> base)
@@ -135,7 +138,7 @@ public final class Checker {
     MergeBaseRun.Outcome earlier = MergeBaseRun.Outcome.NONE;
     List<Finding> open =
         result.unfolded().stream()
-            .filter(this::isShown)
+            .filter(shownIn(result))
             .filter(Predicate.not(match::acceptsForCertain))
             .toList();
     if (base.isPresent() && !open.isEmpty()) {
@@ -150,22 +153,48 @@ public final class Checker {
       earlier = run.postpone(base.get());
     }
     Predicate<Finding> accepted = base.isPresent() ? acceptedSince(earlier, match) : match::accepts;
+    Map<Finding, Finding> reopened = withNewCallers(earlier);
     KnownFindings known =
         new KnownFindings(
             result.unfolded().stream().filter(accepted).toList(),
-            earlier.preexisting().stream().filter(Predicate.not(match::accepts)).sorted().toList(),
-            match.staleEntries(baseline.pathInRoot(), this::isShown));
+            earlier.preexisting().stream()
+                .filter(Predicate.not(match::accepts))
+                .filter(Predicate.not(reopened::containsKey))
+                .sorted()
+                .toList(),
+            match.staleEntries(baseline.pathInRoot(), shownIn(result)));
     List<Notice> notes =
         Stream.of(
                 earlier.notes(),
-                match.replacedEntries(baseline.pathInRoot(), this::isShown),
+                match.replacedEntries(baseline.pathInRoot(), shownIn(result)),
                 match.vagueEntries(baseline.pathInRoot(), known.baselined()))
             .flatMap(List::stream)
             .toList();
     return result
         .withKnown(known, notes)
+        .replacing(reopened)
         .withGuarantees(result.guarantees().since(earlier.verdicts()))
         .withMinimumConfidence(request.settings().minimumConfidence());
+  }
+
+  /** Returns the old findings that a new pipeline of the selection has, each as that one has it. */
+  private Map<Finding, Finding> withNewCallers(MergeBaseRun.Outcome earlier) {
+    Map<Finding, Finding> found = new HashMap<>();
+    earlier
+        .addedCallers()
+        .forEach(
+            (finding, callers) ->
+                callers.stream()
+                    .filter(this::isSelected)
+                    .findFirst()
+                    .ifPresent(caller -> found.put(finding, AddedCallers.findingOf(caller))));
+    return found;
+  }
+
+  private boolean isSelected(EffectCallers.Caller caller) {
+    return isReported(caller.finding().site().file())
+        || caller.modules().stream()
+            .anyMatch(module -> FindingOwners.selects(this::isReported, module));
   }
 
   private LintResult lint(
@@ -184,14 +213,15 @@ public final class Checker {
             || (match.acceptsUnedited(finding) && !earlier.worsened().contains(finding));
   }
 
-  private BaselineUpdate updateBaseline(Predicate<Finding> toAdd) throws CheckException {
+  private BaselineUpdate updateBaseline(boolean accept) throws CheckException {
     try {
       Map<Integer, FindingKey> entries = baseline.read();
       LintResult result = lint(atAnyConfidence(), linter.forRevisions());
       CurrentFindings keys = keysOf(result);
       BaselineMatch match = match(entries, keys, result);
+      Predicate<Finding> toAdd = accept ? shownIn(result) : finding -> false;
       List<FindingKey> added = match.newEntries(toAdd);
-      List<FindingKey> kept = match.remainingEntries(this::isShown, toAdd);
+      List<FindingKey> kept = match.remainingEntries(shownIn(result), toAdd);
       List<FindingKey> updated = Stream.concat(kept.stream(), added.stream()).toList();
       baseline.write(updated);
       return new BaselineUpdate(
@@ -218,7 +248,7 @@ public final class Checker {
 
   /** Shown findings come first, so that a hidden one does not use up their entry. */
   private CurrentFindings keysOf(LintResult result) {
-    return RunKeys.of(result).preferring(this::isShown);
+    return RunKeys.of(result).preferring(shownIn(result));
   }
 
   private BaselineMatch match(
@@ -227,13 +257,18 @@ public final class Checker {
         entries,
         keys,
         result.mistakes(),
-        new RunScope(result, linter.catalogue(), request.settings(), this::isReported));
+        new RunScope(
+            result,
+            linter.catalogue(),
+            request.settings(),
+            file -> result.owners().coversFile(file, this::isReported)));
   }
 
-  private boolean isShown(Finding finding) {
-    return finding.confidence().isAtLeast(request.settings().minimumConfidence())
-        && finding.severity().isAtLeast(request.settings().minimumSeverity())
-        && isReported(finding.site().file());
+  private Predicate<Finding> shownIn(LintResult result) {
+    return finding ->
+        finding.confidence().isAtLeast(request.settings().minimumConfidence())
+            && finding.severity().isAtLeast(request.settings().minimumSeverity())
+            && result.owners().isSelected(finding, this::isReported);
   }
 
   private boolean isReported(String file) {

@@ -110,24 +110,32 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
     return entries;
   }
 
-  /** Returns the same inputs, and the files that may have been moved into them since. */
+  /**
+   * Returns the same inputs, the files that may have been moved into them since, and the other
+   * files with findings, whose application may have had another folder.
+   */
   private List<Path> inputs(Map<String, String> renames) {
     List<Path> inputs =
         inCopy(request.inputs()).stream()
             .filter(input -> Disk.exists(input, LinkOption.NOFOLLOW_LINKS))
             .toList();
-    Set<String> namesWithFindings =
+    Set<String> withFindings =
         current.unfolded().stream()
-            .map(finding -> Folders.name(finding.site().file()))
+            .map(finding -> finding.site().file())
             .collect(Collectors.toSet());
-    Stream<Path> moved =
+    Set<String> namesWithFindings =
+        withFindings.stream().map(Folders::name).collect(Collectors.toSet());
+    Stream<Path> others =
         files.stream()
             .filter(
                 file -> namesWithFindings.contains(Folders.name(renames.getOrDefault(file, file))))
-            .filter(file -> !Disk.exists(FileNames.resolve(request.root(), file)))
+            .filter(
+                file ->
+                    withFindings.contains(file)
+                        || !Disk.exists(FileNames.resolve(request.root(), file)))
             .map(file -> FileNames.resolve(copy, file))
             .filter(file -> inputs.stream().noneMatch(file::startsWith));
-    return Stream.concat(inputs.stream(), moved).toList();
+    return Stream.concat(inputs.stream(), others).toList();
   }
 
   /**

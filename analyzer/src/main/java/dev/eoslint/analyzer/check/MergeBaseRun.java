@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.baseline.FindingKey;
 import dev.eoslint.analyzer.baseline.Matching;
 import dev.eoslint.analyzer.git.GitException;
 import dev.eoslint.analyzer.git.MergeBase;
+import dev.eoslint.analyzer.lint.EffectCallers;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
@@ -23,6 +24,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,16 +53,18 @@ record MergeBaseRun(
    *
    * @param preexisting the current findings that the merge base has with at least the same severity
    * @param worsened those that it has with a lower one
+   * @param addedCallers the pipelines that make the call of a preexisting finding only now
    * @param notes what could not be analyzed in the merge base
    * @param verdicts those of the merge base
    */
   record Outcome(
       Set<Finding> preexisting,
       Set<Finding> worsened,
+      Map<Finding, List<EffectCallers.Caller>> addedCallers,
       List<Notice> notes,
       Supplier<GuaranteeMap> verdicts) {
     static final Outcome NONE =
-        new Outcome(Set.of(), Set.of(), List.of(), () -> GuaranteeMap.EMPTY);
+        new Outcome(Set.of(), Set.of(), Map.of(), List.of(), () -> GuaranteeMap.EMPTY);
   }
 
   /**
@@ -70,6 +74,7 @@ record MergeBaseRun(
     return new Outcome(
         Set.of(),
         Set.of(),
+        Map.of(),
         List.of(),
         () -> {
           try {
@@ -120,7 +125,11 @@ record MergeBaseRun(
         new MergeBaseRun(revisions, catalogue, request.withSettings(narrow), current)
             .compare(base, keys, progress);
     return new Outcome(
-        found.preexisting(), found.worsened(), found.notes(), postpone(base).verdicts());
+        found.preexisting(),
+        found.worsened(),
+        found.addedCallers(),
+        found.notes(),
+        postpone(base).verdicts());
   }
 
   Outcome compare(MergeBase base, CurrentFindings keys, Progress progress)
@@ -161,11 +170,17 @@ record MergeBaseRun(
                     .ifPresent(
                         old -> (key.isWorseThan(old) ? worsened : preexisting).add(finding)));
     preexisting.removeIf(kotlin::touch);
+    AddedCallers added = new AddedCallers(earlier, current);
+    Map<Finding, List<EffectCallers.Caller>> addedCallers = new HashMap<>();
+    for (Finding finding : preexisting) {
+      addedCallers.put(finding, added.of(matching.counterpartOf(finding).orElseThrow(), finding));
+    }
     // The copy is deleted next.
     GuaranteeMap verdicts = earlier.guarantees().map();
     return new Outcome(
         Set.copyOf(preexisting),
         Set.copyOf(worsened),
+        addedCallers,
         earlier.failures().stream().map(MergeBaseRun::note).distinct().toList(),
         () -> verdicts);
   }

@@ -55,6 +55,13 @@ final class EndpointTable {
     return ROWS.stream().map(Row::word).distinct().toList();
   }
 
+  /** Returns the annotations of listeners as code spells them, such as {@code @KafkaListener}. */
+  static Stream<String> listenerAnnotations() {
+    return ROWS.stream()
+        .filter(row -> row.role() == Role.LISTENER)
+        .map(row -> ANNOTATION + row.word());
+  }
+
   private static List<Row> load() {
     return DataTable.lines(EndpointTable.class, "endpoints.tsv").stream()
         .flatMap(line -> rows(line.split("\t", -1)))

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.symbols.Frontend;
@@ -53,6 +54,14 @@ public final class Inventory {
         .filter(classPath.perhapsContaining(EndpointTable.words()))
         .flatMap(file -> new Inventory(new FileSyntax(frontend.parse(file)), types).find())
         .toList();
+  }
+
+  /** Returns whether the main sources name an annotation of listeners. No file is parsed. */
+  public static boolean mayHaveListeners(SourceTree sources) {
+    return sources.mattering(FileKind.JAVA).stream()
+        .filter(file -> !file.test() && !file.isInLibrary())
+        .map(file -> sources.text(file).content())
+        .anyMatch(text -> EndpointTable.listenerAnnotations().anyMatch(text::contains));
   }
 
   private Stream<Endpoint> find() {

@@ -123,7 +123,7 @@ final class FixRun {
   }
 
   private Optional<Fix> wanted(Finding finding) {
-    return isSelected(finding.site().file())
+    return result.owners().isSelected(finding, this::isSelected)
         ? result.fixes().of(finding).filter(fix -> fix.isSafe() || options.unsafe())
         : Optional.empty();
   }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.fix.Fixes;
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -34,6 +36,7 @@ import java.util.stream.Stream;
  * @param guarantees the verdicts of the pipelines
  * @param fixes the automatic fixes of the findings that are not suppressed
  * @param mistakes the kinds and causes of those findings
+ * @param owners the applications that they harm
  */
 public record LintResult(
     Path root,
@@ -48,7 +51,8 @@ public record LintResult(
     KnownFindings known,
     Guarantees guarantees,
     Fixes fixes,
-    Mistakes mistakes) {
+    Mistakes mistakes,
+    @Internal FindingOwners owners) {
 
   /** Copies the lists. */
   public LintResult {
@@ -56,6 +60,38 @@ public record LintResult(
     suppressed = List.copyOf(suppressed);
     notices = List.copyOf(notices);
     rules = List.copyOf(rules);
+  }
+
+  /** Creates a result whose findings belong only to their lines. */
+  public LintResult(
+      Path root,
+      List<Finding> findings,
+      List<SuppressedFinding> suppressed,
+      List<Notice> notices,
+      List<RuleDescription> rules,
+      LintSummary summary,
+      SourceTree sources,
+      Coverage coverage,
+      Optional<DocsUrl> docsUrl,
+      KnownFindings known,
+      Guarantees guarantees,
+      Fixes fixes,
+      Mistakes mistakes) {
+    this(
+        root,
+        findings,
+        suppressed,
+        notices,
+        rules,
+        summary,
+        sources,
+        coverage,
+        docsUrl,
+        known,
+        guarantees,
+        fixes,
+        mistakes,
+        FindingOwners.NONE);
   }
 
   /** Creates a result without the kinds and causes of its findings. */
@@ -246,17 +282,41 @@ public record LintResult(
         old,
         verdicts,
         fixes,
-        mistakes);
+        mistakes,
+        owners);
   }
 
   /** Returns this result with only the findings, notices, gaps and pipelines at the given sites. */
   public LintResult restrictedTo(Predicate<Site> sites) {
-    return filter(finding -> sites.test(finding.site()), sites);
+    return restrictedTo(finding -> sites.test(finding.site()), sites);
+  }
+
+  /** Keeps the {@code selected} parts of findings, and all else that is at the given sites. */
+  @Internal
+  public LintResult restrictedTo(Predicate<Finding> selected, Predicate<Site> sites) {
+    List<Finding> outside =
+        Stream.concat(withParts(selected.negate()).stream(), known.all().filter(selected.negate()))
+            .toList();
+    return filter(selected, sites, owners.withOutside(outside));
+  }
+
+  /** Returns this result with other versions of some parts of its open findings. */
+  @Internal
+  public LintResult replacing(Map<Finding, Finding> parts) {
+    List<Finding> open =
+        findings.stream()
+            .map(
+                each ->
+                    each.unfolded().stream().map(part -> parts.getOrDefault(part, part)).toList())
+            .map(Repetitions::folded)
+            .toList();
+    return with(open, notices, known, guarantees);
   }
 
   /** Returns this result without the findings of lower confidence. */
   public LintResult withMinimumConfidence(Confidence minimum) {
-    return filter(finding -> finding.confidence().isAtLeast(minimum), site -> true);
+    Predicate<Finding> kept = finding -> finding.confidence().isAtLeast(minimum);
+    return filter(kept, site -> true, owners.countingOnly(kept));
   }
 
   /**
@@ -283,10 +343,12 @@ public record LintResult(
         known.filter(kept),
         guarantees,
         fixes,
-        mistakes);
+        mistakes,
+        owners.countingOnly(kept));
   }
 
-  private LintResult filter(Predicate<Finding> kept, Predicate<Site> sites) {
+  private LintResult filter(
+      Predicate<Finding> kept, Predicate<Site> sites, FindingOwners remaining) {
     return new LintResult(
         root,
         withParts(kept),
@@ -300,7 +362,8 @@ public record LintResult(
         known.filter(kept),
         guarantees.restrictedTo(sites),
         fixes,
-        mistakes);
+        mistakes,
+        remaining);
   }
 
   /** Returns the findings with only some of their parts, which can be in different files. */

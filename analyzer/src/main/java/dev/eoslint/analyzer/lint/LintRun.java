@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.analysis.AnalysisCache;
 import dev.eoslint.analyzer.analysis.ClassPaths;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.analysis.ReadOptions;
+import dev.eoslint.analyzer.analysis.UnitModels;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.fix.Fixes;
 import dev.eoslint.analyzer.kotlin.ClassLocations;
@@ -25,6 +26,7 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
+import dev.eoslint.analyzer.source.DeepStack;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Folders;
@@ -169,6 +171,10 @@ final class LintRun {
         runner.judge(
             UnmetGuarantee.class,
             () -> promised ? UnmetGuarantee.in(promises.get(), read.lacksLibraries()) : List.of()));
+    List<Finding> onModel = List.copyOf(judged);
+    FindingOwners owners = owners(onModel, runner, read.units(), amongPeers);
+    Predicate<Finding> isReported =
+        finding -> isEnabled(finding) && owners.isSelected(finding, selection::contains);
     Predicate<Site> covered = selection::coversAllOf;
     judged.addAll(
         runner.judge(
@@ -199,25 +205,43 @@ final class LintRun {
     }
     // A peer that cannot be read concerns every path, and is no gap in this repository.
     notices.addAll(neighborhood.notices());
+    // A comment outside the selection may look unused only because its module was not analyzed.
+    List<Finding> outside =
+        open.stream().filter(isReported.negate()).filter(onModel::contains).toList();
     return new LintResult(
         sources.root(),
-        repeatedMistakes.fold(open.stream().filter(this::isReported).toList(), mistakes),
+        repeatedMistakes.fold(open.stream().filter(isReported).toList(), mistakes),
         divided.suppressed().stream()
-            .filter(suppressed -> isReported(suppressed.finding()))
+            .filter(suppressed -> isReported.test(suppressed.finding()))
             .sorted(Comparator.comparing(SuppressedFinding::finding))
             .toList(),
         List.copyOf(notices),
         active,
         summary(reported, read, usesKafka || skipped.isPresent()),
         read.withLibraries(),
-        new GapsWithFinding(judged.stream().filter(this::isReported).toList())
+        new GapsWithFinding(judged.stream().filter(isReported).toList())
             .setApartIn(coverage, verdicts.reported()),
         settings.docsUrl(),
         KnownFindings.NONE,
         Guarantees.of(
             verdicts.reported(), neighborhood, () -> promises.get().inspections(redaction::of)),
         Fixes.of(read.application(), sources, runner.problems(), open),
-        mistakes);
+        mistakes,
+        owners.withOutside(repeatedMistakes.fold(outside, mistakes)));
+  }
+
+  private FindingOwners owners(
+      List<Finding> findings, RuleRunner runner, UnitModels units, KafkaApplication whole) {
+    return FindingOwners.of(
+        findings,
+        new HarmedModules(
+            units,
+            whole,
+            (rule, model) -> DeepStack.call(() -> runner.judgeAgain(rule, rules, model))),
+        new EffectCallers(
+            whole.flows(),
+            finding -> runner.unmerged(finding).stream().map(redaction::of).toList(),
+            units::applicationsWith));
   }
 
   private Neighborhood neighborhood(Project project, KafkaApplication application) {
@@ -343,10 +367,6 @@ final class LintRun {
   private boolean unusedIsCertain() {
     return Stream.concat(notices.stream(), peerFiles.notices().stream())
         .noneMatch(notice -> notice.level() == Notice.Level.INCOMPLETE);
-  }
-
-  private boolean isReported(Finding finding) {
-    return selection.contains(finding.site().file()) && isEnabled(finding);
   }
 
   private boolean isEnabled(Finding finding) {

@@ -107,7 +107,7 @@ public final class Mistakes {
     }
   }
 
-  private static boolean isSafeWrite(Effect effect) {
+  static boolean isSafeWrite(Effect effect) {
     return effect.repetition() != Effect.Repetition.READS_ONLY
         && (effect.repetition() == Effect.Repetition.SAME_END_STATE
             || effect.basis() == Effect.Basis.SEEMS_REPEATABLE

@@ -58,7 +58,8 @@ record Redaction(SecretMask secrets) {
         result.known(),
         result.guarantees(),
         result.fixes(),
-        result.mistakes());
+        result.mistakes(),
+        result.owners());
   }
 
   String of(String text) {
@@ -78,7 +79,7 @@ record Redaction(SecretMask secrets) {
     return CLUES.stream().anyMatch(lower::contains);
   }
 
-  private Finding of(Finding finding) {
+  Finding of(Finding finding) {
     return new Finding(
         finding.rule(),
         finding.severity(),

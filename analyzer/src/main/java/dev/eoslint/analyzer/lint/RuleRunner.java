@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Runs the active rules, and turns their problems into findings. */
 final class RuleRunner {
@@ -69,6 +70,29 @@ final class RuleRunner {
     return judged;
   }
 
+  /** Returns the findings of one rule on another model, and leaves this runner as it is. */
+  List<Finding> judgeAgain(String name, Map<String, Rule> rules, KafkaApplication application) {
+    // A rule that fails here counts as silent: its findings on the whole project stand.
+    return new RuleRunner(
+            named(name).toList(), mitigationPolicy, libraryProblems, findings, failure -> {})
+        .judge(rules, application);
+  }
+
+  /** Returns a finding for each of the problems that were merged into this one. */
+  List<Finding> unmerged(Finding finding) {
+    return problems.getOrDefault(finding.rule(), List.of()).stream()
+        .filter(problem -> problem.site().equals(finding.site()))
+        .flatMap(
+            problem ->
+                named(finding.rule())
+                    .flatMap(rule -> findings.findings(rule, List.of(problem)).stream()))
+        .toList();
+  }
+
+  private Stream<RuleDescription> named(String name) {
+    return active.stream().filter(rule -> rule.name().equals(name));
+  }
+
   List<Finding> judge(Class<?> ownRule, Supplier<List<Problem>> rule) {
     return ownRule(ownRule).map(description -> judge(description, rule)).orElse(List.of());
   }
@@ -109,8 +133,6 @@ final class RuleRunner {
 
   private Optional<RuleDescription> ownRule(Class<?> type) {
     RuleInfo info = type.getAnnotation(RuleInfo.class);
-    return active.stream()
-        .filter(each -> info != null && each.name().equals(info.name()))
-        .findFirst();
+    return Stream.ofNullable(info).map(RuleInfo::name).flatMap(this::named).findFirst();
   }
 }

@@ -113,10 +113,12 @@ public final class SampleProject {
       JavaFrontend frontend = new JavaFrontend(sources);
       sources.mattering(FileKind.JAVA).forEach(frontend::parse);
       sources.files().stream().filter(SourceFile::matters).map(sources::text).forEach(texts::add);
-      return new ReadApplication(
+      ReadApplication read =
           SampleReader.read(
-                  KnownLibraries.load(), sources, Optional.of(KafkaVersion.of(4, 0)), List.of())
-              .application(),
+              KnownLibraries.load(), sources, Optional.of(KafkaVersion.of(4, 0)), List.of());
+      return new ReadApplication(
+          read.application(),
+          read.units(),
           frontend.notices(),
           List.of(),
           List.of(),

@@ -1,0 +1,116 @@
+package dev.eoslint.analyzer.lint;
+
+import dev.eoslint.analyzer.model.Internal;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.source.Folders;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides whose findings a run has made, for the command, Maven and Gradle alike. A finding belongs
+ * to the folder of its line, and to each application that it harms.
+ */
+@Internal
+public final class FindingOwners {
+
+  /** Knows no application, so that a finding belongs only to its line. */
+  public static final FindingOwners NONE =
+      new FindingOwners(finding -> Set.of(), file -> Set.of(), EffectCallers.NONE, List.of());
+
+  private final Function<Finding, Set<String>> harmed;
+  private final Function<String, Set<String>> deployed;
+  private final EffectCallers callers;
+  private final List<Finding> outside;
+
+  private FindingOwners(
+      Function<Finding, Set<String>> harmed,
+      Function<String, Set<String>> deployed,
+      EffectCallers callers,
+      List<Finding> outside) {
+    this.harmed = harmed;
+    this.deployed = deployed;
+    this.callers = callers;
+    this.outside = outside;
+  }
+
+  /**
+   * Works out the owners on demand, since a run on a whole project never asks.
+   *
+   * @param onModel the findings on the model. One on a comment harms no application
+   */
+  static FindingOwners of(List<Finding> onModel, HarmedModules modules, EffectCallers callers) {
+    Map<List<Object>, Finding> byPlace = new HashMap<>();
+    onModel.forEach(finding -> byPlace.put(placeOf(finding), finding));
+    Map<List<Object>, Set<String>> known = Collections.synchronizedMap(new HashMap<>());
+    return new FindingOwners(
+        finding ->
+            known.computeIfAbsent(
+                placeOf(finding),
+                place -> Optional.ofNullable(byPlace.get(place)).map(modules::of).orElse(Set.of())),
+        modules::deployedBy,
+        callers,
+        List.of());
+  }
+
+  private static List<Object> placeOf(Finding finding) {
+    return List.of(finding.rule(), finding.site());
+  }
+
+  /** Returns the folders, from the root, of the modules that a finding without parts harms. */
+  public Set<String> harmedBy(Finding finding) {
+    return harmed.apply(finding);
+  }
+
+  /** Returns whether a finding without parts belongs to a selection of paths from the root. */
+  public boolean isSelected(Finding finding, Predicate<String> selection) {
+    return selection.test(finding.site().file())
+        || harmedBy(finding).stream().anyMatch(module -> selects(selection, module));
+  }
+
+  /** Returns whether a selection holds a module: its folder, or at least all its main sources. */
+  public static boolean selects(Predicate<String> selection, String module) {
+    return selection.test(Folders.child(module, "src/main"));
+  }
+
+  /**
+   * Returns whether a selection gets every finding that a file can have: it holds the file, or all
+   * that the file deploys.
+   */
+  public boolean coversFile(String file, Predicate<String> selection) {
+    if (selection.test(file)) {
+      return true;
+    }
+    Set<String> modules = deployed.apply(file);
+    return !modules.isEmpty()
+        && modules.stream().allMatch(module -> selects(selection, module))
+        && outside.stream()
+            .flatMap(each -> each.unfolded().stream())
+            .noneMatch(part -> part.site().file().equals(file));
+  }
+
+  /** Returns which pipelines make the calls that findings report. */
+  public EffectCallers callers() {
+    return callers;
+  }
+
+  /** Returns how many findings were made that the selection leaves out, accepted or not. */
+  public int countOutside() {
+    return outside.size();
+  }
+
+  FindingOwners withOutside(List<Finding> more) {
+    return new FindingOwners(
+        harmed, deployed, callers, Stream.concat(outside.stream(), more.stream()).toList());
+  }
+
+  FindingOwners countingOnly(Predicate<Finding> kept) {
+    return new FindingOwners(harmed, deployed, callers, outside.stream().filter(kept).toList());
+  }
+}

@@ -1,0 +1,100 @@
+package dev.eoslint.cli;
+
+import static dev.eoslint.cli.SharedLibraryProject.CHARGE;
+import static dev.eoslint.cli.SharedLibraryProject.KEYLESS;
+import static dev.eoslint.cli.SharedLibraryProject.RENTALS;
+import static dev.eoslint.cli.SharedLibraryProject.REPAIRS;
+import static dev.eoslint.cli.SharedLibraryProject.SOURCES;
+import static dev.eoslint.cli.SharedLibraryProject.addListener;
+import static dev.eoslint.cli.SharedLibraryProject.removeKey;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A new transactional listener over an old keyless call is a new mistake. */
+final class AddedCallersTest {
+
+  private static final String GATE = "--min-severity=warning";
+  private static final String SINCE = "--changed-since=main";
+  private static final String STARTS = RENTALS + SOURCES + "Starts.java";
+
+  private ScratchProject project;
+
+  @BeforeEach
+  void commitAKeylessCall(@TempDir Path folder) throws Exception {
+    project = SharedLibraryProject.create(folder);
+    removeKey(project);
+    project.commit();
+  }
+
+  @Test
+  void newListenerFailsAndIsTheOneThatIsShown() throws IOException {
+    addListener(project, RENTALS, "Upgrades", CHARGE);
+
+    assertThat(project.findings(GATE, SINCE)).containsExactly(KEYLESS);
+    assertThat(project.run(GATE, SINCE, "--layout=terminal").out())
+        .contains("Upgrades.on", "Upgrades.java")
+        .doesNotContain("Starts.java");
+  }
+
+  @Test
+  void newCallerFailsOnlyItsOwnApplication() throws IOException {
+    addListener(project, REPAIRS, "Damages", CHARGE);
+
+    assertThat(project.findings(GATE, SINCE, REPAIRS)).containsExactly(KEYLESS);
+    assertThat(project.findings(GATE, SINCE, RENTALS)).isEmpty();
+  }
+
+  @Test
+  void listenerThatNoLongerCallsExcusesNoNewOne() throws IOException {
+    addListener(project, RENTALS, "Starts", "");
+    addListener(project, RENTALS, "Upgrades", CHARGE);
+
+    assertThat(project.findings(GATE, SINCE)).containsExactly(KEYLESS);
+  }
+
+  @Test
+  void listenerWithoutTheCallPasses() throws IOException {
+    addListener(project, RENTALS, "Upgrades", "");
+
+    assertThat(project.findings(GATE, SINCE)).isEmpty();
+  }
+
+  @Test
+  void renamedListenerPasses() throws IOException {
+    Files.delete(project.root().resolve(STARTS));
+    addListener(project, RENTALS, "Departures", CHARGE);
+
+    assertThat(project.findings(GATE, SINCE)).isEmpty();
+  }
+
+  @Test
+  void listenerThatMovesToAnotherServicePasses() throws IOException {
+    project.move(STARTS, STARTS.replace(RENTALS, REPAIRS));
+
+    assertThat(project.findings(GATE, SINCE)).isEmpty();
+    assertThat(project.findings(GATE, SINCE, REPAIRS)).isEmpty();
+  }
+
+  @Test
+  void renamedModulePasses() throws Exception {
+    project.git("mv", RENTALS, "backend/hires");
+    project.replace("backend/pom.xml", "rentals", "hires");
+
+    assertThat(project.findings(GATE, SINCE, "backend/hires")).isEmpty();
+  }
+
+  @Test
+  void baselineAcceptsTheCallForEveryListener() throws IOException {
+    project.run("baseline");
+    addListener(project, RENTALS, "Upgrades", CHARGE);
+
+    assertThat(project.findings(GATE)).isEmpty();
+    assertThat(project.findings(GATE, SINCE)).isEmpty();
+  }
+}

@@ -1,0 +1,198 @@
+package dev.eoslint.cli;
+
+import static dev.eoslint.cli.SharedLibraryProject.CHARGE;
+import static dev.eoslint.cli.SharedLibraryProject.KEYLESS;
+import static dev.eoslint.cli.SharedLibraryProject.LIBRARY;
+import static dev.eoslint.cli.SharedLibraryProject.PROPERTIES;
+import static dev.eoslint.cli.SharedLibraryProject.RENTALS;
+import static dev.eoslint.cli.SharedLibraryProject.REPAIRS;
+import static dev.eoslint.cli.SharedLibraryProject.SOURCES;
+import static dev.eoslint.cli.SharedLibraryProject.addListener;
+import static dev.eoslint.cli.SharedLibraryProject.addService;
+import static dev.eoslint.cli.SharedLibraryProject.removeKey;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A finding belongs to the application that it harms, wherever its line is. */
+final class FindingOwnersTest {
+
+  private static final String GATE = "--min-severity=warning";
+  private static final String MANIFEST = "deploy/rentals.yaml";
+  private static final String SHARED_ID = MANIFEST + " " + ScratchProject.REPLICAS;
+
+  private ScratchProject project;
+
+  @BeforeEach
+  void create(@TempDir Path folder) throws Exception {
+    project = SharedLibraryProject.create(folder);
+  }
+
+  @Test
+  void callInALibraryBelongsToItsLineAndToItsCaller() throws IOException {
+    assertThat(project.findings(GATE)).isEmpty();
+    removeKey(project);
+
+    assertThat(project.findings(GATE, RENTALS)).containsExactly(KEYLESS);
+    assertThat(project.findings(GATE, RENTALS + "/src")).containsExactly(KEYLESS);
+    assertThat(project.findings(GATE, LIBRARY)).containsExactly(KEYLESS);
+    assertThat(project.findings(GATE, LIBRARY, RENTALS)).containsExactly(KEYLESS);
+    assertThat(project.findings(GATE, REPAIRS)).isEmpty();
+  }
+
+  @Test
+  void callerWithoutATransactionIsNotHarmedAndCountsTheFinding() throws IOException {
+    removeKey(project);
+    addListener(project, REPAIRS, "Starts", CHARGE);
+    project.write(REPAIRS + PROPERTIES, Repositories.COMMITTED);
+
+    assertThat(project.findings(GATE)).containsExactly(KEYLESS);
+    assertThat(project.findings(GATE, REPAIRS)).isEmpty();
+    assertThat(project.run(GATE, REPAIRS).err()).contains(", 1 outside the selection.");
+    assertThat(project.run(GATE, "--format=json", REPAIRS).out())
+        .contains("\"outsideSelection\": 1");
+  }
+
+  @Test
+  void eachOfTwoCallersOwnsTheOneFinding() throws IOException {
+    removeKey(project);
+    addListener(project, REPAIRS, "Starts", CHARGE);
+
+    assertThat(project.findings(GATE, RENTALS)).containsExactly(KEYLESS);
+    assertThat(project.findings(GATE, REPAIRS)).containsExactly(KEYLESS);
+  }
+
+  @Test
+  void singleFileCountsWhatItsApplicationHasElsewhere() throws IOException {
+    removeKey(project);
+
+    assertThat(project.run(GATE, RENTALS + SOURCES + "Starts.java").err())
+        .contains("No findings, 1 outside the selection.");
+  }
+
+  @Test
+  void listenerInASharedLibraryBelongsToItsUsers() throws IOException {
+    removeKey(project);
+    addListener(project, RENTALS, "Starts", "");
+    addListener(
+        project,
+        LIBRARY,
+        "Fines",
+        "kafka.executeInTransaction(all -> { "
+            + CHARGE
+            + " return all.send(\"fined\", \"x\"); });");
+
+    assertThat(project.findings(GATE, REPAIRS)).contains(KEYLESS);
+  }
+
+  @Test
+  void sharedConsumerHarmsOnlyTheServiceThatReadsATransactionalTopic() throws IOException {
+    String reader = LIBRARY + SOURCES + "Feed.java";
+    project.write(
+        reader,
+        """
+        package bikes;
+        import java.util.*;
+        import org.apache.kafka.clients.consumer.KafkaConsumer;
+        public class Feed {
+          public static KafkaConsumer<String, String> open() {
+            return new KafkaConsumer<>(Map.of("group.id", "feed"));
+          }
+        }
+        """);
+    addService(project, "maps");
+    project.replace("backend/pom.xml", "</modules>", "<module>maps</module></modules>");
+    addReader(REPAIRS, "Starts-done");
+    addReader("backend/maps", "Starts");
+    String uncommitted = reader + " transactional-topic-read-uncommitted";
+
+    assertThat(project.findings(GATE, REPAIRS)).containsExactly(uncommitted);
+    assertThat(project.findings(GATE, RENTALS, "backend/maps")).isEmpty();
+    assertThat(project.run(GATE, RENTALS, "backend/maps").err())
+        .contains("1 outside the selection");
+  }
+
+  @Test
+  void manifestBesideTheBuildBelongsToWhatItDeploys() throws IOException {
+    deployWithOneId();
+
+    assertThat(project.findings(GATE, "backend")).containsExactly(SHARED_ID);
+    assertThat(project.findings(GATE, RENTALS)).containsExactly(SHARED_ID);
+    assertThat(project.findings(GATE, REPAIRS, LIBRARY)).isEmpty();
+  }
+
+  @Test
+  void baselineOfAServiceAcceptsAndPrunesItsFindingsOutsideItsFolder() throws IOException {
+    String baseline = "backend/" + ScratchProject.BASELINE;
+    deployWithOneId();
+    project.write("backend/.eoslint.yml", "");
+
+    project.run("baseline", "backend");
+    assertThat(project.read(baseline)).contains("\"../" + MANIFEST);
+    assertThat(project.findings(GATE, "backend")).isEmpty();
+
+    project.run("baseline", "--prune", REPAIRS);
+    assertThat(project.read(baseline)).contains(MANIFEST);
+
+    project.replace(MANIFEST, "SPRING_KAFKA_PRODUCER_TRANSACTION_ID_PREFIX", "LABEL");
+    project.run("baseline", "--prune", "backend");
+    assertThat(project.read(baseline)).doesNotContain(MANIFEST);
+  }
+
+  @Test
+  void fixLeavesAFileOutsideItsPathsAndSaysSo() throws IOException {
+    String settings =
+        project.read(RENTALS + PROPERTIES) + "spring.kafka.consumer.enable-auto-commit=true\n";
+    Files.delete(project.root().resolve(RENTALS + PROPERTIES));
+    project.write(LIBRARY + PROPERTIES, settings);
+
+    Call.Outcome outcome = project.run("fix", "--unsafe", RENTALS);
+
+    assertThat(outcome.exitCode()).isOne();
+    assertThat(outcome.out() + outcome.err()).contains("which is not among the files to fix");
+    assertThat(project.read(LIBRARY + PROPERTIES)).isEqualTo(settings);
+  }
+
+  private void addReader(String module, String topic) throws IOException {
+    project.write(
+        module + SOURCES + "Reader.java",
+        """
+        package bikes;
+        import org.apache.kafka.clients.consumer.KafkaConsumer;
+        class Reader {
+          public static void main(String[] args) {
+            KafkaConsumer<String, String> feed = Feed.open();
+            feed.subscribe(java.util.List.of("%s"));
+            while (true) {
+              feed.poll(java.time.Duration.ofSeconds(1)).forEach(System.out::println);
+            }
+          }
+        }
+        """
+            .formatted(topic));
+  }
+
+  private void deployWithOneId() throws IOException {
+    project.write(
+        MANIFEST,
+        """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: rentals}
+        spec:
+          replicas: 3
+          template:
+            spec:
+              containers:
+                - name: rentals
+                  image: bikes/rentals
+                  env:
+                    - {name: SPRING_KAFKA_PRODUCER_TRANSACTION_ID_PREFIX, value: rentals-}
+        """);
+  }
+}
