@@ -12,22 +12,24 @@ def rules = { new JsonSlurper().parse(new File(basedir, it)).with { assert runs.
 def parallel = log('parallel.log')
 assert parallel =~ readerLine
 assert parallel =~ writerLine
+assert parallel.count(reader) == 1 && parallel.count(writer) == 1
 assert parallel.count('Analyzed ') == 1
 // The last two are infos.
 def ofReader = ['transactional-topic-read-uncommitted', 'failure-skipped-then-committed', 'commit-before-processing']
 assert rules('parallel.sarif') == ofReader + ['hardcoded-transactional-id']
 
-// The report is complete although the build is not.
+// The log and the report are complete although the build is not.
 def first = log('first.log')
 assert first =~ readerLine
-assert !first.contains(writer)
-assert first.contains('Later modules have 1 more finding.')
+assert first =~ writerLine
+assert first.contains('on project occupancy: eoslint found 2 warnings, 2 infos')
 assert rules('first.sarif') == rules('parallel.sarif')
 
 // The finding depends on the module that is not built.
 def selected = log('selected.log')
 assert selected =~ readerLine
 assert !selected.contains(writer)
+assert selected.contains(', 1 outside the selection.')
 assert rules('selected.sarif') == ofReader
 
 def child = log('child.log')

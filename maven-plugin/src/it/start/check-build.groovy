@@ -6,16 +6,14 @@ def finding = 'hardcoded-transactional-id: '
 for (log in ['early.log', 'parallel.log'].collect(text)) {
   assert log.count(started) == 1
   assert !log.contains('analyzes again')
-  assert log.count('eoslint reports in the last module.') == 2
   assert log.count(finding) == 1
-  assert log.contains('eoslint found 1 warning')
-  assert log.contains('resume no later than with -rf :relay')
+  assert log.contains('on project relay: eoslint found 1 warning')
 }
 assert text('early.log').indexOf('Building jar') in 0..text('early.log').indexOf(finding)
 
-// Without an early analysis, the module fails on its own finding.
+// Without an early analysis, the same module fails.
 def inMaven = text('in-maven.log')
-assert !inMaven.contains(started) && !inMaven.contains('resume no later')
+assert !inMaven.contains(started)
 assert inMaven.contains('on project relay: eoslint found 1 warning')
 assert text('early.sarif') == text('in-maven.sarif')
 assert text('parallel.sarif') == text('in-maven.sarif')

@@ -68,7 +68,8 @@ final class AnalysisProcess implements Outputs {
   }
 
   /** Ends the process. It first gets time to delete its temporary files. */
-  void end() {
+  @Override
+  public void end() {
     if (!sender.isShutdown()) {
       sender.execute(this::closeInput);
       sender.shutdown();

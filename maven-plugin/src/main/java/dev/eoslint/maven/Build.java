@@ -10,13 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoExecutionException;
-import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.project.MavenProject;
 import org.apache.maven.project.ProjectDependenciesResolver;
@@ -25,7 +24,6 @@ import org.apache.maven.project.ProjectDependenciesResolver;
 final class Build {
 
   private static final String SHARED = Build.class.getName();
-  private static final String BUILD_CACHE = "org.apache.maven.buildcache.";
 
   private final MavenSession session;
   private final MojoExecution execution;
@@ -48,57 +46,33 @@ final class Build {
   }
 
   /**
-   * Does the work of the goal in the current module, unless Kotlin modules are still to be
-   * compiled. The last of them then does it.
+   * Notes that the current module has got to the goal, and returns whether a module with Kotlin
+   * code has yet to. That one will see more of the project.
    */
-  void whenCompiled(Log log, Postponement.Work work)
-      throws MojoExecutionException, MojoFailureException {
-    if (!after(project -> new KotlinCompilation(project).exists(), work)) {
-      log.info("eoslint runs when the last Kotlin module is compiled.");
-    }
-  }
-
-  /** Leaves the work of the goal in the current module to the last module that runs the goal. */
-  void inLastModule(Log log, Postponement.Work work)
-      throws MojoExecutionException, MojoFailureException {
-    if (!after(project -> true, work)) {
-      log.info("eoslint reports in the last module.");
-    }
-  }
-
-  private boolean after(Predicate<MavenProject> awaits, Postponement.Work work)
-      throws MojoExecutionException, MojoFailureException {
-    List<String> awaited =
-        session.getProjects().stream()
-            .filter(project -> awaits.test(project) && compilesAndRuns(project))
-            .map(MavenProject::getId)
-            .toList();
-    Postponement postponement =
-        new Postponement(shared(), execution.getGoal() + "@" + execution.getExecutionId());
-    boolean done = postponement.run(session.getCurrentProject().getId(), awaited, work);
-    if (!done) {
-      end().add(() -> catchUp(postponement));
-    }
-    return done;
+  boolean arrivesBeforeKotlin() {
+    Set<String> arrived = stateOfExecution("arrived", ConcurrentHashMap.newKeySet());
+    arrived.add(session.getCurrentProject().getId());
+    return session.getProjects().stream()
+        .filter(project -> new KotlinCompilation(project).exists() && compilesAndRuns(project))
+        .anyMatch(project -> !arrived.contains(project.getId()));
   }
 
   /**
-   * A build cache can skip the goal in the awaited module, and the build must not pass for that.
+   * Returns a value that the modules share in this execution. A module can have a class loader of
+   * its own, so a value with classes of the plugin needs one of them as its key.
    */
-  private void catchUp(Postponement postponement) {
-    try {
-      if (!session.getResult().hasExceptions()) {
-        postponement.runWaiting();
-      }
-    } catch (MojoExecutionException | MojoFailureException | RuntimeException failure) {
-      session.getResult().addException(failure);
-    }
+  @SuppressWarnings("unchecked")
+  <T> T stateOfExecution(Object key, T initial) {
+    return (T)
+        shared()
+            .computeIfAbsent(
+                List.of(key, execution.getGoal(), execution.getExecutionId()), first -> initial);
   }
 
-  /** Waiting for a module that never runs this execution would drop the goal. */
   private boolean compilesAndRuns(MavenProject project) {
     if (isCalledByName()) {
       return !execution.getMojoDescriptor().isAggregator()
+          && roles().roleOf(project) == Role.REPORTS
           && session.getGoals().stream().anyMatch(goal -> !goal.contains(":"));
     }
     Optional<String> phase = phaseIn(project);
@@ -111,6 +85,7 @@ final class Build {
         .flatMap(plugin -> plugin.getExecutions().stream())
         .filter(each -> each.getId().equals(execution.getExecutionId()))
         .filter(each -> each.getGoals().contains(execution.getGoal()))
+        .filter(each -> !binding().skips(each, project))
         .map(
             each ->
                 Objects.requireNonNullElse(
@@ -118,21 +93,19 @@ final class Build {
         .findFirst();
   }
 
-  /** Returns whether Maven is still building this module, and so would blame it for a failure. */
-  boolean isBuilding(MavenProject project) {
-    return project.equals(session.getCurrentProject());
-  }
-
-  /** Returns whether the build has Kotlin code, so that goals may be put off. */
-  boolean hasKotlin() {
-    return session.getProjects().stream().anyMatch(each -> new KotlinCompilation(each).exists());
+  /** Returns the modules whose Kotlin code this build has compiled so far. */
+  List<String> compiledKotlin() {
+    return session.getProjects().stream()
+        .filter(project -> new KotlinCompilation(project).isDone())
+        .map(MavenProject::getId)
+        .toList();
   }
 
   /** Returns whether a module of the build has Kotlin code that is not compiled yet. */
   boolean awaitsKotlin() {
     return session.getProjects().stream()
         .map(KotlinCompilation::new)
-        .anyMatch(kotlin -> kotlin.exists() && !kotlin.isDone());
+        .anyMatch(KotlinCompilation::isPending);
   }
 
   /** Returns whether the build goes on to a check, as {@code mvn test} does not. */
@@ -142,16 +115,6 @@ final class Build {
         || session.getProjects().stream()
             .flatMap(project -> binding().phasesIn(project).stream())
             .anyMatch(phases::reach);
-  }
-
-  /**
-   * Returns whether a module may pass before its check has run. It must not be deployed then, nor
-   * stored by Maven's build cache, which would skip the check in the next build.
-   */
-  boolean mayPassUnchecked() {
-    return !phases().deploy()
-        && StackWalker.getInstance()
-            .walk(callers -> callers.noneMatch(it -> it.getClassName().startsWith(BUILD_CACHE)));
   }
 
   private Phases phases() {
@@ -175,24 +138,27 @@ final class Build {
 
   /** Returns whether another module speaks for this one. */
   boolean leavesToOthers(MavenProject project) {
-    return roleOf(project) == Role.LEAVES_TO_OTHERS;
+    return roles().roleOf(project) == Role.LEAVES_TO_OTHERS;
   }
 
   /**
-   * Modules that do not inherit from the POM that lists them lack its configuration, so it speaks
-   * for them also when the goal is called by name.
+   * Returns the modules that Maven has installed before any check. It builds a root POM last if no
+   * module inherits from it.
    */
-  private Role roleOf(MavenProject project) {
-    GoalBinding binding = binding();
-    Role role = binding.roleOf(project);
-    MavenProject top = session.getTopLevelProject();
-    boolean inAggregator =
-        role == Role.REPORTS
-            && !binding.isDeclaredIn(project)
-            && session.getProjects().contains(top)
-            && binding.isDeclaredIn(top)
-            && binding.roleOf(top) == Role.REPORTS;
-    return inAggregator ? Role.LEAVES_TO_OTHERS : role;
+  List<String> installedUnchecked() {
+    MavenProject current = session.getCurrentProject();
+    if (isCalledByName() || !phases().reach("install") || current.getModules().isEmpty()) {
+      return List.of();
+    }
+    return session.getProjects().stream()
+        .takeWhile(project -> roles().roleOf(project) != Role.REPORTS)
+        .filter(this::leavesToOthers)
+        .map(MavenProject::getArtifactId)
+        .toList();
+  }
+
+  private ModuleRoles roles() {
+    return new ModuleRoles(session, binding());
   }
 
   private GoalBinding binding() {
@@ -217,9 +183,7 @@ final class Build {
 
   /** Protects a report from {@code clean}, which is already over for the current module. */
   void keep(Path report, Log log) {
-    // Work that was put off runs when its own session has no current module any more.
-    MavenProject current = session.getCurrentProject();
-    if (current == null || !report.startsWith(current.getBuild().getDirectory())) {
+    if (!report.startsWith(session.getCurrentProject().getBuild().getDirectory())) {
       ReportKeeper.keep(report, session.getRequest(), log);
     }
   }
@@ -232,11 +196,11 @@ final class Build {
   Reactor reactor() throws MojoExecutionException {
     List<BuildModule> modules = new ArrayList<>();
     for (MavenProject project : session.getProjects()) {
-      modules.add(module(project, roleOf(project)));
+      modules.add(module(project));
     }
     for (MavenProject project : session.getAllProjects()) {
       if (!session.getProjects().contains(project)) {
-        modules.add(module(project, Role.KEEPS_SILENT));
+        modules.add(module(project));
       }
     }
     try {
@@ -309,8 +273,13 @@ final class Build {
     return folders;
   }
 
-  private static BuildModule module(MavenProject project, Role role) throws MojoExecutionException {
-    return new BuildModule(project.getId(), folderOf(project), role);
+  private BuildModule module(MavenProject project) throws MojoExecutionException {
+    return new BuildModule(
+        project.getId(),
+        folderOf(project),
+        roles().roleOf(project),
+        roles().kindOf(project),
+        new KotlinCompilation(project).isPending());
   }
 
   /** Links are resolved, as in the paths of the analysis. */

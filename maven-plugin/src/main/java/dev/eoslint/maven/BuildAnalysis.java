@@ -4,7 +4,9 @@ import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.path.FileNames;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -54,32 +56,49 @@ final class BuildAnalysis {
 
   /** Returns what all modules together report. */
   LintResult reported() {
-    return only(reporter -> reporter.isPresent());
+    return only(reporter -> true);
   }
 
   /** Returns what the module with this id reports. */
   LintResult reportedBy(String moduleId) {
-    return only(reporter -> reporter.map(BuildModule::id).equals(Optional.of(moduleId)));
+    return only(reporter -> reporter.id().equals(moduleId));
   }
 
-  /** Returns what the modules report that have none of these ids. */
-  LintResult reportedExceptBy(List<String> moduleIds) {
-    return only(
-        reporter -> reporter.filter(module -> !moduleIds.contains(module.id())).isPresent());
+  /** Returns what each module reports, in build order. */
+  List<LintResult> byModule() {
+    return reactor.reporters().stream().map(module -> reportedBy(module.id())).toList();
   }
 
-  private LintResult only(Predicate<Optional<BuildModule>> reporters) {
-    return result.restrictedTo(site -> reporters.test(reporterOf(site)));
+  private LintResult only(Predicate<BuildModule> reporters) {
+    return result.restrictedTo(
+        finding -> reportersOf(finding).stream().anyMatch(reporters),
+        site -> reporterOf(site).filter(reporters).isPresent());
+  }
+
+  private List<BuildModule> reportersOf(Finding finding) {
+    return concernsWholeRun(finding.site())
+        ? reactor.firstReporter().stream().toList()
+        : reactor.reportersOf(
+            locate(finding.site().file()),
+            result.owners().harmedBy(finding).stream().map(this::locate).toList());
+  }
+
+  private Optional<BuildModule> reporterOf(Site site) {
+    return concernsWholeRun(site)
+        ? reactor.firstReporter()
+        : reactor.reporterOf(locate(site.file()));
+  }
+
+  private Path locate(String path) {
+    return FileNames.resolve(result.root(), path).normalize();
   }
 
   /** What concerns the whole run belongs to no module, but must not be lost. */
-  private Optional<BuildModule> reporterOf(Site site) {
+  private boolean concernsWholeRun(Site site) {
     // The map of a peer can lie in any module, or outside the project.
     boolean ofPeer =
         result.guarantees().neighborhood().notices().stream()
             .anyMatch(notice -> notice.site().equals(site));
-    return site.file().equals(".") || ofPeer
-        ? reactor.firstReporter()
-        : reactor.reporterOf(FileNames.resolve(result.root(), site.file()).normalize());
+    return site.file().equals(".") || ofPeer;
   }
 }

@@ -7,8 +7,8 @@ import dev.eoslint.reports.cache.Transcript;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.maven.plugin.MojoExecutionException;
 
 /**
@@ -21,8 +21,8 @@ final class BuildCheck {
   private final List<ResolvedModule> modules;
   private final Outputs outputs;
   private final Set<Path> writtenReports = ConcurrentHashMap.newKeySet();
-  private final Set<String> logged = new TreeSet<>();
-  private boolean allLogged;
+  private final Set<Path> printedReports = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean summarized = new AtomicBoolean();
 
   /** Creates a check of {@code modules}, which have the jars that the analysis gets. */
   BuildCheck(GoalSettings settings, List<ResolvedModule> modules, Outputs outputs) {
@@ -70,27 +70,18 @@ final class BuildCheck {
     return writtenReports.add(file);
   }
 
-  /** Returns whether a module has to log what it reports: not when another has done so for it. */
-  synchronized boolean takeTurn(String moduleId) {
-    logged.add(moduleId);
-    return !allLogged;
+  /** Returns the same for a report that goes to the console too. */
+  boolean lacksPrintout(Path file) {
+    return printedReports.add(file);
   }
 
-  /** Returns the log line that counts the findings of the modules that have not had their turn. */
-  synchronized Transcript countWaiting(String goalPrefix) throws MojoExecutionException {
-    return allLogged
-        ? new Transcript()
-        : get(new GoalOutput.LaterCount(List.copyOf(logged), goalPrefix));
+  /** Returns the same for the lines that close the run. */
+  boolean lacksSummary() {
+    return !summarized.getAndSet(true);
   }
 
-  /**
-   * Returns the log of the modules that have not had their turn, for a caller that writes it for
-   * them.
-   */
-  synchronized Transcript takeAllTurns() throws MojoExecutionException {
-    Transcript rest =
-        allLogged ? new Transcript() : get(new GoalOutput.LaterFindings(List.copyOf(logged)));
-    allLogged = true;
-    return rest;
+  /** Frees what the analysis holds. No output can be asked for afterward. */
+  synchronized void end() {
+    outputs.end();
   }
 }

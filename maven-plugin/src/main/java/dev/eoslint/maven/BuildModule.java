@@ -7,17 +7,33 @@ import java.nio.file.Path;
  *
  * @param id what Maven calls it: group, artifact, packaging and version
  * @param folder absolute folder that its files lie in
- * @param role what it does about findings in its files
+ * @param role what it does about its findings
+ * @param kind what it is to this build
+ * @param awaitsKotlin whether it has Kotlin code that this build has not compiled so far
  */
-record BuildModule(String id, Path folder, Role role) {
+record BuildModule(String id, Path folder, Role role, Kind kind, boolean awaitsKotlin) {
 
-  /** What a module does about findings in its files. */
+  BuildModule(String id, Path folder, Role role) {
+    this(id, folder, role, Kind.REQUESTED, /* awaitsKotlin= */ false);
+  }
+
+  /** What a module is to the build. */
+  enum Kind {
+    /** It is built for its own sake. */
+    REQUESTED,
+    /** It is built only because another module needs it, as with {@code --also-make}. */
+    PREREQUISITE,
+    /** It has the packaging {@code pom}, so the files in its folder are no part of it. */
+    AGGREGATOR
+  }
+
+  /** What a module does about its findings. */
   enum Role {
     /** It runs the goal and reports them. */
     REPORTS,
     /** It does not know the goal and leaves them to others. */
     LEAVES_TO_OTHERS,
-    /** It is not part of this build, or skips the goal: nobody reports them. */
+    /** It is not part of this build, or skips the goal. */
     KEEPS_SILENT
   }
 

@@ -6,10 +6,9 @@ import dev.eoslint.maven.SharedAnalyses.Shared;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
 import dev.eoslint.reports.cache.ResultCache;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import javax.inject.Inject;
@@ -33,22 +32,22 @@ import org.sonatype.plexus.build.incremental.BuildContext;
  * common folder of the modules upwards, that holds a settings file, <code>.git</code> or <code>.mvn
  * </code> and is no service of a larger project, or else the folder of the outermost local parent
  * POM. It is analyzed once, by the first module that runs the goal, from the sources as they lie on
- * disk. Only Kotlin needs to be compiled, so the goal waits for the last Kotlin module of the
- * build. Maven downloads the jars of dependencies, unless <code>
+ * disk. Only Kotlin needs to be compiled, so each Kotlin module analyzes again. Maven downloads the
+ * jars of dependencies, unless <code>
  * readLibraries</code> is false. So a producer in one module and its consumer in another are seen
  * together, also when Maven builds modules in parallel or only some of them.
  *
  * <p>The analysis runs in a JVM of its own, which the goal <code>start</code> can begin early.
  *
- * <p>Each module then reports the findings in its own files, and fails on them. Findings in a
- * module that does not know this plugin are reported by the first module that runs the goal. A
- * module that skips the goal, or binds it to the phase <code>none</code>, reports nothing; neither
- * does a module that is not part of the build, as with <code>-pl</code>, nor a file outside of all
- * modules. All of them belong to the application all the same.
+ * <p>Each module waits for the result. An application then fails on the findings that harm it,
+ * wherever their lines are, and a library on those in its own files. Findings of a module that does
+ * not know this plugin are reported by the first module that runs the goal. A module that skips the
+ * goal, or binds it to the phase <code>none</code>, reports nothing; neither does a module that is
+ * not part of the build, as with <code>-pl</code>. Their sources are analyzed all the same.
  *
  * <p>The reports hold the findings of all modules. They are written before the first module can
- * fail. Called by name, a module that fails also logs the findings of the modules after it. Modules
- * may differ in <code>skip</code>, <code>failOn</code>, <code>failOnGaps</code>, <code>
+ * fail. A module that fails also logs the findings of the modules after it. Modules may differ in
+ * <code>skip</code>, <code>failOn</code>, <code>failOnGaps</code>, <code>
  * failOnIncomplete</code> and in where reports go; what concerns the analysis must be the same for
  * all of them and belongs in the parent POM or in the settings file.
  */
@@ -56,6 +55,8 @@ import org.sonatype.plexus.build.incremental.BuildContext;
 public final class CheckMojo extends GateMojo {
 
   static final String SKIP_PROPERTY = "eoslint.skip";
+  private static final String INSTALLED_UNCHECKED =
+      "These modules do not inherit the plugin, so they are installed before this check: %s. Add it to their POMs.";
 
   private final MavenProject project;
   private final MojoExecution execution;
@@ -153,18 +154,14 @@ public final class CheckMojo extends GateMojo {
   public void execute() throws MojoExecutionException, MojoFailureException {
     if (skip) {
       getLog().info("eoslint is skipped.");
-    }
-    if (!IdeMarkers.areShownBy(context)) {
-      // A module that reports nothing may be the one that the others wait for.
-      boolean silent = skip || build.leavesToOthers(project);
-      Postponement.Work work = silent ? () -> {} : this::check;
-      if (waitsForAllModules()) {
-        build.inLastModule(getLog(), work);
-      } else {
-        build.whenCompiled(getLog(), work);
-      }
-    } else if (!skip) {
+    } else if (IdeMarkers.areShownBy(context)) {
       mark();
+    } else if (!build.leavesToOthers(project)) {
+      // In a parallel build, the lines of modules must not mix, nor one end the analysis of
+      // another.
+      synchronized (build.stateOfExecution("turn", new Object())) {
+        check();
+      }
     }
   }
 
@@ -172,6 +169,7 @@ public final class CheckMojo extends GateMojo {
     Optional<FailingLevel> ownLevel =
         ParameterWord.read("failOn", failOn, FailingLevel.words(), FailingLevel::of);
     ReportTargets targets = targets();
+    boolean seesAll = !build.arrivesBeforeKotlin();
     Shared shared = analysis();
     BuildCheck check = shared.analysis();
     check.recordClassPaths(shared.fresh());
@@ -182,56 +180,50 @@ public final class CheckMojo extends GateMojo {
             ownLevel.orElse(check.settings().failOn()),
             failOnGaps == null ? check.settings().failOnGaps() : failOnGaps);
     List<ReportNotWritable> unwritten =
-        targets.write(
-            check,
-            options,
-            // Maven 4 prefixes the lines of System.out, which would hide annotations from GitHub.
-            new FileOutputStream(FileDescriptor.out),
-            file -> build.keep(file, getLog()));
-    if (check.takeTurn(project.getId())) {
-      ModuleLog.print(
-          check.get(new GoalOutput.Findings(project.getId())), getLog(), listsAllInfos(options));
+        targets.write(check, options, file -> build.keep(file, getLog()));
+    LoggedEntries logged = new LoggedEntries(build.stateOfExecution("logged", new HashSet<>()));
+    ModuleLog.print(
+        logged.takeNew(check.get(new GoalOutput.Findings(project.getId()))),
+        getLog(),
+        listsAllInfos(options));
+    boolean passed = false;
+    try {
+      ModuleVerdict.requireReports(unwritten);
+      build
+          .stateOfExecution(Gate.class, new Gate())
+          .pass(
+              shared,
+              new GoalOutput.Failure(
+                  project.getId(), options, failOnIncomplete, targets.sarif(), build.goalPrefix()));
+      passed = true;
+    } finally {
+      if (!passed) {
+        // Maven skips the modules that follow a failure.
+        ModuleLog.printLater(
+            logged.takeNew(check.get(new GoalOutput.AllFindings())),
+            getLog(),
+            listsAllInfos(options));
+      }
+      if (seesAll || !passed) {
+        targets.print(check, options, StandardOutput.of(System.getProperties()));
+        summarize(check, Optional.of(targets.sarif()).filter(any -> unwritten.isEmpty()), options);
+      }
     }
-    if (shared.fresh()) {
-      Optional<Path> report = unwritten.isEmpty() ? Optional.of(targets.sarif()) : Optional.empty();
+  }
+
+  private void summarize(BuildCheck check, Optional<Path> report, ReportOptions options)
+      throws MojoExecutionException {
+    if (check.lacksSummary()) {
+      List<String> unchecked = build.installedUnchecked();
+      if (!unchecked.isEmpty()) {
+        getLog().warn(INSTALLED_UNCHECKED.formatted(String.join(", ", unchecked)));
+      }
       ModuleLog.print(
           check.get(new GoalOutput.Summary(report, options.failOn(), build.goalPrefix())),
           getLog());
       if (check.isReused()) {
         getLog().info(ResultCache.REUSED);
       }
-    }
-    pronounce(
-        check,
-        unwritten,
-        new GoalOutput.Failure(
-            project.getId(), options, failOnIncomplete, targets.sarif(), build.goalPrefix()));
-  }
-
-  private void pronounce(
-      BuildCheck check, List<ReportNotWritable> unwritten, GoalOutput.Failure verdict)
-      throws MojoExecutionException, MojoFailureException {
-    try {
-      ModuleVerdict.requireReports(unwritten);
-      Optional<String> message = check.get(verdict).text(GoalOutput.Failure.MESSAGE);
-      if (message.isPresent()) {
-        throw new MojoFailureException(message.get());
-      }
-    } catch (MojoExecutionException | MojoFailureException failure) {
-      // Maven skips the modules that follow a failure.
-      boolean listAll = build.isCalledByName() || build.hasKotlin() || waitsForAllModules();
-      ModuleLog.print(
-          listAll ? check.takeAllTurns() : check.countWaiting(build.goalPrefix()),
-          getLog(),
-          listsAllInfos(verdict.options()));
-      if (!build.isBuilding(project)) {
-        // Maven advises to resume with the last module, which would pass without these findings.
-        getLog()
-            .error(
-                "The check of '%1$s' has failed. To repeat it, resume no later than with -rf :%1$s"
-                    .formatted(project.getArtifactId()));
-      }
-      throw failure;
     }
   }
 
@@ -248,13 +240,8 @@ public final class CheckMojo extends GateMojo {
   }
 
   private Shared analysis() throws MojoExecutionException {
-    return new SharedAnalyses(build.shared())
+    return new SharedAnalyses(build.shared(), build.compiledKotlin())
         .get(execution.getExecutionId(), project.getId(), checkOptions(), runner(build)::check);
-  }
-
-  /** The first module, often a parent POM, would wait for the analysis with nothing built yet. */
-  private boolean waitsForAllModules() {
-    return build.mayPassUnchecked() && new EarlyAnalyses(build.shared()).wereBegun();
   }
 
   private ReportTargets targets() throws MojoExecutionException {

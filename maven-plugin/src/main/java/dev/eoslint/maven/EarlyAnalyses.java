@@ -15,13 +15,6 @@ import org.apache.maven.plugin.logging.Log;
  */
 record EarlyAnalyses(Map<Object, Object> shared) {
 
-  private static final String ANY = "begun";
-
-  /** Returns whether any analysis was begun in this build. */
-  boolean wereBegun() {
-    return shared.containsKey(ANY);
-  }
-
   /** Returns whether an analysis with these options was begun, even if a check has taken it. */
   boolean has(AnalysisOptions options) {
     return shared.containsKey(begun(options));
@@ -30,7 +23,6 @@ record EarlyAnalyses(Map<Object, Object> shared) {
   void add(AnalysisOptions options, Future<EarlyAnalysis> analysis) {
     shared.put(waiting(options), analysis);
     shared.put(begun(options), true);
-    shared.put(ANY, true);
   }
 
   /** Returns the analysis with these options, to the first caller only. */
@@ -55,7 +47,7 @@ record EarlyAnalyses(Map<Object, Object> shared) {
 
   /** Modules with class loaders of their own share this key, which holds only texts. */
   private static List<Object> begun(AnalysisOptions options) {
-    return List.of(ANY, options.toString());
+    return List.of("begun", options.toString());
   }
 
   private static List<Object> waiting(AnalysisOptions options) {

@@ -35,6 +35,13 @@ final class ForkedOutputs implements Outputs {
     return process == null;
   }
 
+  @Override
+  public void end() {
+    if (process != null) {
+      process.end();
+    }
+  }
+
   /** Starts the JVM. */
   @FunctionalInterface
   interface Launch {

@@ -79,7 +79,8 @@ final class GoalBinding {
     return skips ? Role.KEEPS_SILENT : Role.REPORTS;
   }
 
-  private boolean skips(ConfigurationContainer container, MavenProject project) {
+  /** Returns whether a plugin or an execution is configured to skip its goals. */
+  boolean skips(ConfigurationContainer container, MavenProject project) {
     if (container.getConfiguration() instanceof Xpp3Dom configuration) {
       Xpp3Dom skip = configuration.getChild(SKIP);
       if (skip != null && skip.getValue() != null) {

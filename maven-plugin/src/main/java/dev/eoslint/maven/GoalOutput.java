@@ -8,7 +8,6 @@ import dev.eoslint.reports.ReportOptions;
 import dev.eoslint.reports.cache.Transcript;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
@@ -39,21 +38,12 @@ sealed interface GoalOutput {
     }
   }
 
-  /** The log of all modules but those that are {@code done}. */
-  record LaterFindings(List<String> done) implements GoalOutput {
+  /** The logs of all modules, for a build that ends before some of them. */
+  record AllFindings() implements GoalOutput {
 
     @Override
     public void render(BuildAnalysis analysis, Transcript to) {
-      new ModuleLog(to, ModuleLog.PREFIX).writeLater(analysis.reportedExceptBy(done));
-    }
-  }
-
-  /** The number of findings in all modules but those that are {@code done}. */
-  record LaterCount(List<String> done, String goalPrefix) implements GoalOutput {
-
-    @Override
-    public void render(BuildAnalysis analysis, Transcript to) {
-      new ModuleLog(to, goalPrefix).countLater(analysis.reportedExceptBy(done));
+      analysis.byModule().forEach(new ModuleLog(to, ModuleLog.PREFIX)::write);
     }
   }
 
@@ -86,7 +76,7 @@ sealed interface GoalOutput {
             .pronounce(
                 () ->
                     BuildFailure.inMaven(result, options.failOn(), options.workingFolder())
-                        .message(report));
+                        .message(report, analysis.reported()));
       } catch (MojoFailureException failure) {
         to.add(MESSAGE, ModuleLog.withPrefix(String.valueOf(failure.getMessage()), goalPrefix));
       }

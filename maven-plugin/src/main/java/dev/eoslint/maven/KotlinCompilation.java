@@ -32,6 +32,10 @@ record KotlinCompilation(MavenProject project) {
     return exists() && project.getArtifact() != null && project.getArtifact().getFile() != null;
   }
 
+  boolean isPending() {
+    return exists() && !isDone();
+  }
+
   /** With {@code extensions}, the plugin adds the standard folder only once it runs. */
   private List<String> roots(List<String> ofMaven, String goal, String standard) {
     Plugin plugin = project.getPlugin(PLUGIN);

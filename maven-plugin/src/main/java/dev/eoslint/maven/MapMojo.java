@@ -76,8 +76,11 @@ public final class MapMojo extends AnalysisMojo {
   public void execute() throws MojoExecutionException, MojoFailureException {
     if (skip) {
       getLog().info("eoslint is skipped.");
+    } else if (build.arrivesBeforeKotlin()) {
+      getLog().info("The map is made when the last Kotlin module is compiled.");
+    } else {
+      map();
     }
-    build.whenCompiled(getLog(), skip ? () -> {} : this::map);
   }
 
   private void map() throws MojoExecutionException, MojoFailureException {

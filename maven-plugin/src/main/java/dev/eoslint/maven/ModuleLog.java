@@ -24,6 +24,8 @@ final class ModuleLog {
   static final String PREFIX = "eoslint";
 
   private enum Level {
+    /** No line: it begins an entry, such as a finding, and its text identifies that. */
+    ENTRY,
     DEBUG,
     INFO,
     /** An info past the first few of its rule. A stored log serves short and full logs alike. */
@@ -52,6 +54,7 @@ final class ModuleLog {
   static void print(Transcript lines, Log log, boolean allInfos) {
     for (Transcript.Part line : lines.parts()) {
       switch (Level.valueOf(line.channel())) {
+        case ENTRY -> {}
         case DEBUG -> log.debug(line.text());
         case INFO -> log.info(line.text());
         case FURTHER_INFO -> {
@@ -78,45 +81,50 @@ final class ModuleLog {
     Set<Finding> shown = Set.copyOf(lines.shownFindings());
     for (Finding finding : module.inReadingOrder()) {
       Level level = shown.contains(finding) ? levelOf(finding) : Level.FURTHER_INFO;
+      add(Level.ENTRY, identityOf(finding.unfolded()));
       add(level, lines.of(finding));
       lines.details(finding).forEach(line -> add(level, line));
       Stream.concat(finding.path().stream(), finding.related().stream())
           .forEach(place -> add(Level.DEBUG, "  " + lines.of(place)));
     }
+    add(Level.ENTRY, "count of " + identityOf(module.unfolded()));
     lines.omittedInfos().ifPresent(line -> add(Level.COUNT_OF_FURTHER_INFOS, line));
     List<CoverageGap> gaps = module.coverage().failingGaps();
-    gaps.forEach(gap -> add(Level.WARN, lines.of(gap)));
+    gaps.forEach(gap -> addEntry(Level.WARN, lines.of(gap)));
     module.coverage().gaps().stream()
         .filter(gap -> gap.kind().isAdvisory())
-        .forEach(gap -> add(Level.DEBUG, lines.of(gap)));
+        .forEach(gap -> addEntry(Level.DEBUG, lines.of(gap)));
     Set<Site> logged = gaps.stream().map(CoverageGap::site).collect(Collectors.toSet());
     for (Notice notice : module.notices()) {
       if (notice.level() == Notice.Level.INCOMPLETE && !logged.contains(notice.site())) {
-        add(Level.WARN, lines.of(notice));
+        addEntry(Level.WARN, lines.of(notice));
       } else {
-        add(Level.DEBUG, lines.of(notice));
+        addEntry(Level.DEBUG, lines.of(notice));
       }
     }
   }
 
-  /** Writes what the modules report that Maven may not get to. */
-  void writeLater(LintResult later) {
-    if (!later.findings().isEmpty()
-        || later.incomplete()
-        || !later.coverage().failingGaps().isEmpty()) {
-      add(Level.INFO, "In later modules:");
-    }
-    write(later);
+  private static String identityOf(List<Finding> parts) {
+    return parts.stream()
+        .map(part -> part.site() + " " + part.severity() + " " + part.rule())
+        .collect(Collectors.joining("\n"));
   }
 
-  /** Says how many findings the modules have that Maven may not get to. */
-  void countLater(LintResult later) {
-    int count = later.findings().size();
-    if (count > 0) {
-      advise(
-          "Later modules have %s more finding%s. To list all: mvn eoslint:check"
-              .formatted(count, count == 1 ? "" : "s"));
+  private void addEntry(Level level, String line) {
+    add(Level.ENTRY, line);
+    add(level, line);
+  }
+
+  static boolean beginsEntry(Transcript.Part part) {
+    return part.channel().equals(Level.ENTRY.name());
+  }
+
+  /** Logs what other modules report, which Maven may not get to. */
+  static void printLater(Transcript lines, Log log, boolean allInfos) {
+    if (lines.parts().stream().anyMatch(line -> !line.channel().equals(Level.DEBUG.name()))) {
+      log.info("In other modules:");
     }
+    print(lines, log, allInfos);
   }
 
   /**

@@ -15,4 +15,7 @@ interface Outputs {
 
   /** Returns whether all outputs so far came from the cache. */
   boolean areReused();
+
+  /** Ends the JVM of the analysis, if it has one of its own. */
+  default void end() {}
 }

@@ -40,9 +40,4 @@ record Phases(List<String> tasks) {
     int place = ORDER.indexOf(phase);
     return place >= 0 && tasks.stream().anyMatch(task -> ORDER.indexOf(task) >= place);
   }
-
-  /** Returns whether the build deploys, by the phase or by a goal such as {@code deploy:deploy}. */
-  boolean deploy() {
-    return tasks.stream().anyMatch(task -> task.contains("deploy"));
-  }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The modules of the build, and which of them reports what.
@@ -36,22 +37,54 @@ record Reactor(List<BuildModule> modules, List<ResolvedModule> resolved, List<Pa
   }
 
   /**
-   * Returns the module that reports findings in {@code file}: the innermost one that the file lies
-   * in. When that one does not know the goal, the first module that runs the goal speaks for it.
+   * Returns the module that reports on {@code file}: the innermost one that the file lies in. When
+   * that one does not know the goal, the first module that runs the goal speaks for it.
    *
    * @param file absolute path
    * @return empty when the module skips the goal or is not built, or the file lies in no module
    */
   Optional<BuildModule> reporterOf(Path file) {
-    return modules.stream()
-        .filter(module -> module.contains(file))
-        .min(INNERMOST_FIRST)
-        .flatMap(this::speakerFor);
+    return holderOf(file).flatMap(this::speakerFor);
+  }
+
+  /**
+   * Returns the modules that fail on a finding: the applications that it harms, and the library
+   * that holds its line. Maven gets to the library first, so a resumed build makes its jar again.
+   *
+   * @param harmed the folders of those applications
+   */
+  List<BuildModule> reportersOf(Path file, List<Path> harmed) {
+    List<BuildModule> applications =
+        harmed.stream().flatMap(folder -> reporterOf(folder).stream()).toList();
+    Optional<BuildModule> holder =
+        holderOf(file)
+            .filter(module -> harmed.isEmpty() || answersForItsLine(module, applications))
+            .flatMap(this::speakerFor);
+    return Stream.concat(holder.stream(), applications.stream()).distinct().toList();
+  }
+
+  private static boolean answersForItsLine(BuildModule holder, List<BuildModule> applications) {
+    if (applications.isEmpty()) {
+      return holder.kind() == BuildModule.Kind.REQUESTED;
+    }
+    // Kotlin code that is still to be compiled may refute the finding.
+    return holder.kind() != BuildModule.Kind.AGGREGATOR
+        && holder.role() == BuildModule.Role.REPORTS
+        && !applications.stream().allMatch(BuildModule::awaitsKotlin);
+  }
+
+  private Optional<BuildModule> holderOf(Path file) {
+    return modules.stream().filter(module -> module.contains(file)).min(INNERMOST_FIRST);
+  }
+
+  /** Returns the modules that run the goal, in build order. */
+  List<BuildModule> reporters() {
+    return modules.stream().filter(module -> module.role() == BuildModule.Role.REPORTS).toList();
   }
 
   /** Returns the module that reports what is about no single file. */
   Optional<BuildModule> firstReporter() {
-    return modules.stream().filter(module -> module.role() == BuildModule.Role.REPORTS).findFirst();
+    return reporters().stream().findFirst();
   }
 
   private Optional<BuildModule> speakerFor(BuildModule owner) {

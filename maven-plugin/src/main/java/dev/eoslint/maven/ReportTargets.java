@@ -5,6 +5,7 @@ import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
 import dev.eoslint.reports.cache.Transcript;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,26 +72,14 @@ final class ReportTargets {
    * @param written gets each file that this call has written
    * @return why files could not be written; the others are complete
    */
-  List<ReportNotWritable> write(
-      BuildCheck check, ReportOptions options, OutputStream standardOutput, Consumer<Path> written)
+  List<ReportNotWritable> write(BuildCheck check, ReportOptions options, Consumer<Path> written)
       throws MojoExecutionException {
     List<ReportNotWritable> failures = new ArrayList<>();
     for (Map.Entry<Path, ReportFormat> target : files.entrySet()) {
       Path file = target.getKey();
       if (check.lacksReport(file)) {
-        Transcript.Part report =
-            check.get(new GoalOutput.ReportFile(target.getValue(), options)).parts().get(0);
         try {
-          ReportFiles.write(
-              file,
-              out -> {
-                report.writeTo(out);
-                if (printed.contains(file)) {
-                  // Maven may have left an escape sequence at the start of the line.
-                  standardOutput.write('\n');
-                  report.writeTo(standardOutput);
-                }
-              });
+          ReportFiles.write(file, report(check, target.getValue(), options)::writeTo);
           written.accept(file);
         } catch (ReportNotWritable failure) {
           failures.add(failure);
@@ -98,6 +87,31 @@ final class ReportTargets {
       }
     }
     return failures;
+  }
+
+  /** Prints the reports that go to the console too, unless another module has. */
+  void print(BuildCheck check, ReportOptions options, OutputStream console)
+      throws MojoExecutionException {
+    for (Map.Entry<Path, ReportFormat> target : files.entrySet()) {
+      if (printed.contains(target.getKey()) && check.lacksPrintout(target.getKey())) {
+        try {
+          // Maven may have left an escape sequence at the start of the line.
+          console.write('\n');
+          report(check, target.getValue(), options).writeTo(console);
+          console.flush();
+        } catch (IOException failure) {
+          throw new MojoExecutionException(
+              "The %s report cannot be printed: %s"
+                  .formatted(target.getValue().word(), failure.getMessage()),
+              failure);
+        }
+      }
+    }
+  }
+
+  private static Transcript.Part report(
+      BuildCheck check, ReportFormat format, ReportOptions options) throws MojoExecutionException {
+    return check.get(new GoalOutput.ReportFile(format, options)).parts().get(0);
   }
 
   private void addChoice(String choice) throws MojoExecutionException {

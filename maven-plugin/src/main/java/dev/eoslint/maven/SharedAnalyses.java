@@ -6,18 +6,24 @@ import org.apache.maven.plugin.MojoExecutionException;
 
 /**
  * The analyses that the modules of a build share. The first module that asks starts the analysis,
- * the others wait for it.
+ * the others wait for it. Kotlin is read from its classes, so an analysis holds only until the
+ * build compiles more of it.
  */
 final class SharedAnalyses {
 
   private final Map<Object, Object> shared;
+  private final List<String> compiledKotlin;
+
+  private record Known(BuildCheck analysis, List<String> compiledKotlin) {}
 
   /**
    * Creates a view of what the modules share.
    *
    * @param shared the map of {@link Build#shared()}
+   * @param compiledKotlin the modules whose Kotlin code the build has compiled so far
    */
-  SharedAnalyses(Map<Object, Object> shared) {
+  SharedAnalyses(Map<Object, Object> shared, List<String> compiledKotlin) {
+    this.compiledKotlin = compiledKotlin;
     this.shared = shared;
   }
 
@@ -36,11 +42,15 @@ final class SharedAnalyses {
       // A module can load the plugin in a class loader of its own, which cannot use the objects of
       // the others; its class objects differ too.
       List<Object> key = List.of(BuildCheck.class, execution);
-      if (shared.get(key) instanceof BuildCheck known) {
-        return new Shared(known, false);
+      if (shared.get(key) instanceof Known known) {
+        if (known.compiledKotlin().equals(compiledKotlin)) {
+          return new Shared(known.analysis(), false);
+        }
+        shared.remove(key);
+        known.analysis().end();
       }
       BuildCheck fresh = run.analyze(options);
-      shared.put(key, fresh);
+      shared.put(key, new Known(fresh, compiledKotlin));
       return new Shared(fresh, true);
     }
   }

@@ -15,9 +15,8 @@ import org.sonatype.plexus.build.incremental.BuildContext;
  * both goals into one execution. <code>check</code> collects the result, and analyzes again if an
  * input has changed since.
  *
- * <p>In a multi-module build, the last module then reports for all, unless the build deploys or is
- * cached. The goal does nothing if the build ends before <code>check</code>, or has Kotlin code
- * still to compile.
+ * <p>The first module that gets to <code>check</code> waits for the result. The goal does nothing
+ * if the build ends before <code>check</code>, or has Kotlin code still to compile.
  */
 @Mojo(name = "start", defaultPhase = LifecyclePhase.PROCESS_RESOURCES, threadSafe = true)
 public final class StartMojo extends GateMojo {

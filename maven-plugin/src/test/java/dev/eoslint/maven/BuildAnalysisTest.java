@@ -4,15 +4,20 @@ import static dev.eoslint.maven.Results.finding;
 import static dev.eoslint.maven.Results.incomplete;
 import static dev.eoslint.maven.Results.result;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.maven.BuildModule.Role;
+import dev.eoslint.reports.ReportOptions;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugin.MojoFailureException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,28 +84,58 @@ final class BuildAnalysisTest {
   @Test
   void failingModuleLogsForThoseAfterItOnce() throws MojoExecutionException {
     RecordingLog log = new RecordingLog();
-    assertThat(check.takeTurn("orders")).isTrue();
+    LoggedEntries logged = new LoggedEntries(new HashSet<>());
+    assertThat(logged.takeNew(check.get(new GoalOutput.Findings("orders"))).parts()).isNotEmpty();
 
-    ModuleLog.print(check.takeAllTurns(), log);
+    ModuleLog.printLater(logged.takeNew(check.get(new GoalOutput.AllFindings())), log, false);
 
     assertThat(String.join("\n", log.lines()))
-        .contains("In later modules:", "B.java")
+        .contains("In other modules:", "B.java")
         .doesNotContain("A.java", "C.java");
-    assertThat(check.takeTurn("billing")).isFalse();
-    assertThat(check.takeAllTurns().parts()).isEmpty();
+    assertThat(logged.takeNew(check.get(new GoalOutput.Findings("billing"))).parts()).isEmpty();
+    assertThat(logged.takeNew(check.get(new GoalOutput.AllFindings())).parts()).isEmpty();
   }
 
   @Test
-  void countingTheLaterFindingsLeavesThemToTheirModules() throws MojoExecutionException {
-    RecordingLog log = new RecordingLog();
-    assertThat(check.takeTurn("orders")).isTrue();
+  void findingsOfNoBuiltModuleAreCounted() {
+    assertThat(analysis.reported().owners().countOutside()).isEqualTo(2);
+  }
 
-    ModuleLog.print(check.countWaiting(ModuleLog.PREFIX), log);
+  @Test
+  void failureCountsTheWholeBuildAndNamesItsOwnFindingsFirst() {
+    assertThatExceptionOfType(MojoFailureException.class)
+        .isThrownBy(
+            () ->
+                new Gate()
+                    .pass(
+                        new SharedAnalyses.Shared(check, true),
+                        verdictOf("orders", FailingLevel.WARNING)))
+        .withMessageMatching("(?s)eoslint found 2 errors.*orders/A.java.*billing/B.java.*");
+  }
 
-    assertThat(log.lines())
-        .singleElement()
-        .asString()
-        .contains("Later modules have 1 more finding.");
-    assertThat(check.takeTurn("billing")).isTrue();
+  @Test
+  void findingThatOnlyALaterAnalysisMakesStopsTheBuild() throws Exception {
+    Gate gate = new Gate();
+    BuildCheck beforeKotlin =
+        Results.check(result(root, List.of(), List.of()), new Reactor(List.of()));
+    gate.pass(
+        new SharedAnalyses.Shared(beforeKotlin, true), verdictOf("orders", FailingLevel.WARNING));
+
+    assertThatExceptionOfType(MojoFailureException.class)
+        .isThrownBy(
+            () ->
+                gate.pass(
+                    new SharedAnalyses.Shared(check, true),
+                    verdictOf("billing", FailingLevel.NEVER)))
+        .withMessageContaining("orders/A.java");
+  }
+
+  private GoalOutput.Failure verdictOf(String module, FailingLevel failOn) {
+    return new GoalOutput.Failure(
+        module,
+        new ReportOptions("1.0", root, failOn, false),
+        false,
+        root.resolve("eoslint.sarif"),
+        ModuleLog.PREFIX);
   }
 }

@@ -201,12 +201,16 @@ final class ModuleLogTest {
   @Test
   void advisesTheFullCoordinatesWhereThePrefixIsUnknown() {
     new ModuleLog(transcript, "dev.eoslint:eoslint-maven-plugin:1.0")
-        .countLater(result(root, List.of(finding("A.java", Severity.ERROR)), List.of()));
+        .close(
+            result(root, List.of(finding("A.java", Severity.ERROR)), List.of()),
+            Duration.ZERO,
+            Optional.empty(),
+            FailingLevel.WARNING);
 
     assertThat(logged())
         .singleElement()
         .asString()
-        .endsWith("To list all: mvn dev.eoslint:eoslint-maven-plugin:1.0:check");
+        .endsWith("mvn dev.eoslint:eoslint-maven-plugin:1.0:explain -Deoslint.rule=a-rule");
   }
 
   @Test

@@ -18,11 +18,4 @@ final class PhasesTest {
   void aGoalThatIsBoundToNoPhaseIsNeverReached() {
     assertThat(new Phases(List.of("clean", "deploy")).reach("none")).isFalse();
   }
-
-  @Test
-  void deploymentIsAPhaseOrAGoal() {
-    assertThat(new Phases(List.of("deploy")).deploy()).isTrue();
-    assertThat(new Phases(List.of("verify", "deploy:deploy")).deploy()).isTrue();
-    assertThat(new Phases(List.of("install")).deploy()).isFalse();
-  }
 }

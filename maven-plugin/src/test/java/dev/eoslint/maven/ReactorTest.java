@@ -63,6 +63,59 @@ final class ReactorTest {
         .contains(ORDERS);
   }
 
+  @Test
+  void applicationFailsOnAManifestWhereverItLies() {
+    Reactor reactor = new Reactor(List.of(ofKind("", BuildModule.Kind.AGGREGATOR), ORDERS));
+
+    assertThat(harmingOrders(reactor, "deploy/orders.yml")).containsExactly(ORDERS);
+    assertThat(harmingOrders(reactor, "../deploy/orders.yml")).containsExactly(ORDERS);
+  }
+
+  @Test
+  void libraryFailsBeforeTheApplicationThatItHarms() {
+    BuildModule library = ofKind("library", BuildModule.Kind.PREREQUISITE);
+
+    assertThat(harmingOrders(new Reactor(List.of(library, ORDERS)), "library/Client.java"))
+        .containsExactly(library, ORDERS);
+  }
+
+  @Test
+  void libraryWithoutTheGoalLeavesItsFindingToTheHarmedApplication() {
+    BuildModule library = module("library", "library", Role.LEAVES_TO_OTHERS);
+
+    assertThat(harmingOrders(new Reactor(List.of(PARENT, library, ORDERS)), "library/Client.java"))
+        .containsExactly(ORDERS);
+  }
+
+  @Test
+  void withoutTheApplicationOnlyARequestedLibraryFails() {
+    BuildModule unbuilt = module("orders", "orders", Role.KEEPS_SILENT);
+    BuildModule requested = ofKind("library", BuildModule.Kind.REQUESTED);
+    BuildModule needed = ofKind("library", BuildModule.Kind.PREREQUISITE);
+
+    assertThat(harmingOrders(new Reactor(List.of(requested, unbuilt)), "library/Client.java"))
+        .containsExactly(requested);
+    assertThat(harmingOrders(new Reactor(List.of(needed, unbuilt)), "library/Client.java"))
+        .isEmpty();
+  }
+
+  @Test
+  void libraryDoesNotFailForKotlinThatIsNotCompiledYet() {
+    BuildModule kotlin =
+        new BuildModule("orders", ORDERS.folder(), Role.REPORTS, BuildModule.Kind.REQUESTED, true);
+    Reactor reactor = new Reactor(List.of(ofKind("library", BuildModule.Kind.REQUESTED), kotlin));
+
+    assertThat(harmingOrders(reactor, "library/Client.java")).containsExactly(kotlin);
+  }
+
+  private static List<BuildModule> harmingOrders(Reactor reactor, String file) {
+    return reactor.reportersOf(ROOT.resolve(file).normalize(), List.of(ORDERS.folder()));
+  }
+
+  private static BuildModule ofKind(String folder, BuildModule.Kind kind) {
+    return new BuildModule(folder, ROOT.resolve(folder), Role.REPORTS, kind, false);
+  }
+
   private static BuildModule module(String id, String folder, Role role) {
     return new BuildModule(id, ROOT.resolve(folder).normalize(), role);
   }

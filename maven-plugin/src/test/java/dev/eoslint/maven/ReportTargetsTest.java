@@ -31,8 +31,10 @@ final class ReportTargetsTest {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ReportTargets targets = targets("github", " junit", "", "sarif", "gitlab=quality.json");
 
-    assertThat(targets.write(analysis, options, out, file -> {})).isEmpty();
-    assertThat(targets.write(analysis, options, out, file -> {})).isEmpty();
+    assertThat(targets.write(analysis, options, file -> {})).isEmpty();
+    targets.print(analysis, options, out);
+    assertThat(targets.write(analysis, options, file -> {})).isEmpty();
+    targets.print(analysis, options, out);
 
     assertThat(out.toString(StandardCharsets.UTF_8)).containsOnlyOnce("\n::error file=A.java,");
     assertThat(root.resolve("target/eoslint.sarif")).content().contains("ruleId");

@@ -72,6 +72,15 @@ final class SharedAnalysesTest {
   }
 
   @Test
+  void moreCompiledKotlinNeedsANewAnalysis() throws MojoExecutionException {
+    ask("default", "parent", NO_OPTIONS);
+    SharedAnalyses compiled = new SharedAnalyses(shared, List.of("orders"));
+
+    assertThat(compiled.get("default", "orders", NO_OPTIONS, this::analyze).fresh()).isTrue();
+    assertThat(compiled.get("default", "billing", NO_OPTIONS, this::analyze).fresh()).isFalse();
+  }
+
+  @Test
   void executionsShareNothing() throws MojoExecutionException {
     ask("default", "orders", NO_OPTIONS);
 
@@ -84,7 +93,7 @@ final class SharedAnalysesTest {
     assertThatExceptionOfType(MojoExecutionException.class)
         .isThrownBy(
             () ->
-                new SharedAnalyses(shared)
+                new SharedAnalyses(shared, List.of())
                     .get(
                         "default",
                         "orders",
@@ -99,7 +108,7 @@ final class SharedAnalysesTest {
 
   private Shared ask(String execution, String module, AnalysisOptions options)
       throws MojoExecutionException {
-    return new SharedAnalyses(shared).get(execution, module, options, this::analyze);
+    return new SharedAnalyses(shared, List.of()).get(execution, module, options, this::analyze);
   }
 
   private BuildCheck analyze(AnalysisOptions options) {
