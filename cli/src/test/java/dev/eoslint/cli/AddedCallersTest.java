@@ -74,6 +74,14 @@ final class AddedCallersTest {
   }
 
   @Test
+  void renamedListenerIsNotBlamedForANewOne() throws IOException {
+    project.replace(STARTS, "void on(", "void begin(");
+    addListener(project, RENTALS, "Upgrades", CHARGE);
+
+    assertThat(project.run(GATE, SINCE).out()).contains("Upgrades.on");
+  }
+
+  @Test
   void listenerThatMovesToAnotherServicePasses() throws IOException {
     project.move(STARTS, STARTS.replace(RENTALS, REPAIRS));
 

@@ -3,11 +3,13 @@ package dev.eoslint.analyzer.check;
 import dev.eoslint.analyzer.lint.EffectCallers.Caller;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * Finds the transactional pipelines that a change has added to the callers of a reported call. The
@@ -18,18 +20,33 @@ record AddedCallers(LintResult earlier, LintResult current) {
   /** Returns the new callers of {@code finding}, which was {@code old} in the merge base. */
   List<Caller> of(Finding old, Finding finding) {
     List<Caller> added = new ArrayList<>(current.owners().callers().of(finding));
-    int gone = 0;
-    for (Caller before : earlier.owners().callers().of(old)) {
+    List<Caller> before = new ArrayList<>(earlier.owners().callers().of(old));
+    removePairs(before, added, (one, other) -> areSame(one, other) && readSameTopics(one, other));
+    removePairs(before, added, AddedCallers::areSame);
+    // A listener that was renamed or moved is gone under one name, and added under another.
+    before.removeIf(caller -> !isGone(caller.pipeline()));
+    removePairs(before, added, AddedCallers::readSameTopics);
+    return added.size() > before.size() ? added : List.of();
+  }
+
+  private static void removePairs(
+      List<Caller> before, List<Caller> now, BiPredicate<Flow, Flow> match) {
+    for (Caller old : List.copyOf(before)) {
       Optional<Caller> same =
-          added.stream().filter(now -> areSame(now.pipeline(), before.pipeline())).findFirst();
+          now.stream().filter(each -> match.test(old.pipeline(), each.pipeline())).findFirst();
       if (same.isPresent()) {
-        added.remove(same.get());
-      } else if (isGone(before.pipeline())) {
-        gone++;
+        before.remove(old);
+        now.remove(same.get());
       }
     }
-    // A listener that was renamed or moved is gone under one name, and added under another.
-    return added.size() > gone ? added : List.of();
+  }
+
+  private static boolean readSameTopics(Flow one, Flow other) {
+    return topicsOf(one).equals(topicsOf(other));
+  }
+
+  private static List<String> topicsOf(Flow pipeline) {
+    return pipeline.inputs().stream().map(Value::display).toList();
   }
 
   private boolean isGone(Flow pipeline) {
