@@ -39,7 +39,7 @@ final class FindingOwnersTest {
     removeKey(project);
 
     assertThat(project.findings(GATE, RENTALS)).containsExactly(KEYLESS);
-    assertThat(project.findings(GATE, RENTALS + "/src")).containsExactly(KEYLESS);
+
     assertThat(project.findings(GATE, LIBRARY)).containsExactly(KEYLESS);
     assertThat(project.findings(GATE, LIBRARY, RENTALS)).containsExactly(KEYLESS);
     assertThat(project.findings(GATE, REPAIRS)).isEmpty();
@@ -73,6 +73,14 @@ final class FindingOwnersTest {
 
     assertThat(project.run(GATE, RENTALS + SOURCES + "Starts.java").err())
         .contains("No findings, 1 outside the selection.");
+  }
+
+  @Test
+  void sourceFolderLeavesOutTheRestOfItsModule() throws IOException {
+    project.write(RENTALS + "/samples/Relay.java", ScratchProject.relay("sample"));
+
+    assertThat(project.findings(GATE, RENTALS)).hasSize(1);
+    assertThat(project.findings(GATE, RENTALS + "/src")).isEmpty();
   }
 
   @Test

@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.baseline.FindingKey;
 import dev.eoslint.analyzer.git.GitException;
 import dev.eoslint.analyzer.git.MergeBase;
 import dev.eoslint.analyzer.lint.EffectCallers;
-import dev.eoslint.analyzer.lint.FindingOwners;
 import dev.eoslint.analyzer.lint.KnownFindings;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
@@ -193,8 +192,7 @@ public final class Checker {
 
   private boolean isSelected(EffectCallers.Caller caller) {
     return isReported(caller.finding().site().file())
-        || caller.modules().stream()
-            .anyMatch(module -> FindingOwners.selects(this::isReported, module));
+        || caller.modules().stream().anyMatch(this::isReported);
   }
 
   private LintResult lint(

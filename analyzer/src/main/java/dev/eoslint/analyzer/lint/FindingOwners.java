@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.source.Folders;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -70,13 +69,7 @@ public final class FindingOwners {
 
   /** Returns whether a finding without parts belongs to a selection of paths from the root. */
   public boolean isSelected(Finding finding, Predicate<String> selection) {
-    return selection.test(finding.site().file())
-        || harmedBy(finding).stream().anyMatch(module -> selects(selection, module));
-  }
-
-  /** Returns whether a selection holds a module: its folder, or at least all its main sources. */
-  public static boolean selects(Predicate<String> selection, String module) {
-    return selection.test(Folders.child(module, "src/main"));
+    return selection.test(finding.site().file()) || harmedBy(finding).stream().anyMatch(selection);
   }
 
   /**
@@ -89,7 +82,7 @@ public final class FindingOwners {
     }
     Set<String> modules = deployed.apply(file);
     return !modules.isEmpty()
-        && modules.stream().allMatch(module -> selects(selection, module))
+        && modules.stream().allMatch(selection)
         && outside.stream()
             .flatMap(each -> each.unfolded().stream())
             .noneMatch(part -> part.site().file().equals(file));
