@@ -58,6 +58,8 @@ final class Answers {
           yield Optional.of(Boolean.toString(Disk.isOlder(path, other, margin)));
         }
         case MERGE_BASE -> Optional.of(MergeBase.find(path, arguments.get(0)).state());
+        // It cannot change during a run, and CachedRun has its value among the options.
+        case BUILD_PROPERTY -> Optional.of("");
         case SCRATCH_FOLDER -> Optional.empty();
       };
     } catch (FileSystemException missingOrDenied) {

@@ -29,6 +29,7 @@ public final class CachedRun {
 
   private final Optional<EntryFolder> entries;
   private final String options;
+  private final AskedProperties properties;
   private final InputRecorder recorder = new InputRecorder();
   private final Map<String, Transcript> outputs = new HashMap<>();
   private @Nullable String state;
@@ -37,9 +38,10 @@ public final class CachedRun {
   private boolean storable = true;
   private boolean watched;
 
-  CachedRun(Optional<EntryFolder> entries, String options) {
+  CachedRun(Optional<EntryFolder> entries, String options, AskedProperties properties) {
     this.entries = entries;
     this.options = options;
+    this.properties = properties;
   }
 
   /**
@@ -52,9 +54,9 @@ public final class CachedRun {
     }
     try {
       if (state == null) {
-        byte[] inputs = entries.get().read(options);
-        state =
-            stateOf(inputs, Workers.map(InputList.decode(inputs), INPUTS_PER_THREAD, Answers::to));
+        byte[] encoded = entries.get().read(options);
+        List<RunInput> inputs = InputList.decode(encoded);
+        state = stateOf(encoded, inputs, Workers.map(inputs, INPUTS_PER_THREAD, Answers::to));
       }
       return Optional.of(Transcript.decode(entries.get().read(state + Digest.of(name))));
     } catch (IOException missingOrDamaged) {
@@ -133,7 +135,7 @@ public final class CachedRun {
   private void storeAll(EntryFolder folder) throws IOException {
     List<RunInput> inputs = recorder.inputs();
     byte[] encoded = InputList.encode(inputs);
-    state = stateOf(encoded, inputs.stream().map(recorder::answerTo).toList());
+    state = stateOf(encoded, inputs, inputs.stream().map(recorder::answerTo).toList());
     storedInputs = inputs.size();
     for (Map.Entry<String, Transcript> output : outputs.entrySet()) {
       folder.write(state + output.getKey(), output.getValue().encode());
@@ -142,7 +144,7 @@ public final class CachedRun {
     folder.trim();
   }
 
-  private String stateOf(byte[] inputs, List<Optional<String>> answers) {
-    return Digest.of(options, inputs, answers);
+  private String stateOf(byte[] encoded, List<RunInput> inputs, List<Optional<String>> answers) {
+    return Digest.of(options, encoded, answers, properties.valuesFor(inputs));
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.reports.cache;
 
+import dev.eoslint.analyzer.source.BuildProperties;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
@@ -12,13 +13,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** A SHA-256 hash of a sequence of values. */
 final class Digest {
 
   private final MessageDigest hash = sha256();
 
-  private Digest() {}
+  private final Function<BuildProperties, Object> standIn;
+
+  private Digest(Function<BuildProperties, Object> standIn) {
+    this.standIn = standIn;
+  }
 
   /**
    * Returns the hash as 64 hexadecimal digits. A record counts with all its components, so that a
@@ -29,7 +35,12 @@ final class Digest {
    * @throws IllegalArgumentException for any other value, whose text may not show all of its state
    */
   static String of(Object... values) {
-    Digest digest = new Digest();
+    return replacing(BuildProperties::values, values);
+  }
+
+  /** Like {@link #of}, with a stand-in for each of the build's sets of properties. */
+  static String replacing(Function<BuildProperties, Object> standIn, Object... values) {
+    Digest digest = new Digest(standIn);
     digest.add(List.of(values));
     return HexFormat.of().formatHex(digest.hash.digest());
   }
@@ -53,6 +64,8 @@ final class Digest {
       Map<?, ?> sorted = new TreeMap<>(map);
       add(List.copyOf(sorted.keySet()));
       add(List.copyOf(sorted.values()));
+    } else if (value instanceof BuildProperties properties) {
+      add(standIn.apply(properties));
     } else if (value instanceof Record record) {
       addComponents(record);
     } else {

@@ -54,7 +54,11 @@ final class InputRecorder {
     Set<RunInput> asked = ConcurrentHashMap.newKeySet();
     FutureTask<T> task = new FutureTask<>(work);
     Thread thread =
-        new RunThread(task, "eoslint-run", Workers.STACK_BYTES, input -> note(input, asked));
+        new RunThread(
+            task,
+            "eoslint-run",
+            Workers.STACK_BYTES,
+            input -> note(AskedProperties.storable(input), asked));
     thread.start();
     try {
       return task.get();

@@ -1,10 +1,13 @@
 package dev.eoslint.reports.cache;
 
+import dev.eoslint.analyzer.source.BuildProperties;
 import dev.eoslint.analyzer.source.path.RunInput;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The results of one build of eoslint on one Java runtime. Any trouble with it is only a miss. */
@@ -53,9 +56,16 @@ public final class ResultCache {
    * Starts a run.
    *
    * @param options all that it depends on besides what it reads, as records, lists, maps and plain
-   *     values
+   *     values. Of {@link BuildProperties} among them, only those count that the run asks for
    */
   public CachedRun run(Object... options) {
-    return new CachedRun(entries, entries.isEmpty() ? "" : Digest.of(program, List.of(options)));
+    List<BuildProperties> properties = new ArrayList<>();
+    Function<BuildProperties, Object> setAside =
+        each -> {
+          properties.add(each);
+          return "";
+        };
+    String key = entries.isEmpty() ? "" : Digest.replacing(setAside, program, List.of(options));
+    return new CachedRun(entries, key, new AskedProperties(properties));
   }
 }

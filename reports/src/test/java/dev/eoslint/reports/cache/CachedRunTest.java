@@ -3,6 +3,7 @@ package dev.eoslint.reports.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.eoslint.analyzer.source.BuildProperties;
 import dev.eoslint.analyzer.source.DeepStack;
 import dev.eoslint.analyzer.source.path.AtomicFiles;
 import dev.eoslint.analyzer.source.path.Disk;
@@ -15,6 +16,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -66,6 +68,35 @@ final class CachedRunTest {
 
   private List<Path> stored() throws IOException {
     return Disk.list(cache.resolve("results"));
+  }
+
+  @Test
+  void onlyThePropertiesThatARunAsksForCount() throws Exception {
+    assertThat(ask("stage", Map.of("number", "1"))).isEqualTo("unset");
+    assertThat(ask("stage", Map.of("number", "2"))).isEqualTo("reused unset");
+    assertThat(ask("stage", Map.of("stage", "dev"))).isEqualTo("dev");
+    assertThat(ask("stage", Map.of("stage", "prod"))).isEqualTo("prod");
+    assertThat(ask("stage", Map.of("stage", "dev", "number", "3"))).isEqualTo("reused dev");
+  }
+
+  @Test
+  void storesNeitherTheNamesOfPropertiesNorSecrets() throws Exception {
+    ask("walrus.password", Map.of("walrus.password", "narwhal", "env.OTHER", "beluga"));
+
+    assertThat(stored())
+        .isNotEmpty()
+        .allSatisfy(
+            entry ->
+                assertThat(entry)
+                    .content(StandardCharsets.ISO_8859_1)
+                    .doesNotContain("walrus", "narwhal", "beluga"));
+  }
+
+  private String ask(String name, Map<String, String> values) throws ExecutionException {
+    BuildProperties properties = new BuildProperties(values);
+    CachedRun run =
+        ResultCache.in(cache, List.of(folder.resolve("eoslint.jar"))).run(List.of(properties));
+    return get(run, "report", () -> properties.get(name).orElse("unset"));
   }
 
   @Test

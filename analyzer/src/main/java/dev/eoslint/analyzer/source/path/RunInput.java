@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A question that a run asks of the file system or of Git. Two runs with the same options and the
- * same answers have the same result.
+ * A question that a run asks of the file system, of Git or of the build. Two runs with the same
+ * options and the same answers have the same result.
  */
 public record RunInput(Kind kind, Path path, List<String> arguments) {
 
@@ -28,6 +28,8 @@ public record RunInput(Kind kind, Path path, List<String> arguments) {
     OLDER,
     /** The merge base of its repository with the revision in the argument. */
     MERGE_BASE,
+    /** The value of the build's property in the argument, whatever the path. */
+    BUILD_PROPERTY,
     /** Nothing: the run fills this folder from other inputs. */
     SCRATCH_FOLDER
   }
