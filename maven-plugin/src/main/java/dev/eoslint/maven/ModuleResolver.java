@@ -103,8 +103,9 @@ final class ModuleResolver {
         List.of(),
         List.of(),
         new CompiledClasses(
-            List.of(real.apply(project.getBuild().getOutputDirectory())),
-            built && kotlin.isDone()));
+            List.of(real.apply(project.getBuild().getOutputDirectory())), built && kotlin.isDone()),
+        Optional.of(new Invocations(session, known).of(project)),
+        /* resolved= */ true);
   }
 
   static int hashOfDependencies(MavenProject project) {

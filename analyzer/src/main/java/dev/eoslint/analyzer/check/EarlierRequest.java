@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.project.BuildFiles;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Folders;
+import dev.eoslint.analyzer.source.MavenInvocation;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.SourceRequest;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -22,9 +23,11 @@ import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -45,7 +48,7 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
             copy,
             inputs(renames),
             settings.withRuntime(facts).withLibraries(libraries(modules)),
-            modules)
+            withInvocations(modules, renames))
         .withHome(inCopy(request.home()));
   }
 
@@ -169,6 +172,33 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
         .toList();
   }
 
+  /**
+   * Profiles and properties also hold for a module that had other dependencies or another folder.
+   * Without them, an old mistake in a filtered value would be new.
+   */
+  private List<ResolvedModule> withInvocations(
+      List<ResolvedModule> kept, Map<String, String> renames) {
+    Map<Path, MavenInvocation> invocations = new HashMap<>();
+    for (ResolvedModule module : request.modules()) {
+      invocationOf(module).ifPresent(it -> invocations.put(inCopy(module.folder()), it));
+    }
+    Set<Path> described = kept.stream().map(ResolvedModule::folder).collect(Collectors.toSet());
+    List<ResolvedModule> all = new ArrayList<>(kept);
+    for (String pom : files.stream().filter(it -> Folders.name(it).equals("pom.xml")).toList()) {
+      Path then = FileNames.resolve(copy, Folders.parent(pom));
+      Path now = FileNames.resolve(copy, Folders.parent(renames.getOrDefault(pom, pom)));
+      MavenInvocation invocation = invocations.get(now);
+      if (invocation != null && !described.contains(then)) {
+        all.add(ResolvedModule.unresolved(then, invocation));
+      }
+    }
+    return all;
+  }
+
+  private Optional<MavenInvocation> invocationOf(ResolvedModule module) {
+    return module.invocation().map(it -> it.forCopyOf(request.root()));
+  }
+
   private static boolean isBuildFile(String file) {
     String name = Folders.name(file);
     return name.equals("pom.xml") || name.equals("gradle.properties") || FileKind.GRADLE.isOf(name);
@@ -184,7 +214,9 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
         module.managedVersions(),
         module.classPath(),
         inCopy(module.usedModules()),
-        module.classes());
+        module.classes(),
+        invocationOf(module),
+        module.resolved());
   }
 
   private List<Path> inCopy(List<Path> paths) {

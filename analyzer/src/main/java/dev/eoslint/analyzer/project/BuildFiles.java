@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.project.gradle.GradleProjects;
+import dev.eoslint.analyzer.project.maven.MavenFiltering;
 import dev.eoslint.analyzer.project.maven.MavenProjects;
 import dev.eoslint.analyzer.project.model.BuildProject;
 import dev.eoslint.analyzer.project.model.BuildSources;
@@ -38,7 +39,11 @@ public final class BuildFiles {
 
   private BuildFiles(SourceTree tree, List<ResolvedModule> resolved) {
     BuildSources sources = new BuildSources(tree);
-    List<BuildProject> declared = new ArrayList<>(MavenProjects.read(sources));
+    ResolvedProjects running = new ResolvedProjects(tree.root());
+    List<BuildProject> declared =
+        new ArrayList<>(
+            MavenProjects.read(
+                sources, new MavenFiltering(tree.root(), running.invocations(resolved))));
     for (SourceFile file : sources.files(FileKind.JAVA)) {
       int end = file.path().indexOf(STANDARD_SOURCES);
       if (end > 0) {
@@ -47,7 +52,7 @@ public final class BuildFiles {
     }
     declared.forEach(project -> moduleFolders.remove(project.folder()));
     declared.addAll(GradleProjects.read(sources, moduleFolders));
-    new ResolvedProjects(tree.root()).complete(declared, resolved).forEach(this::add);
+    running.complete(declared, resolved).forEach(this::add);
     moduleFolders.addAll(projects.keySet());
     moduleFolders.add("");
     gaps = sources.gaps();

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.project;
 
 import dev.eoslint.analyzer.project.model.BuildProject;
 import dev.eoslint.analyzer.project.version.Libraries;
+import dev.eoslint.analyzer.source.MavenInvocation;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.SourceLayout.Role;
 import dev.eoslint.analyzer.source.SourceLayout.Root;
@@ -23,7 +24,9 @@ record ResolvedProjects(Path root) {
   List<BuildProject> complete(List<BuildProject> declared, List<ResolvedModule> resolved) {
     Map<String, ResolvedModule> pending = new TreeMap<>();
     for (ResolvedModule module : resolved) {
-      relative(module.folder()).ifPresent(folder -> pending.put(folder, module));
+      if (module.resolved()) {
+        relative(module.folder()).ifPresent(folder -> pending.put(folder, module));
+      }
     }
     Set<String> modules = Set.copyOf(pending.keySet());
     List<BuildProject> projects = new ArrayList<>();
@@ -34,6 +37,16 @@ record ResolvedProjects(Path root) {
     pending.forEach(
         (folder, module) -> projects.add(merge(BuildProject.unknown(folder), module, modules)));
     return projects;
+  }
+
+  /** Returns how Maven was called, by the folder of each module that it builds. */
+  Map<String, MavenInvocation> invocations(List<ResolvedModule> resolved) {
+    Map<String, MavenInvocation> byFolder = new TreeMap<>();
+    for (ResolvedModule module : resolved) {
+      relative(module.folder())
+          .ifPresent(folder -> module.invocation().ifPresent(it -> byFolder.put(folder, it)));
+    }
+    return byFolder;
   }
 
   private BuildProject merge(BuildProject project, ResolvedModule module, Set<String> modules) {

@@ -1,8 +1,10 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.model.Internal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a running build tool knows about a module. It takes precedence over the module's build file,
@@ -20,6 +22,8 @@ import java.util.Map;
  * @param usedModules the folders of the modules of the same build that its main code depends on
  *     directly, in addition to those that its build file shows
  * @param classes where its compiled Kotlin code is
+ * @param invocation how Maven was called, if it is the build tool
+ * @param resolved false if only the invocation is known, and the build file tells the rest
  */
 public record ResolvedModule(
     Path folder,
@@ -30,7 +34,9 @@ public record ResolvedModule(
     Map<String, String> managedVersions,
     List<Path> classPath,
     List<Path> usedModules,
-    CompiledClasses classes) {
+    CompiledClasses classes,
+    @Internal Optional<MavenInvocation> invocation,
+    @Internal boolean resolved) {
 
   /** Creates an immutable description. */
   public ResolvedModule {
@@ -53,7 +59,51 @@ public record ResolvedModule(
         managedVersions,
         jars,
         usedModules,
-        classes);
+        classes,
+        invocation,
+        resolved);
+  }
+
+  /** Describes a module of which only the invocation of Maven is known. */
+  @Internal
+  public static ResolvedModule unresolved(Path folder, MavenInvocation invocation) {
+    return new ResolvedModule(
+        folder,
+        List.of(),
+        List.of(),
+        folder.resolve("target"),
+        Map.of(),
+        Map.of(),
+        List.of(),
+        List.of(),
+        CompiledClasses.UNKNOWN,
+        Optional.of(invocation),
+        /* resolved= */ false);
+  }
+
+  /** Creates the description of a module whose build file shows how its resources are filtered. */
+  public ResolvedModule(
+      Path folder,
+      List<Path> sourceRoots,
+      List<Path> testRoots,
+      Path output,
+      Map<String, String> dependencies,
+      Map<String, String> managedVersions,
+      List<Path> classPath,
+      List<Path> usedModules,
+      CompiledClasses classes) {
+    this(
+        folder,
+        sourceRoots,
+        testRoots,
+        output,
+        dependencies,
+        managedVersions,
+        classPath,
+        usedModules,
+        classes,
+        Optional.empty(),
+        /* resolved= */ true);
   }
 
   /**

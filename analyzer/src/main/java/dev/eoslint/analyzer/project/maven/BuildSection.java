@@ -8,9 +8,12 @@ import dev.eoslint.analyzer.source.SourceLayout.Role;
 import dev.eoslint.analyzer.source.SourceLayout.Root;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.maven.model.Build;
@@ -34,7 +37,7 @@ final class BuildSection {
 
   /**
    * Spring Boot's parent filters {@code application*} files, and only between at signs. Any parent
-   * outside the tree may inherit from it.
+   * that is not known may inherit from it.
    */
   private final boolean filtersLikeBoot;
 
@@ -98,7 +101,11 @@ final class BuildSection {
   }
 
   private Stream<String> addedSources(String goal) {
-    return plugin("build-helper-maven-plugin")
+    return goalOption("build-helper-maven-plugin", goal, "sources/source");
+  }
+
+  private Stream<String> goalOption(String artifactId, String goal, String path) {
+    return plugin(artifactId)
         .flatMap(
             plugin ->
                 plugin.getExecutions().stream()
@@ -106,13 +113,13 @@ final class BuildSection {
                     .flatMap(
                         execution ->
                             values(
-                                execution.getConfiguration() == null ? plugin : execution,
-                                "sources/source")));
+                                execution.getConfiguration() == null ? plugin : execution, path)));
   }
 
+  /** A profile adds to the resources of its POM, which replace those of the parents. */
   private List<Resource> declared(Function<BuildBase, List<Resource>> element) {
-    return builds.stream()
-        .map(element)
+    return pom.lineage().stream()
+        .map(each -> buildsOf(each).map(element).flatMap(List::stream).toList())
         .filter(list -> !list.isEmpty())
         .limit(1)
         .flatMap(List::stream)
@@ -141,7 +148,31 @@ final class BuildSection {
     return List.of(standard);
   }
 
-  List<ResourceFilter> filters() {
+  /**
+   * Returns the paths of the filter files; a later one overrides an earlier one. Maven's model
+   * merger appends those of profiles, and then those of parents.
+   */
+  List<String> filterFiles() {
+    Set<String> paths = new LinkedHashSet<>();
+    if (resourceOption("useBuildFilters").noneMatch("false"::equals)) {
+      for (Pom each : pom.lineage()) {
+        List<BuildBase> own = new ArrayList<>(buildsOf(each).toList());
+        Collections.reverse(own);
+        own.forEach(build -> paths.addAll(build.getFilters()));
+      }
+    }
+    return Stream.concat(paths.stream().map(pom::expand), resourceOption("filters/filter"))
+        .toList();
+  }
+
+  /** Returns the paths of the files that are loaded over the properties of the project. */
+  List<String> propertyFiles() {
+    return goalOption("properties-maven-plugin", "read-project-properties", "files/file")
+        .map(pom::expand)
+        .toList();
+  }
+
+  List<ResourceFilter> filters(Function<String, Optional<String>> properties) {
     return resources().stream()
         .filter(
             resource -> Boolean.parseBoolean(pom.expand(String.valueOf(resource.getFiltering()))))
@@ -155,7 +186,7 @@ final class BuildSection {
                                 resource.getIncludes(),
                                 resource.getExcludes(),
                                 delimiters(),
-                                pom::fixedProperty))
+                                properties))
                     .stream())
         .toList();
   }
@@ -180,9 +211,18 @@ final class BuildSection {
     return delimiters;
   }
 
+  /** The nearest configuration replaces the others. */
   private Stream<String> resourceOption(String path) {
-    return plugin("maven-resources-plugin")
-        .flatMap(plugin -> values(plugin, path))
+    List<Plugin> plugins = plugin("maven-resources-plugin").toList();
+    return Stream.<ConfigurationContainer>concat(
+            plugins.stream()
+                .flatMap(plugin -> plugin.getExecutions().stream())
+                .filter(execution -> "default-resources".equals(execution.getId())),
+            plugins.stream())
+        .map(each -> values(each, path).toList())
+        .filter(list -> !list.isEmpty())
+        .limit(1)
+        .flatMap(List::stream)
         .map(pom::expand);
   }
 

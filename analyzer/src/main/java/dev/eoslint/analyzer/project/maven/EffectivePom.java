@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.project.maven;
 
 import dev.eoslint.analyzer.project.model.Interpolator;
+import dev.eoslint.analyzer.source.BuildProperties;
+import dev.eoslint.analyzer.source.MavenInvocation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,11 +16,16 @@ import org.apache.maven.model.ModelBase;
 import org.apache.maven.model.Parent;
 
 /**
- * A POM with what it inherits from the parents that are in the tree.
+ * A POM with what it inherits from the parents that are known.
  *
  * @param lineage the POM, then its parents
+ * @param invocation adds its properties to those of the POMs
  */
-record EffectivePom(List<Pom> lineage) {
+record EffectivePom(List<Pom> lineage, Optional<MavenInvocation> invocation) {
+
+  EffectivePom(List<Pom> lineage) {
+    this(lineage, Optional.empty());
+  }
 
   Pom pom() {
     return lineage.get(0);
@@ -32,14 +39,42 @@ record EffectivePom(List<Pom> lineage) {
     return Interpolator.expand(text, this::property);
   }
 
+  /** Looks a name up as Maven's model interpolation does, which tries the environment last. */
   Optional<String> property(String name) {
+    if (isWithheld(name)) {
+      return Optional.empty();
+    }
     return builtIn(name)
+        .or(() -> given(MavenInvocation::user, name))
+        .or(() -> declared(name))
+        .or(() -> given(MavenInvocation::system, name))
+        .or(
+            () ->
+                isWithheld("env." + name)
+                    ? Optional.empty()
+                    : given(MavenInvocation::system, "env." + name));
+  }
+
+  /** Returns a property of the project as it is written. The settings override every POM. */
+  Optional<String> declared(String name) {
+    return given(MavenInvocation::settings, name)
         .or(
             () ->
                 sections()
                     .map(section -> section.getProperties().getProperty(name))
                     .filter(Objects::nonNull)
                     .findFirst());
+  }
+
+  Optional<String> given(Function<MavenInvocation, BuildProperties> source, String name) {
+    return invocation.map(source).flatMap(properties -> properties.get(name));
+  }
+
+  /** A secret from outside is unknown: the default in the POM does not stand in for it. */
+  boolean isWithheld(String name) {
+    return invocation.stream()
+        .flatMap(it -> Stream.of(it.user(), it.system(), it.settings()))
+        .anyMatch(properties -> properties.withholds(name));
   }
 
   /** Returns a property unless it depends on the profile or on where the project is built. */
@@ -52,7 +87,7 @@ record EffectivePom(List<Pom> lineage) {
     return varies ? Optional.empty() : property(name);
   }
 
-  private Optional<String> builtIn(String name) {
+  Optional<String> builtIn(String name) {
     Model model = pom().model();
     Optional<Parent> parent = pom().parent();
     return switch (name) {

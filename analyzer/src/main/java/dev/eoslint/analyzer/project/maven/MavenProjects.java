@@ -34,7 +34,7 @@ public final class MavenProjects {
   }
 
   /** Returns a project for each {@code pom.xml}, including those that cannot be read. */
-  public static List<BuildProject> read(BuildSources sources) {
+  public static List<BuildProject> read(BuildSources sources, MavenFiltering filtering) {
     Map<String, BuildProject> projects = new TreeMap<>();
     Map<String, Pom> poms = new TreeMap<>();
     for (SourceFile file : sources.files(FileKind.XML)) {
@@ -48,7 +48,8 @@ public final class MavenProjects {
     MavenProjects reader = new MavenProjects(poms);
     reader.forEach(
         sources, each -> reader.index.add(each.expand(each.pom().coordinates()), each.pom()));
-    reader.forEach(sources, each -> projects.put(each.pom().folder(), reader.project(each)));
+    reader.forEach(
+        sources, each -> projects.put(each.pom().folder(), reader.project(each, filtering)));
     return List.copyOf(projects.values());
   }
 
@@ -82,7 +83,7 @@ public final class MavenProjects {
         .or(() -> index.find(coordinates, child));
   }
 
-  private BuildProject project(EffectivePom effective) {
+  private BuildProject project(EffectivePom effective, MavenFiltering filtering) {
     Pom pom = effective.pom();
     Map<Pom, EffectivePom> boms = new LinkedHashMap<>();
     addWithImports(effective, boms);
@@ -114,7 +115,7 @@ public final class MavenProjects {
                 effective::expand)
             .withComplete(effective.showsAllDependencies()),
         build.roots(),
-        build.filters(),
+        filtering.of(effective),
         Optional.ofNullable(pom.model().getArtifactId())
             .map(name -> effective.expand(pom.coordinates())));
   }

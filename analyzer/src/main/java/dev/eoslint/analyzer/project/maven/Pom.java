@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.project.maven;
 
 import dev.eoslint.analyzer.source.Folders;
+import dev.eoslint.analyzer.source.MavenInvocation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.apache.maven.model.Dependency;
 import org.apache.maven.model.Model;
 import org.apache.maven.model.ModelBase;
 import org.apache.maven.model.Parent;
+import org.apache.maven.model.Profile;
 
 /** One POM as written, indexed so that a large parent costs its children nothing. */
 final class Pom {
@@ -23,19 +25,43 @@ final class Pom {
   private final List<Dependency> imports = new ArrayList<>();
 
   Pom(String folder, Model model) {
+    this(folder, model, model.getProfiles().stream().filter(Pom::isDefault).toList());
+  }
+
+  private Pom(String folder, Model model, List<Profile> active) {
     this.folder = folder;
     this.model = model;
-    model.getProfiles().stream()
-        .filter(
-            profile ->
-                profile.getActivation() != null && profile.getActivation().isActiveByDefault())
-        .forEach(profile -> sections.add(0, profile));
+    active.forEach(profile -> sections.add(0, profile));
     sections.add(model);
     for (ModelBase section : sections) {
       if (section.getDependencyManagement() != null) {
         section.getDependencyManagement().getDependencies().forEach(this::manage);
       }
     }
+  }
+
+  private static boolean isDefault(Profile profile) {
+    return profile.getActivation() != null && profile.getActivation().isActiveByDefault();
+  }
+
+  /** As in Maven's DefaultProfileSelector, any other active profile of a POM ends its defaults. */
+  Pom with(MavenInvocation.Profiles selection) {
+    List<String> triggered = selection.triggered().getOrDefault(model.getArtifactId(), List.of());
+    List<Profile> allowed =
+        model.getProfiles().stream()
+            .filter(it -> !selection.refused().contains(it.getId()))
+            .toList();
+    List<Profile> chosen =
+        allowed.stream()
+            .filter(
+                it ->
+                    selection.requested().contains(it.getId())
+                        || (it.getActivation() != null && triggered.contains(it.getId())))
+            .toList();
+    return new Pom(
+        folder,
+        model,
+        chosen.isEmpty() ? allowed.stream().filter(Pom::isDefault).toList() : chosen);
   }
 
   private void manage(Dependency dependency) {
@@ -53,9 +79,7 @@ final class Pom {
     return model;
   }
 
-  /**
-   * Returns the profiles that are active by default, then the project: highest precedence first.
-   */
+  /** Returns the active profiles, then the project: highest precedence first. */
   List<ModelBase> sections() {
     return sections;
   }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param includes Ant patterns relative to {@code folder}; none means all files
  * @param excludes Ant patterns of the files that are copied unchanged
- * @param properties the properties that are the same in every build of the project
+ * @param properties the properties whose values are known
  */
 public record ResourceFilter(
     String folder,

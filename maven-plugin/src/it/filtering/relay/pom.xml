@@ -1,0 +1,23 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>com.shelfwise</groupId>
+    <artifactId>stages</artifactId>
+    <version>1.0.0</version>
+  </parent>
+
+  <artifactId>relay</artifactId>
+
+  <properties>
+    <b>own</b>
+    <c>own</c>
+  </properties>
+
+  <build>
+    <filters>
+      <filter>own.properties</filter>
+    </filters>
+  </build>
+</project>
