@@ -53,7 +53,8 @@ public final class MavenConsoleLines {
   }
 
   /**
-   * Returns the short lines below that of a finding: its code, why, steps, fix and related places.
+   * Returns the short lines below that of a finding: its code, why, steps, fix, the calls that lead
+   * to it and related places.
    */
   public List<String> details(Finding finding) {
     List<String> lines = new ArrayList<>();
@@ -70,13 +71,18 @@ public final class MavenConsoleLines {
       label = " ".repeat(label.length());
     }
     lines.addAll(wrapped("fix:", finding.fix()));
+    int number = 1;
+    for (RelatedSite call : finding.path()) {
+      lines.addAll(wrapped("call " + number++ + ":", labelled(call, finding)));
+    }
     for (RelatedSite place : finding.related()) {
-      lines.addAll(
-          wrapped(
-              "see:",
-              "%s (%s)".formatted(place.label(), shortPlace(place.site(), finding.site()))));
+      lines.addAll(wrapped("see:", labelled(place, finding)));
     }
     return lines;
+  }
+
+  private static String labelled(RelatedSite place, Finding finding) {
+    return "%s (%s)".formatted(place.label(), shortPlace(place.site(), finding.site()));
   }
 
   private static List<String> wrapped(String label, String text) {

@@ -62,6 +62,26 @@ final class MavenConsoleLinesTest {
   }
 
   @Test
+  void showsTheCallsFromTheListenerToAHelper() {
+    Finding finding =
+        new Finding(
+            "a-rule",
+            Severity.WARNING,
+            Confidence.HIGH,
+            "It is repeated.",
+            new Site("clients/Fares.java", 20, 1, 20, 5),
+            List.of(),
+            List.of(
+                new RelatedSite(new Site("app/Bookings.java", 12, 5, 12, 9), "calls Fares.charge"),
+                new RelatedSite(new Site("clients/Fares.java", 9, 5, 9, 9), "calls Fares.post")));
+
+    assertThat(new MavenConsoleLines(new ResultBuilder(root).build()).details(finding))
+        .containsExactly(
+            "  call 1: calls Fares.charge (Bookings.java:12)",
+            "  call 2: calls Fares.post (line 9)");
+  }
+
+  @Test
   void noBreakTurnsTextIntoACommand() {
     assertThat(details("x".repeat(90) + " ::error::a", "b\n::error::c ##[d] \u001B"))
         .hasSize(5)
