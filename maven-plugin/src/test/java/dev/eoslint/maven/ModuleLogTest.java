@@ -129,7 +129,7 @@ final class ModuleLogTest {
   }
 
   @Test
-  void wayToTheFindingIsForDebugging() {
+  void wayToTheFindingHasItsFullPathsOnlyForDebugging() {
     Finding finding =
         new Finding(
             "a-rule",
@@ -142,8 +142,9 @@ final class ModuleLogTest {
 
     new ModuleLog(transcript, ModuleLog.PREFIX).write(result(root, List.of(finding), List.of()));
 
-    assertThat(logged().subList(1, 4))
+    assertThat(logged().subList(1, 5))
         .containsExactly(
+            "[ERROR]   call 1: calls 'pay' (B.java:1)",
             "[ERROR]   see: the transaction begins (C.java:1)",
             "[DEBUG]   " + root.resolve("B.java") + ":[1,1] calls 'pay'",
             "[DEBUG]   " + root.resolve("C.java") + ":[1,1] the transaction begins");
