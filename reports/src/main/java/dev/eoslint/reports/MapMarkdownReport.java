@@ -1,7 +1,7 @@
 package dev.eoslint.reports;
 
 import static dev.eoslint.reports.MarkdownText.code;
-import static dev.eoslint.reports.MarkdownText.prose;
+import static dev.eoslint.reports.MarkdownText.wordByWord;
 import static java.util.stream.Collectors.joining;
 
 import dev.eoslint.analyzer.lint.LintResult;
@@ -101,7 +101,7 @@ record MapMarkdownReport(int format) implements Report {
                     reads,
                     row.target().isEmpty() ? "" : code(row.target()) + row.systemSuffix(),
                     "**" + row.guarantee().label() + "**",
-                    prose(row.mechanism())));
+                    wordByWord(row.mechanism())));
   }
 
   private static List<String> row(Route route, GuaranteeMap map) {
@@ -156,7 +156,7 @@ record MapMarkdownReport(int format) implements Report {
         .map(text)
         .map(this::worded)
         .sorted()
-        .map(it -> "- " + label + ": " + prose(it) + "\n");
+        .map(it -> "- " + label + ": " + wordByWord(it) + "\n");
   }
 
   private Stream<String> assumptions(PipelineVerdict pipeline) {
@@ -186,7 +186,11 @@ record MapMarkdownReport(int format) implements Report {
         names.entrySet().stream()
             .map(
                 it ->
-                    "- For " + String.join(", ", it.getValue()) + ": " + prose(it.getKey()) + "\n")
+                    "- For "
+                        + String.join(", ", it.getValue())
+                        + ": "
+                        + wordByWord(it.getKey())
+                        + "\n")
             .collect(joining());
     return items.isEmpty() ? "" : "\n## " + title + "\n\n" + items;
   }
@@ -201,7 +205,7 @@ record MapMarkdownReport(int format) implements Report {
                     "- "
                         + Wording.of(cause.kind())
                         + ": "
-                        + prose(cause.remedy())
+                        + wordByWord(cause.remedy())
                         + "\n"
                         + cause.gaps().stream()
                             .map(

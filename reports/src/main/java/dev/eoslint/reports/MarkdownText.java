@@ -2,6 +2,7 @@ package dev.eoslint.reports;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Keeps text literal in Markdown. Backslashes are not enough: GitHub and GitLab turn addresses,
@@ -20,8 +21,14 @@ final class MarkdownText {
 
   /** Returns text for the middle of a line, with all but plain words and numbers set as code. */
   static String prose(String text) {
+    return new CodePhrases(Printable.oneLine(text), MarkdownText::isPlain)
+        .split().stream().map(MarkdownText::marked).collect(Collectors.joining(" "));
+  }
+
+  /** Like {@link #prose}, with a span for each word, as the format of committed maps has it. */
+  static String wordByWord(String text) {
     return WORD.matcher(Printable.oneLine(text))
-        .replaceAll(word -> Matcher.quoteReplacement(word(word.group())));
+        .replaceAll(word -> Matcher.quoteReplacement(marked(word.group())));
   }
 
   /** Returns text for the start of a list item, where a dash or a number would open a block. */
@@ -37,9 +44,19 @@ final class MarkdownText {
     return fence + padding + Printable.oneLine(text) + padding + fence;
   }
 
-  private static String word(String word) {
-    int last = word.length() - 1;
-    String bare = PUNCTUATION.indexOf(word.charAt(last)) < 0 ? word : word.substring(0, last);
-    return PLAIN.matcher(bare).matches() ? word : code(bare) + word.substring(bare.length());
+  private static boolean isPlain(String word) {
+    return PLAIN.matcher(withoutPunctuation(word)).matches();
+  }
+
+  private static String marked(String piece) {
+    String bare = withoutPunctuation(piece);
+    return isPlain(piece) ? piece : code(bare) + piece.substring(bare.length());
+  }
+
+  private static String withoutPunctuation(String piece) {
+    int last = piece.length() - 1;
+    return last < 0 || PUNCTUATION.indexOf(piece.charAt(last)) < 0
+        ? piece
+        : piece.substring(0, last);
   }
 }

@@ -51,6 +51,29 @@ final class MarkdownReportTest {
         .isEqualTo("Add `@Transactional`, see `#12` or `:x`: now.");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Declare a bean of type `AfterRollbackProcessor<Object, Object>`: `new A<>(new B(1, 2), true)`.",
+        "Send a key: `header(\"Idempotency-Key\", eventId)` on the request.",
+        "Commit `new OffsetAndMetadata(record.offset() + 1)`.",
+        "Send `offset() + 1` of the last record, and `seek()` to the new one.",
+        "Add `properties = @Property(name = \"a ) b\", value = \"1\")` to `@KafkaListener`.",
+        "Send on every delivery: `if (isNew) { save(...); } send(...)`;",
+        "Declare that in `.eoslint.yml`: `effects: [{type: a.B, repeats: [c]}]`",
+        "Set `spring.kafka.consumer.enable-auto-commit: false`",
+        "Set `a.isolation-level: read_committed` in `application.yml`.",
+        "Insert it with `ON CONFLICT DO NOTHING` or MERGE.",
+        "Use `\"tx-\" + System.getenv().getOrDefault(\"HOSTNAME\", id) + \"-\"`",
+        "Write one with `'eoslint map --format json'`.",
+        "Id `'tx-<value of api.secret>-'` is shared.",
+        "HTTP POST (in a loop, as here) ignores `group.id`: the consumer's own counts.",
+        "A stray `open(` stays  apart."
+      })
+  void codeStaysInOnePiece(String markdown) {
+    assertThat(MarkdownText.prose(markdown.replace("`", ""))).isEqualTo(markdown);
+  }
+
   @Test
   void listsAnUnreadableFileOnce() {
     ResultBuilder result =
