@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 /**
  * The source lines of a finding, as far as a report may show them.
  *
- * <p>No list of words recognizes every secret, so data is masked unless it is known to be public:
- * the finding itself quotes it, or it belongs to one of the {@link PublicSettings}. In Java the
- * data is the literals and comments. In other files everything is data, and the lines around the
- * finding are left out. Masking keeps every column in place.
+ * <p>In code, comments are left out, and literals are shown without their {@link LiteralSecrets}.
+ * In other files everything is data, which is masked unless the finding quotes it or it belongs to
+ * one of the {@link PublicSettings}, and the lines around the finding are left out. Masking keeps
+ * every column in place.
  *
  * @param firstLine the 1-based number of the first line
  * @param lines the masked lines, without line ends
@@ -65,13 +65,14 @@ record Excerpt(int firstLine, List<String> lines) {
     // A text block or comment can open on any earlier line.
     String source = text.content().substring(0, to);
     char[] shown = source.toCharArray();
+    LiteralSecrets secrets = new LiteralSecrets(text.content(), freeText);
     for (FreeText whole : freeText) {
       if (whole.end() <= from || whole.start() >= to) {
         continue;
       }
       FreeText data = new FreeText(whole.start(), Math.min(whole.end(), to), whole.opener());
       if (!data.isComment()) {
-        maskLiteral(shown, data, text, site, quoted);
+        maskLiteral(shown, whole, text, site, quoted, secrets);
       } else if (text.site(data.start(), data.end()).contains(site)) {
         // The finding is about a suppression comment.
         TOKEN
@@ -89,7 +90,12 @@ record Excerpt(int firstLine, List<String> lines) {
   }
 
   private static void maskLiteral(
-      char[] shown, FreeText literal, SourceText text, Site site, Set<String> quoted) {
+      char[] shown,
+      FreeText literal,
+      SourceText text,
+      Site site,
+      Set<String> quoted,
+      LiteralSecrets secrets) {
     String source = text.content();
     int start = literal.start() + literal.opener().length();
     int closer = literal.end() - literal.opener().length();
@@ -98,7 +104,10 @@ record Excerpt(int firstLine, List<String> lines) {
     String value = source.substring(start, end);
     boolean isQuoted = quoted.contains(value) && site.contains(text.site(start, end));
     if (!isQuoted && !PublicSettings.isKey(value) && !PublicSettings.isValue(source, start, end)) {
-      mask(shown, start, end, '*');
+      secrets.in(literal, value).stream()
+          .map(index -> start + index)
+          .filter(index -> index < shown.length)
+          .forEach(index -> mask(shown, index, index + 1, '*'));
     }
   }
 

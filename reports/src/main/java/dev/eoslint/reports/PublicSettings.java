@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.source.SecretNames;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The settings whose values a source excerpt may show. Every other value is taken for a secret. */
+/** The settings whose values a source excerpt shows wherever they stand. */
 final class PublicSettings {
 
   /**
@@ -20,7 +20,7 @@ final class PublicSettings {
 
   /** Excludes what could carry credentials along: URLs, assignments, several words. */
   private static final Pattern PLAIN_VALUE =
-      Pattern.compile("(?:\\$\\{[\\w.-]++:|[\\w.${}-]){1,100}+");
+      Pattern.compile("(?:\\$\\{[\\w.-]++:|@[\\w.-]++@|[\\w.${}-]){1,100}+");
 
   /**
    * What leads from a key to its value. A comma counts only after a literal or a Kafka constant.

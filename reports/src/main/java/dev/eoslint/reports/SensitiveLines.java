@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 final class SensitiveLines {
 
-  private static final Pattern CREDENTIAL =
+  static final Pattern CREDENTIAL =
       Pattern.compile(
           "passw|passphrase|pwd|secret|token|credential|jaas|user[._-]?info|authorization"
               + "|(?:api|access|private|keystore|account)[._-]?key|-----BEGIN|://[^\\s/@]*+@",

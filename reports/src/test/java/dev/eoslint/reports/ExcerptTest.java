@@ -67,6 +67,75 @@ final class ExcerptTest {
     assertThat(shown("A.java", line, line)).isEqualTo(line);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "jdbc.update(\"INSERT INTO fares (id, state) VALUES (?, 'PAID')\", id);",
+        "jdbc.update(\"UPDATE users SET password = ? \" + \"WHERE id = :id\");",
+        "jdbc.update(\"\"\"\n  UPDATE stock\n  SET n = n - 1\"\"\");",
+        "http.post().uri(\"/v2/charges/\" + id + \"/refund?reason={reason}\");",
+        "http.header(\"Authorization\", token).uri(\"/charges\");",
+        "http.uri(\"charges\").header(\"Idempotency-Key\", id);",
+        "rest.postForObject(\"https://fares.example.com:8443/charges\", body);",
+        "throw new IOException(\"Receipt was rejected: \" + status);",
+        "Authorization authorization = http.post(\"/authorizations\");",
+        "throw new IllegalStateException(\"The token is no longer valid\");",
+        "log.error(\"Token refresh failed for {}\", id);",
+        "void renew(String token) { kafka.send(\"confirmed-bookings\", a + \"-\" + b); }"
+      })
+  void showsTheEvidence(String code) {
+    assertThat(shown("A.java", code, code)).isEqualTo(code);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "source.setPassword(\"walrus\");",
+        "source.setPassword( // why; not\n \"the walrus sings\");",
+        "String getPassword() { return \"the walrus sings\"; }",
+        "login(\"ada\", \"the walrus sings\");",
+        "connect(url, user, \"walrus\");",
+        "String harmless = \"walrus\";",
+        "encoder.encode(\"walrus\");",
+        "store.load(in, of(\"walrus\".toCharArray()));",
+        "env(\"DB_PASS\").orElse(\"walrus\");",
+        "header(\"Authorization\", \"Custom walrus\");",
+        "add(\"Bearer walrus\");",
+        "add(\"ada:walrus\");",
+        "new Client(\"sk_live_walrus_4eC39HqLy\");",
+        "uri(\"https://ada:walrus@example.com/a\");",
+        "uri(\"/charges?code=walrus\");",
+        "uri(\"https://hooks.example.com/services/T024BE7LD/walrus\");",
+        "url(\"jdbc:sqlserver://db;user=sa;password=walrus\");",
+        "body(\"{\\\"password\\\": \\\"the walrus\\\"}\");",
+        "body(\"<a> <password>walrus</password>\");",
+        "run(\"mysql -u root -pwalrus\");",
+        "run(\"CREATE USER ada PASSWORD walrus\");",
+        "source.setPassword(\"/walrus\");",
+        "run(\"tool --password walrus\");",
+        "run(\"CREATE USER ada IDENTIFIED BY 'walrus'\");",
+        "run(\"INSERT INTO users (name, password) \" + \"VALUES ('ada', 'walrus')\");",
+        "set(\"Module required password='\" + \"the walrus\" + \"';\");",
+        "read(\"\"\"\n-----BEGIN PRIVATE KEY-----\nwalrus\n\"\"\");",
+        "@Value(\"${word:walrus}\") String password;"
+      })
+  void masksASecretThatLooksLikeAWord(String code) {
+    assertThat(shown("A.java", code, code)).contains("******").doesNotContain("walrus");
+  }
+
+  @Test
+  void masksOnlyTheCredentialsOfAnAddress() {
+    assertThat(shown("A.java", "uri(\"https://ada:pw@example.com/pay?sig=abc&id={id}\");", "uri"))
+        .isEqualTo("uri(\"https://******@example.com/pay?sig=***&id={id}\");");
+  }
+
+  @Test
+  void showsThePropertyThatMavenFiltersIn() {
+    String entry = "enable-auto-commit=@kafka.autocommit@";
+
+    assertThat(shown("a.properties", entry, entry)).isEqualTo(entry);
+  }
+
   @Test
   void masksASecretThatHappensToEqualAQuotedValue() {
     assertThat(shown("A.java", "login(\"orders\"); send();", "send()"))
