@@ -141,11 +141,35 @@ final class IdFixTest {
     assertThat(project.fixedUnsafely(YAML)).startsWith(name + KEY + ": tx-relay-" + HOST + "-\n");
   }
 
-  @Test
-  void namesEachServiceThatHasThePrefix() throws Exception {
+  @ParameterizedTest
+  @CsvSource({
+    "payment-service, payments-, payments-service-",
+    "deliveries, delivery-tx-, delivery-tx-",
+    "payment-service, paymentService-, paymentService-",
+    "payment-service, paymentservice-, paymentservice-",
+    "payroll, pay-, pay-payroll-"
+  })
+  void addsOnlyWhatTheIdLacksOfTheServiceName(String service, String id, String head)
+      throws Exception {
+    project
+        .listener("")
+        .write(PROPERTIES, "spring.application.name=" + service + "\n" + KEY + "=" + id + "\n");
+
+    assertThat(project.adviceOf(RULE)).endsWith(": " + head + HOST + "-");
+    assertThat(project.fixedUnsafely(PROPERTIES)).contains("=" + head + HOST + "-\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "shop-orders, shop-orders-, shop-refunds, shop-refunds-",
+    "shop, shop-app-, refunds, shop-refunds-",
+    "orders, shop-orders-, shop-orders, shop-shop-orders-"
+  })
+  void namesEachServiceThatHasThePrefix(String one, String itsId, String other, String otherId)
+      throws Exception {
     String relay = project.listener("").read(RELAY);
     Files.delete(root.resolve(RELAY));
-    for (String service : List.of("shop-orders", "shop-refunds")) {
+    for (String service : List.of(one, other)) {
       project
           .write(
               service + "/pom.xml", "<project><artifactId>" + service + "</artifactId></project>")
@@ -154,9 +178,8 @@ final class IdFixTest {
           .write("k8s/" + service + ".yaml", deployment(service));
     }
 
-    assertThat(project.fixedUnsafely("shop-orders/" + PROPERTIES))
-        .contains("=shop-shop-orders-" + HOST);
-    assertThat(project.read("shop-refunds/" + PROPERTIES)).contains("=shop-shop-refunds-" + HOST);
+    assertThat(project.fixedUnsafely(one + "/" + PROPERTIES)).contains("=" + itsId + HOST);
+    assertThat(project.read(other + "/" + PROPERTIES)).contains("=" + otherId + HOST);
   }
 
   @Test

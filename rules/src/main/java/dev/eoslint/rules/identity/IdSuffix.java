@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * <p>Containers have {@code HOSTNAME}, but tests, IDEs and systemd units often do not. A constant
  * default would let such instances share their id again, so it is random wherever it can be.
  *
- * @param service the name of the service; empty if the id has it already, or it is unknown
+ * @param service what the id lacks of the service's name; empty if it needs none, or the name is
+ *     unknown
  * @param placeholder the host name in the syntax of the producer's framework
  * @param number tells apart the producers of one service that have this id; empty if there is one
  */
@@ -72,12 +73,54 @@ record IdSuffix(String service, String placeholder, String number) {
   /** Two services on one machine have one host name, also if they are in two repositories. */
   private static String service(Identities.Identified identified, Identities identities) {
     ApplicationModule module = identified.module();
-    List<String> ofId = words(IdentityText.shown(identified));
+    String id = IdentityText.shown(identified);
+    List<String> ofId = words(id);
     boolean named =
         module.names().stream().anyMatch(name -> !Collections.disjoint(words(name), ofId));
-    return named && !identities.isUsedByAnotherService(identified)
-        ? ""
-        : module.names().stream().findFirst().orElse("").replaceAll("[^\\w.-]+", "-");
+    List<String> others = identities.otherServicesUsing(identified);
+    if (module.names().isEmpty() || (named && others.isEmpty())) {
+      return "";
+    }
+    String name = module.names().stream().findFirst().orElseThrow();
+    if (others.isEmpty()) {
+      return missingFrom(id, name);
+    }
+    // Under the id 'shop-', only their whole names tell 'orders' from 'shop-orders'.
+    String own = mark(id, name);
+    return others.stream().anyMatch(other -> mark(id, other).equals(own)) ? legal(name) : own;
+  }
+
+  /** A shared id always grows: a service that is fixed later no longer sees that it was shared. */
+  private static String mark(String id, String name) {
+    String missing = missingFrom(id, name);
+    return missing.isEmpty() ? "app" : missing;
+  }
+
+  /** Returns a name without the words that the id has, in any number, case or joined together. */
+  private static String missingFrom(String id, String name) {
+    List<String> ofId = parts(id).stream().map(IdSuffix::stem).toList();
+    List<String> ofName = parts(name);
+    if (ofId.contains(stem(String.join("", ofName)))) {
+      return "";
+    }
+    List<String> missing = ofName.stream().filter(word -> !ofId.contains(stem(word))).toList();
+    return missing.equals(ofName) ? legal(name) : String.join("-", missing);
+  }
+
+  private static String legal(String name) {
+    return name.replaceAll("[^\\w.-]+", "-");
+  }
+
+  private static List<String> parts(String name) {
+    return words(name.replaceAll("(?<=[a-z])(?=[A-Z])", "-"));
+  }
+
+  /**
+   * Returns what the singular and the plural of a word share: delivery and deliveries, tax and
+   * taxes.
+   */
+  private static String stem(String word) {
+    return word.replaceFirst("(?<=...)(?:ies|y|s*e?s?)$", "");
   }
 
   private static List<String> words(String text) {

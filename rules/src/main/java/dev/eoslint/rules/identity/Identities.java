@@ -194,13 +194,15 @@ final class Identities {
         .toList();
   }
 
-  /** Returns whether another service, here or in another repository, has the same id. */
-  boolean isUsedByAnotherService(Identified identified) {
-    return inOtherServices(identified).findAny().isPresent()
-        || peers
-            .sharing(Service.Id.of(identified.producer(), identified.identity()))
-            .findAny()
-            .isPresent();
+  /** Returns the names of the other services, here or in another repository, with the same id. */
+  List<String> otherServicesUsing(Identified identified) {
+    return Stream.concat(
+            inOtherServices(identified)
+                .map(other -> other.module().names().stream().findFirst().orElse("")),
+            peers
+                .sharing(Service.Id.of(identified.producer(), identified.identity()))
+                .map(Peers.Fact::service))
+        .toList();
   }
 
   /**
