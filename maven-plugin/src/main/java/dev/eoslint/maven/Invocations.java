@@ -2,6 +2,8 @@ package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.source.BuildProperties;
 import dev.eoslint.analyzer.source.MavenInvocation;
+import dev.eoslint.analyzer.source.path.Disk;
+import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -10,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Stream;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.model.Activation;
 import org.apache.maven.model.Model;
@@ -29,7 +30,9 @@ record Invocations(MavenSession session, Resolutions known) {
     Map<String, String> parents = new HashMap<>();
     Map<String, List<String>> triggered = new HashMap<>();
     for (MavenProject each = project; each != null; each = each.getParent()) {
-      triggered.putIfAbsent(each.getArtifactId(), triggered(each, project));
+      triggered.putIfAbsent(
+          each.getArtifactId(),
+          known.once("profiles in " + project.getId(), each, owner -> triggered(owner, project)));
       if (!session.getAllProjects().contains(each)) {
         parents.putIfAbsent(each.getArtifactId(), known.once("text", each, Invocations::text));
       }
@@ -63,16 +66,15 @@ record Invocations(MavenSession session, Resolutions known) {
    * defaults, which another revision may set otherwise. A parent's condition on a file holds for
    * some children only.
    */
-  private static List<String> triggered(MavenProject owner, MavenProject project) {
+  static List<String> triggered(MavenProject owner, MavenProject project) {
     // The version in these keys can be an expression.
     String prefix = owner.getGroupId() + ":" + owner.getArtifactId() + ":";
     List<String> active =
-        Stream.of(project, owner)
-            .flatMap(each -> each.getInjectedProfileIds().entrySet().stream())
+        project.getInjectedProfileIds().entrySet().stream()
             .filter(entry -> entry.getKey().startsWith(prefix))
             .map(Map.Entry::getValue)
             .findFirst()
-            .orElseGet(() -> owner.getActiveProfiles().stream().map(Profile::getId).toList());
+            .orElseGet(() -> inherited(owner, project));
     List<Profile> profiles =
         owner.getModel().getProfiles().stream().filter(it -> active.contains(it.getId())).toList();
     return profiles.stream().allMatch(Invocations::isMereDefault)
@@ -80,14 +82,43 @@ record Invocations(MavenSession session, Resolutions known) {
         : profiles.stream().map(Profile::getId).toList();
   }
 
+  /**
+   * Maven 4.0.0-rc-4 tells only which profiles of a parent are active in the parent's own folder.
+   */
+  private static List<String> inherited(MavenProject parent, MavenProject child) {
+    List<String> inParent = parent.getActiveProfiles().stream().map(Profile::getId).toList();
+    return parent.getOriginalModel().getProfiles().stream()
+        .filter(it -> !isMereDefault(it))
+        .filter(it -> fileCondition(it, child).orElseGet(() -> inParent.contains(it.getId())))
+        .map(Profile::getId)
+        .toList();
+  }
+
+  /** Returns whether a condition on a module's own file holds; empty for any other activation. */
+  private static Optional<Boolean> fileCondition(Profile profile, MavenProject module) {
+    Activation when = profile.getActivation();
+    if (when == null || when.getFile() == null || dependsOnMachine(when)) {
+      return Optional.empty();
+    }
+    boolean mustExist = when.getFile().getExists() != null;
+    return Optional.ofNullable(mustExist ? when.getFile().getExists() : when.getFile().getMissing())
+        .map(path -> path.replace("${basedir}", ".").replace("${project.basedir}", "."))
+        .filter(path -> !path.contains("${") && !path.contains("*"))
+        .map(
+            path ->
+                Disk.exists(FileNames.resolve(module.getBasedir().toPath(), path)) == mustExist);
+  }
+
   private static boolean isMereDefault(Profile profile) {
     Activation when = profile.getActivation();
     return when != null
         && when.isActiveByDefault()
-        && when.getProperty() == null
         && when.getFile() == null
-        && when.getJdk() == null
-        && when.getOs() == null;
+        && !dependsOnMachine(when);
+  }
+
+  private static boolean dependsOnMachine(Activation when) {
+    return when.getProperty() != null || when.getJdk() != null || when.getOs() != null;
   }
 
   /** Returns a POM before interpolation, without the hundreds of versions that it may manage. */
