@@ -22,7 +22,7 @@ final class MarkdownText {
   /** Returns text for the middle of a line, with all but plain words and numbers set as code. */
   static String prose(String text) {
     return new CodePhrases(Printable.oneLine(text), MarkdownText::isPlain)
-        .split().stream().map(MarkdownText::marked).collect(Collectors.joining(" "));
+        .split().stream().map(MarkdownText::markedInAside).collect(Collectors.joining(" "));
   }
 
   /** Like {@link #prose}, with a span for each word, as the format of committed maps has it. */
@@ -46,6 +46,16 @@ final class MarkdownText {
 
   private static boolean isPlain(String word) {
     return PLAIN.matcher(withoutPunctuation(word)).matches();
+  }
+
+  /** The parentheses of an aside belong to the sentence. */
+  private static String markedInAside(String piece) {
+    String bare = withoutPunctuation(piece);
+    int open = bare.chars().map(each -> each == '(' ? 1 : each == ')' ? -1 : 0).sum();
+    int start = open > 0 && bare.startsWith("(") ? 1 : 0;
+    int end =
+        open < 0 && bare.endsWith(")") && !bare.contains(" ") ? bare.length() - 1 : piece.length();
+    return piece.substring(0, start) + marked(piece.substring(start, end)) + piece.substring(end);
   }
 
   private static String marked(String piece) {

@@ -68,6 +68,7 @@ final class MarkdownReportTest {
         "Write one with `'eoslint map --format json'`.",
         "Id `'tx-<value of api.secret>-'` is shared.",
         "HTTP POST (in a loop, as here) ignores `group.id`: the consumer's own counts.",
+        "Call `setA()` (`setB()` before Spring Kafka `3.2`).",
         "A stray `open(` stays  apart."
       })
   void codeStaysInOnePiece(String markdown) {
