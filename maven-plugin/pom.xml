@@ -84,7 +84,7 @@
         <targetPath>dev/eoslint/maven</targetPath>
         <directory>../cli/src/main/dist/lib</directory>
         <includes>
-          <include>jvm.options</include>
+          <include>*.options</include>
         </includes>
       </resource>
     </resources>

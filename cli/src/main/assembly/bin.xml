@@ -22,6 +22,11 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>src/main/dist/lib/collector.options</source>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${project.build.directory}/eoslint.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>

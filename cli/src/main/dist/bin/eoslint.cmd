@@ -23,22 +23,39 @@ for %%F in ("%jar%") do set "state=%state%-%%~zF-%%~tF"
 set "state=%state:/=%"
 set "state=%state::=%"
 set "archive=%cache%\classes-%state: =%.jsa"
-set "sharing="
 if "%~1"=="--prepare" goto prepare
-if exist "%archive%" goto share
 
-rem Java itself would exit with 1, the code for findings.
-"%java%" --dry-run -jar "%jar%" 1>&2
-if errorlevel 1 goto noJava
-goto run
+set collector="@%libraries%\collector.options"
+set "sharing="
+if exist "%archive%" for %%F in ("%archive%") do if not "%%~zF"=="0" set sharing="-XX:SharedArchiveFile=%%~fF"
+rem The language server runs long enough for the optimizing compiler to pay off.
+set "compiler="
+if "%~1"=="lsp" set "compiler=-XX:TieredStopAtLevel=4"
 
-:share
-for %%F in ("%archive%") do if not "%%~zF"=="0" set sharing="-XX:SharedArchiveFile=%%~fF"
+rem Java logs to standard output, where a report may go, and jvm.options cannot stop all of that: Java
+rem has by then warned of options such as -Xloggc in the first two variables, and reads the third later.
+rem Late expansion keeps their quotes and the bars of http.nonProxyHosts. It is off for paths, which may
+rem hold an exclamation mark.
+setlocal EnableDelayedExpansion
+if defined JAVA_TOOL_OPTIONS set "JAVA_TOOL_OPTIONS=-Xlog:disable !JAVA_TOOL_OPTIONS!"
+if defined JDK_JAVA_OPTIONS set "JDK_JAVA_OPTIONS=-Xlog:disable !JDK_JAVA_OPTIONS!"
+if defined _JAVA_OPTIONS set "_JAVA_OPTIONS=!_JAVA_OPTIONS! -Xlog:all=off -XX:-PrintGC -XX:-PrintGCDetails"
+setlocal DisableDelayedExpansion
+
+rem Gives up the options that only save time until Java starts. Only Java can tell which of them go with
+rem the user's, since those may be in files. If it does not start, it exits with 1, the code for findings.
+"%java%" "@%options%" %collector% %compiler% %sharing% %EOSLINT_JAVA_OPTIONS% --dry-run -jar "%jar%" >nul 2>&1
+if %ERRORLEVEL% equ 0 goto run
+set "collector="
+"%java%" "@%options%" %compiler% %sharing% %EOSLINT_JAVA_OPTIONS% --dry-run -jar "%jar%" >nul 2>&1
+if %ERRORLEVEL% equ 0 goto run
+set "compiler="
+set "sharing="
+"%java%" "@%options%" %EOSLINT_JAVA_OPTIONS% --dry-run -jar "%jar%" 1>&2
+if %ERRORLEVEL% neq 0 goto noStart
 
 :run
-rem The language server runs long enough for the optimizing compiler to pay off.
-if "%~1"=="lsp" set "EOSLINT_JAVA_OPTIONS=-XX:TieredStopAtLevel=4 %EOSLINT_JAVA_OPTIONS%"
-"%java%" "@%options%" %sharing% %EOSLINT_JAVA_OPTIONS% -jar "%jar%" %*
+"%java%" "@%options%" %collector% %compiler% %sharing% %EOSLINT_JAVA_OPTIONS% -jar "%jar%" %*
 exit /b %ERRORLEVEL%
 
 :prepare
@@ -49,6 +66,10 @@ if not errorlevel 1 exit /b 0
 
 :noArchive
 >&2 echo error: The class-data archive cannot be made. eoslint works without one.
+exit /b 3
+
+:noStart
+>&2 echo error: Java cannot run eoslint, which needs Java 17 or newer. Check its version, the free memory, and the options in EOSLINT_JAVA_OPTIONS, JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS and _JAVA_OPTIONS.
 exit /b 3
 
 :noJava

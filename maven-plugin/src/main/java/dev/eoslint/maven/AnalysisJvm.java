@@ -5,15 +5,13 @@ import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoExecutionException;
@@ -27,23 +25,26 @@ import org.apache.maven.plugin.MojoExecutionException;
 @DirectFileAccess("The JVM that it starts notes its own inputs.")
 record AnalysisJvm(List<Path> classPath, List<String> userOptions) {
 
-  private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC\\b");
   private static final List<String> OPTION_VARIABLES =
       List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
   /** Returns the process, whose standard error goes to its standard output. */
   Process start(Path workingFolder) throws MojoExecutionException {
-    ProcessBuilder builder =
-        new ProcessBuilder().directory(workingFolder.toFile()).redirectErrorStream(true);
+    return start(new ProcessBuilder().directory(workingFolder.toFile()));
+  }
+
+  /** Starts the process in the folder and with the environment of a builder. */
+  Process start(ProcessBuilder builder) throws MojoExecutionException {
+    builder.redirectErrorStream(true);
     try {
       // The class path can be longer than a command line on Windows.
       Path file = Files.createTempFile("eoslint-", ".args");
       try {
-        Files.write(file, argumentFile(builder.environment()));
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        writeArguments(file, acceptedPreferences(builder, file));
         Process process =
             builder
-                .command(java, "@" + file, AnalysisMain.class.getName(), file.toString())
+                .command(java(), "@" + file, AnalysisMain.class.getName(), file.toString())
+                .redirectOutput(Redirect.PIPE)
                 .start();
         // A JVM that rejects its options cannot delete the file itself.
         var unused = process.onExit().thenRun(file.toFile()::delete);
@@ -59,23 +60,47 @@ record AnalysisJvm(List<Path> classPath, List<String> userOptions) {
     }
   }
 
-  /** Returns the options but for the class path. The heap may grow as large as Maven's. */
-  List<String> options(Map<String, String> environment) throws IOException {
-    // Java does not start with two collectors.
-    boolean ownCollector =
-        Stream.concat(
-                userOptions.stream(),
-                OPTION_VARIABLES.stream().map(name -> environment.getOrDefault(name, "")))
-            .anyMatch(COLLECTOR.asPredicate());
-    List<String> options = new ArrayList<>(launcherOptions());
-    options.removeIf(option -> ownCollector && COLLECTOR.matcher(option).matches());
-    options.add("-Xmx" + (Runtime.getRuntime().maxMemory() >> 20) + "m");
-    options.addAll(userOptions);
-    return options;
+  /**
+   * Returns the launcher's collector and a heap as large as Maven's, as far as they go with the
+   * user's options. Java does not start with two collectors, or with an {@code -Xms} above the
+   * {@code -Xmx}. Only Java can tell, since options have many spellings and may be in files.
+   */
+  private List<String> acceptedPreferences(ProcessBuilder builder, Path file) throws IOException {
+    List<String> collector = launcherOptions("collector.options");
+    List<String> heap = List.of("-Xmx" + (Runtime.getRuntime().maxMemory() >> 20) + "m");
+    List<String> both = Stream.concat(collector.stream(), heap.stream()).toList();
+    if (userOptions.isEmpty()
+        && OPTION_VARIABLES.stream().noneMatch(builder.environment()::containsKey)) {
+      return both;
+    }
+    for (List<String> preferences : List.of(both, heap, collector)) {
+      writeArguments(file, preferences);
+      if (starts(builder, file)) {
+        return preferences;
+      }
+    }
+    return List.of();
   }
 
-  private static List<String> launcherOptions() throws IOException {
-    try (InputStream in = AnalysisJvm.class.getResourceAsStream("jvm.options")) {
+  private static boolean starts(ProcessBuilder builder, Path file) throws IOException {
+    Process trial =
+        builder.command(java(), "@" + file, "-version").redirectOutput(Redirect.DISCARD).start();
+    try {
+      return trial.waitFor() == 0;
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new IOException("eoslint was interrupted.", interrupted);
+    } finally {
+      trial.destroyForcibly();
+    }
+  }
+
+  private static String java() {
+    return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+  }
+
+  private static List<String> launcherOptions(String name) throws IOException {
+    try (InputStream in = AnalysisJvm.class.getResourceAsStream(name)) {
       return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .filter(line -> line.startsWith("-"))
@@ -84,12 +109,14 @@ record AnalysisJvm(List<Path> classPath, List<String> userOptions) {
   }
 
   /** Java reads the file in the charset of the system. */
-  private byte[] argumentFile(Map<String, String> environment) throws IOException {
+  private void writeArguments(Path file, List<String> preferences) throws IOException {
     String path =
         classPath.stream().map(FileNames::toString).collect(Collectors.joining(File.pathSeparator));
-    return Stream.concat(options(environment).stream(), Stream.of("-cp", path))
-        .map(argument -> '"' + argument.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n")
-        .collect(Collectors.joining())
-        .getBytes(Charset.forName(System.getProperty("native.encoding")));
+    String arguments =
+        Stream.of(launcherOptions("jvm.options"), preferences, userOptions, List.of("-cp", path))
+            .flatMap(List::stream)
+            .map(argument -> '"' + argument.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n")
+            .collect(Collectors.joining());
+    Files.write(file, arguments.getBytes(Charset.forName(System.getProperty("native.encoding"))));
   }
 }

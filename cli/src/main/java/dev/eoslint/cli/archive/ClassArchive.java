@@ -25,6 +25,8 @@ public final class ClassArchive {
 
   private static final String OWN_CODE = "dev/eoslint/";
   private static final String SAMPLES = "dev/eoslint/cli/archive/samples/";
+  private static final List<String> OPTION_VARIABLES =
+      List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
   private final Path jar;
   private final Path jvmOptions;
@@ -116,6 +118,8 @@ public final class ClassArchive {
     List<String> command = new ArrayList<>(arguments);
     command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
     ProcessBuilder process = new ProcessBuilder(command).inheritIO();
+    // The archive also serves runs with other options, and an agent or -Xshare would stop the dump.
+    process.environment().keySet().removeAll(OPTION_VARIABLES);
     // The classes of the result cache belong in the archive, but the samples' result is of no use.
     process.environment().put("EOSLINT_CACHE", scratch.resolve("cache").toString());
     return process.start().waitFor();
