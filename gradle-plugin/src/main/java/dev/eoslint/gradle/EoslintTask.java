@@ -2,6 +2,7 @@ package dev.eoslint.gradle;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +25,11 @@ import org.gradle.work.DisableCachingByDefault;
 /** Runs eoslint in a JVM of its own. */
 @DisableCachingByDefault(because = "Only the analysis knows which files it reads.")
 public abstract class EoslintTask extends DefaultTask {
-  /** Runs are short: the fast compiler only, and a collector without threads. */
+  /** Runs are short: the fast compiler only. */
   private static final List<String> JVM_OPTIONS =
-      List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData");
+      List.of("-XX:TieredStopAtLevel=1", "-XX:-UsePerfData");
+
+  private static final String SERIAL_COLLECTOR = "-XX:+UseSerialGC";
 
   /** The jar of eoslint. */
   @Classpath
@@ -84,21 +87,7 @@ public abstract class EoslintTask extends DefaultTask {
     lines.add(Lines.line("request", request));
     Files.write(request, lines);
     Files.deleteIfExists(failure);
-    int exitCode =
-        getProcesses()
-            .javaexec(
-                jvm -> {
-                  jvm.setClasspath(getTool());
-                  jvm.getMainClass().set("dev.eoslint.cli.GradleMain");
-                  jvm.args(task, request, failure);
-                  jvm.jvmArgs(JVM_OPTIONS);
-                  jvm.jvmArgs(getJvmArgs().get());
-                  jvm.setWorkingDir(getWorkingFolder().get().getAsFile());
-                  jvm.setStandardOutput(output);
-                  jvm.setErrorOutput(output);
-                  jvm.setIgnoreExitValue(true);
-                })
-            .getExitValue();
+    int exitCode = java(collector(), List.of(task, request, failure), output);
     if (exitCode == 0) {
       return Optional.empty();
     }
@@ -108,5 +97,34 @@ public abstract class EoslintTask extends DefaultTask {
             : "eoslint ended with exit code "
                 + exitCode
                 + ". Unless 'jvmArgs' are wrong, please report this fault with the lines above.");
+  }
+
+  /**
+   * Returns the collector without threads, unless the user's options name another, with which Java
+   * would not start. Only Java can tell, since options may be in the environment or in files.
+   */
+  private List<String> collector() {
+    int exitCode =
+        java(List.of(SERIAL_COLLECTOR, "--dry-run"), List.of(), new ByteArrayOutputStream());
+    return exitCode == 0 ? List.of(SERIAL_COLLECTOR) : List.of();
+  }
+
+  /** Returns the exit code. */
+  private int java(List<String> options, List<Object> arguments, OutputStream output) {
+    return getProcesses()
+        .javaexec(
+            jvm -> {
+              jvm.setClasspath(getTool());
+              jvm.getMainClass().set("dev.eoslint.cli.GradleMain");
+              jvm.args(arguments);
+              jvm.jvmArgs(JVM_OPTIONS);
+              jvm.jvmArgs(options);
+              jvm.jvmArgs(getJvmArgs().get());
+              jvm.setWorkingDir(getWorkingFolder().get().getAsFile());
+              jvm.setStandardOutput(output);
+              jvm.setErrorOutput(output);
+              jvm.setIgnoreExitValue(true);
+            })
+        .getExitValue();
   }
 }
