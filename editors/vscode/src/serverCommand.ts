@@ -20,8 +20,25 @@ export interface ServerCommand {
   readonly options: { cwd: string; env: NodeJS.ProcessEnv; shell: boolean };
 }
 
-/** Java's own log would go to standard output, which belongs to the protocol. */
-const JAVA_OPTIONS = ["-XX:+UseSerialGC", "-Xlog:disable"];
+const NO_GC_LOG = ["-XX:-PrintGC", "-XX:-PrintGCDetails"];
+
+/**
+ * Java's own log would go to standard output, which belongs to the protocol. No collector is named,
+ * since Java does not start if the user's options name another.
+ */
+const JAVA_OPTIONS = ["-Xlog:disable", ...NO_GC_LOG, "-XX:+DisplayVMOutputToStderr"];
+
+/**
+ * Java warns of options such as -Xloggc in two variables before it reads the command line, and reads
+ * the third after it.
+ */
+function withoutJavaLog(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  const quiet = { ...env };
+  quiet.JAVA_TOOL_OPTIONS &&= `-Xlog:disable ${quiet.JAVA_TOOL_OPTIONS}`;
+  quiet.JDK_JAVA_OPTIONS &&= `-Xlog:disable ${quiet.JDK_JAVA_OPTIONS}`;
+  quiet._JAVA_OPTIONS &&= [quiet._JAVA_OPTIONS, "-Xlog:all=off", ...NO_GC_LOG].join(" ");
+  return quiet;
+}
 
 /** Returns how to start `eoslint lsp`. */
 export function serverCommand(settings: Settings, host: Host): ServerCommand {
@@ -37,7 +54,7 @@ export function serverCommand(settings: Settings, host: Host): ServerCommand {
     return {
       command: javaHome ? paths.join(javaHome, "bin", "java") : "java",
       args: [...JAVA_OPTIONS, ...settings.javaOptions, "-jar", absolute(program), "lsp"],
-      options: { cwd, env: host.env, shell: false },
+      options: { cwd, env: withoutJavaLog(host.env), shell: false },
     };
   }
 

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { type Host, type Settings, serverCommand } from "../src/serverCommand";
 
@@ -31,6 +32,20 @@ void test("finds a relative jar in the workspace", () => {
 
   assert.deepEqual(args.slice(-4), ["-Xmx2g", "-jar", "/app/my.jar", "lsp"]);
 });
+
+for (const name of ["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"]) {
+  void test(`starts Java without output under a collector and a log in ${name}`, () => {
+    const value = "-XX:+UseG1GC -Xlog:gc -XX:+PrintGCDetails -XX:+PrintCommandLineFlags";
+    const host = { ...linux, env: { ...process.env, [name]: value } };
+    const { command, args, options } = serverCommand(defaults, host);
+
+    const version = [...args.slice(0, args.indexOf("-jar")), "-version"];
+    const java = spawnSync(command, version, { env: options.env, encoding: "utf8" });
+
+    assert.equal(java.stdout, "");
+    assert.equal(java.status, 0);
+  });
+}
 
 void test("passes Java and its options to a launcher on the PATH", () => {
   const settings = { path: "eoslint", javaHome: "/jdk21", javaOptions: ["-Xmx2g", "-Xss4m"] };
