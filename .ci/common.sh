@@ -5,7 +5,7 @@ set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 # Outside of the checkout, whose .git and .mvn would become the root of the sample projects.
 scratch=$(mktemp -d)
-trap 'stop_gradle; stop_gpg; rm -rf "$scratch"' EXIT
+trap 'stop_gradle; stop_gpg; stop_wine; rm -rf "$scratch"' EXIT
 readonly home scratch
 # The values of the trial release. The domain is reserved for examples, and the name needs escaping in XML and JSON.
 readonly version=9.8.7 url=https://example.org/eoslint
@@ -47,6 +47,20 @@ contains() {
   grep -Eq -- "$2" "$1" && return
   tail -n 40 "$1" >&2
   fail "$1 does not match '$2'"
+}
+
+# printing_to FILE COMMAND...: for 'expect', whose $output then has only standard error.
+printing_to() {
+  "${@:2}" >"$1"
+}
+
+# await FILE REGEX PID: waits until the process has written this. The deadline only ends a hang.
+await() {
+  local deadline=$((SECONDS + 900))
+  while ! grep -Eqs -- "$2" "$1" && kill -0 "$3" 2>/dev/null && ((SECONDS < deadline)); do
+    sleep 0.1
+  done
+  contains "$1" "$2"
 }
 
 # require PROGRAM PACKAGE: takes the program from the PATH, or else from conda-forge.
@@ -95,6 +109,10 @@ stop_gradle() {
 
 stop_gpg() {
   [[ ! -d $scratch/gnupg ]] || gpgconf --homedir "$scratch/gnupg" --kill all || true
+}
+
+stop_wine() {
+  [[ ! -d $scratch/wine ]] || WINEPREFIX=$scratch/wine wineserver --kill || true
 }
 
 # run_neovim SCRIPT: runs a test of editors/neovim with the launcher and the setup from the zip.
