@@ -60,8 +60,10 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
 
     new RunDetails(build.arguments(), surroundings).ofVersions(result);
     LintSettings settings = request.settings();
+    PrintedFindings log =
+        new PrintedFindings(values.path("request").resolveSibling("printed.txt"), result.root());
     console(settings, Duration.ofNanos(System.nanoTime() - start))
-        .write(result, surroundings.out());
+        .write(result, surroundings.out(), finding -> log.add(ReportFormat.TEXT, finding));
     ReportOptions options =
         new ReportOptions(
             ToolVersion.number(),
@@ -69,8 +71,14 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
             settings.failOn(),
             settings.failOnGaps());
     for (ReportFormat format : printed) {
-      format.report(options).write(result, surroundings.out());
+      // The annotations of a build add up, while any other format is a document of its own.
+      LintResult shown =
+          format == ReportFormat.GITHUB
+              ? result.restrictedTo(part -> log.add(format, part), site -> true)
+              : result;
+      format.report(options).write(shown, surroundings.out());
     }
+    log.save();
     List<String> unwritten = new ArrayList<>();
     for (Map.Entry<Path, ReportFormat> file : files.entrySet()) {
       try {

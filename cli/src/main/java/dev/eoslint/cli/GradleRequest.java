@@ -42,7 +42,10 @@ record GradleRequest(GradleValues values, Supplier<Linter> linter, Surroundings 
   /** Starts from the request of {@code eoslint check FOLDER}, so that both find the same. */
   LintRequest read() throws UsageException, SettingsException, IOException {
     LintRequest plain = new RequestReader(linter, surroundings).read(arguments());
-    return new LintRequest(plain.root(), plain.inputs(), over(plain.settings()), modules())
+    // The check of some subprojects keeps the settings file and the baseline of the whole check.
+    List<Path> selected = values.paths("selected");
+    List<Path> inputs = selected.isEmpty() ? plain.inputs() : selected;
+    return new LintRequest(plain.root(), inputs, over(plain.settings()), modules())
         .withHome(plain.home());
   }
 

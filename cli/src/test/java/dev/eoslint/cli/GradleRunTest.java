@@ -54,6 +54,39 @@ final class GradleRunTest {
   }
 
   @Test
+  void laterCheckOfABuildFailsOnAFindingWithoutPrintingItAgain() throws IOException {
+    String header = "warning [" + ScratchProject.HARDCODED + "]";
+    assertThat(run("check", "formats=github")).isPresent();
+    assertThat(runInSameBuild("check", "formats=github")).isPresent();
+
+    assertThat(printed())
+        .containsOnlyOnce(header)
+        .containsOnlyOnce("::warning ")
+        .containsOnlyOnce("Shown by an earlier check: 1 finding.");
+    assertThat(outside.resolve("reports/eoslint-github.txt")).content().contains("::warning ");
+  }
+
+  @Test
+  void laterCheckOfABuildPrintsAFindingThatIsMoreSevereThere() throws IOException {
+    project.write("mild.yml", "rules:\n  " + ScratchProject.HARDCODED + ": info\n");
+    assertThat(run("check", "config=" + project.root().resolve("mild.yml"))).isEmpty();
+    assertThat(runInSameBuild("check")).isPresent();
+
+    assertThat(printed()).contains("warning [" + ScratchProject.HARDCODED + "]");
+  }
+
+  @Test
+  void checkOfSomeSubprojectsReportsOnThemWithTheSettingsOfTheWhole() throws IOException {
+    project.write("tools/src/main/java/Tool.java", "class Tool {}");
+    project.write("orders/.eoslint.yml", "failOn: never\n");
+    String whole = "folders=" + project.root();
+
+    assertThat(run("check", whole, "selected=" + project.root().resolve("tools"))).isEmpty();
+    assertThat(run("up-to-date", whole)).isPresent();
+    assertThat(run("check", whole, "selected=" + module).orElseThrow()).startsWith("eoslint found");
+  }
+
+  @Test
   void logShowsTheFirstInfosOfARuleUnlessAllAreAskedFor() throws IOException {
     project.write(".eoslint.yml", "rules:\n  " + ScratchProject.HARDCODED + ": info\n");
     for (String name : List.of("Stock", "Returns", "Billing")) {
@@ -320,6 +353,11 @@ final class GradleRunTest {
   }
 
   private Optional<String> run(String task, String... properties) throws IOException {
+    write("printed.txt", List.of());
+    return runInSameBuild(task, properties);
+  }
+
+  private Optional<String> runInSameBuild(String task, String... properties) throws IOException {
     Path request =
         write(
             "request.txt",

@@ -1,7 +1,13 @@
 package dev.eoslint.gradle;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.gradle.api.file.RegularFileProperty;
+import org.gradle.api.provider.Property;
+import org.gradle.api.tasks.Internal;
 import org.gradle.api.tasks.OutputFile;
 import org.gradle.api.tasks.TaskAction;
 import org.gradle.api.tasks.options.Option;
@@ -17,6 +23,14 @@ public abstract class CheckTask extends EoslintTask {
   /** The SARIF report, as {@code sarifFile} of the extension names it. */
   @OutputFile
   public abstract RegularFileProperty getSarifFile();
+
+  /** What the checks of this build have printed. The plugin sets it. */
+  @Internal
+  public abstract Property<Supplier<Set<String>>> getPrintedFindings();
+
+  /** The paths of the checks that have failed in this build. The plugin sets it. */
+  @Internal
+  public abstract Property<Supplier<Set<String>>> getFailedChecks();
 
   /** Reports only what was introduced since the merge base with a Git revision. */
   @Option(
@@ -69,6 +83,21 @@ public abstract class CheckTask extends EoslintTask {
   /** Does the work. */
   @TaskAction
   public void check() throws IOException {
-    run("check");
+    Set<String> printed = SharedSet.valuesOf(getPrintedFindings());
+    // Beside the request and not in it, since a different request ends UP-TO-DATE.
+    Path file = Files.write(getTemporaryDir().toPath().resolve("printed.txt"), printed);
+    boolean passed = false;
+    try {
+      run("check");
+      passed = true;
+    } finally {
+      if (!passed) {
+        SharedSet.valuesOf(getFailedChecks()).add(getPath());
+      }
+      // With --quiet, nobody has seen the findings of a check that passed.
+      if (!passed || getLogger().isLifecycleEnabled()) {
+        printed.addAll(Files.readAllLines(file));
+      }
+    }
   }
 }

@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.gradle.api.GradleException;
@@ -84,8 +82,11 @@ public final class EoslintPlugin implements Plugin<Project> {
           });
     }
     baseline.configure(task -> task.mustRunAfter(fix));
+    Provider<SharedSet> printed = SharedSet.named("eoslintPrintedFindings", project);
     check.configure(
         task -> {
+          task.usesService(printed);
+          task.getPrintedFindings().set(printed);
           task.getSarifFile().set(extension.getSarifFile());
           task.getSarifFile().disallowChanges();
           task.getStateFile().set(inBuildFolder(project, "eoslint/passed.txt"));
@@ -96,7 +97,7 @@ public final class EoslintPlugin implements Plugin<Project> {
                       .map(file -> Lines.line("state", file.getAsFile())));
           task.getOutputs().upToDateWhen(new NothingChanged());
         });
-    project.getTasks().named(LifecycleBasePlugin.CHECK_TASK_NAME, task -> task.dependsOn(check));
+    new Gate(project, check).install();
   }
 
   private static <T extends EoslintTask> TaskProvider<T> add(
@@ -188,14 +189,7 @@ public final class EoslintPlugin implements Plugin<Project> {
     ExtensionLines.add(extension, lines);
     lines.add("reports", inBuildFolder(project, "reports/eoslint").get().getAsFile());
     lines.add("cache", new File(project.getGradle().getGradleUserHomeDir(), "caches/eoslint"));
-    Path own = Lines.real(project.getProjectDir()).toPath();
-    lines.add("folders", own);
-    for (Project subproject : project.getSubprojects()) {
-      Path folder = Lines.real(subproject.getProjectDir()).toPath();
-      if (!folder.startsWith(own) && Files.isDirectory(folder)) {
-        lines.add("folders", folder);
-      }
-    }
+    lines.addAll("folders", ProjectDescription.folders(project));
     for (Project each : project.getRootProject().getAllprojects()) {
       lines.add("modules", description(each, MODULE).get().getAsFile());
       if (readsLibraries(extension)) {

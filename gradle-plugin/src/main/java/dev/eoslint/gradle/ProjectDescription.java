@@ -1,6 +1,9 @@
 package dev.eoslint.gradle;
 
 import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,6 +35,19 @@ record ProjectDescription(Project project) {
   private static final Pattern COORDINATES =
       Pattern.compile("[\\w.-]+:([\\w.-]+):\\W?([\\w.+-]*[\\w+])");
   private static final Set<String> TEST_WORDS = Set.of("it", "inttest", "test", "tests");
+
+  /** Returns the folder of a project, and those of its subprojects that lie elsewhere. */
+  static List<Path> folders(Project project) {
+    Path own = Lines.real(project.getProjectDir()).toPath();
+    List<Path> folders = new ArrayList<>(List.of(own));
+    for (Project subproject : project.getSubprojects()) {
+      Path folder = Lines.real(subproject.getProjectDir()).toPath();
+      if (!folder.startsWith(own) && Files.isDirectory(folder)) {
+        folders.add(folder);
+      }
+    }
+    return List.copyOf(folders);
+  }
 
   /** Returns nothing for a project without a main source set, which is left to its script. */
   List<String> module() {

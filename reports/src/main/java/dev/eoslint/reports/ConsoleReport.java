@@ -130,9 +130,19 @@ public final class ConsoleReport implements Report {
 
   @Override
   public void write(LintResult result, OutputStream out) throws IOException {
+    write(result, out, finding -> true);
+  }
+
+  /**
+   * Writes the report of one of several checks that share a log.
+   *
+   * @param isNew is asked once for each finding to print; those that it rejects are only counted
+   */
+  public void write(LintResult result, OutputStream out, Predicate<Finding> isNew)
+      throws IOException {
     Writer findings = new OutputStreamWriter(out, StandardCharsets.UTF_8);
     Writer rest = new OutputStreamWriter(diagnostics, StandardCharsets.UTF_8);
-    new Printer(result, findings, rest).print();
+    new Printer(result, findings, rest).print(isNew);
   }
 
   private final class Printer {
@@ -152,11 +162,17 @@ public final class ConsoleReport implements Report {
       this.sources = new Sources(result);
     }
 
-    void print() throws IOException {
+    void print(Predicate<Finding> isNew) throws IOException {
       boolean infosFail = result.summary().failOn().includes(Severity.INFO);
       ShownFindings shown = new ShownFindings(result, allInfos || infosFail);
-      for (Finding finding : shown.list()) {
+      List<Finding> fresh = shown.list().stream().filter(isNew).toList();
+      for (Finding finding : fresh) {
         findings.write(style == ConsoleStyle.PLAIN ? line(finding) : block(finding));
+      }
+      int repeated = shown.list().size() - fresh.size();
+      if (repeated > 0) {
+        findings.write(
+            "Shown by an earlier check: " + Wording.counted(repeated, "finding") + ".\n");
       }
       findings.write(shown.countOfOmitted(commands).map(line -> line + "\n\n").orElse(""));
       findings.flush();
