@@ -14,6 +14,7 @@ readonly release=$home/target/ci/release
 # What the scripts share besides the release: the checkout that it was made from, its unpacked zip, and downloads.
 readonly trials=$home/target/ci/trials
 readonly installed=$trials/eoslint
+readonly maven_versions=(3.8.1 3.9.16 4.0.0-rc-4)
 readonly output=$scratch/output
 readonly finding=auto-commit-in-transactional-loop
 # Sources whose only warning needs strict mode.
@@ -86,6 +87,14 @@ require_from_debian() {
 
 require_release() {
   [[ -d $installed ]] || fail 'there is no release: run .ci/distribution first'
+}
+
+# require_maven VERSION: unpacks it to $trials/apache-maven-VERSION.
+require_maven() {
+  [[ ! -x $trials/apache-maven-$1/bin/mvn ]] || return 0
+  expect 0 mvn --batch-mode --non-recursive --file "$trials/checkout/pom.xml" dependency:copy \
+    "-Dartifact=org.apache.maven:apache-maven:$1:tar.gz:bin" "-DoutputDirectory=$scratch"
+  tar -C "$trials" -xzf "$scratch/apache-maven-$1-bin.tar.gz"
 }
 
 # use_gradle MAJOR: makes 'gradle' run this release from conda-forge, on our JDK and with a home of its own.
