@@ -23,7 +23,7 @@ record BuildModule(String id, Path folder, Role role, Kind kind, boolean awaitsK
     REQUESTED,
     /** It is built only because another module needs it, as with {@code --also-make}. */
     PREREQUISITE,
-    /** It has the packaging {@code pom}, so the files in its folder are no part of it. */
+    /** It lists other modules, and the files in its folder serve those. */
     AGGREGATOR
   }
 

@@ -40,7 +40,7 @@ record ModuleRoles(MavenSession session, GoalBinding binding) {
   }
 
   Kind kindOf(MavenProject project) {
-    if ("pom".equals(project.getPackaging())) {
+    if (!project.getModules().isEmpty()) {
       return Kind.AGGREGATOR;
     }
     boolean needed =

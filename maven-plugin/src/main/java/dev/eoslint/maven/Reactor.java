@@ -63,9 +63,15 @@ record Reactor(List<BuildModule> modules, List<ResolvedModule> resolved, List<Pa
     return Stream.concat(holder.stream(), applications.stream()).distinct().toList();
   }
 
-  private static boolean answersForItsLine(BuildModule holder, List<BuildModule> applications) {
+  private boolean answersForItsLine(BuildModule holder, List<BuildModule> applications) {
     if (applications.isEmpty()) {
-      return holder.kind() == BuildModule.Kind.REQUESTED;
+      // An unharmed application must not fail for a library that lacks the goal.
+      return holder.kind() == BuildModule.Kind.REQUESTED
+          && speakerFor(holder)
+              .filter(
+                  speaker ->
+                      speaker.equals(holder) || speaker.kind() == BuildModule.Kind.AGGREGATOR)
+              .isPresent();
     }
     // Kotlin code that is still to be compiled may refute the finding.
     return holder.kind() != BuildModule.Kind.AGGREGATOR

@@ -100,6 +100,18 @@ final class ReactorTest {
   }
 
   @Test
+  void unharmedApplicationDoesNotFailForALibraryWithoutTheGoal() {
+    Reactor reactor =
+        new Reactor(
+            List.of(
+                module("library", "library", Role.LEAVES_TO_OTHERS),
+                module("billing", "billing", Role.REPORTS),
+                module("orders", "orders", Role.KEEPS_SILENT)));
+
+    assertThat(harmingOrders(reactor, "library/Client.java")).isEmpty();
+  }
+
+  @Test
   void libraryDoesNotFailForKotlinThatIsNotCompiledYet() {
     BuildModule kotlin =
         new BuildModule("orders", ORDERS.folder(), Role.REPORTS, BuildModule.Kind.REQUESTED, true);

@@ -3,6 +3,7 @@ package dev.eoslint.reports;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.suppression.SuppressionInsertion;
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
@@ -63,6 +64,7 @@ public final class BuildFailure {
   /**
    * Returns the failure of one module. It ends the {@code build}, so it counts and names for all.
    */
+  @Internal
   public String message(Path report, LintResult build) {
     List<Finding> failing = failingIn(result);
     List<String> lines = new ArrayList<>();
