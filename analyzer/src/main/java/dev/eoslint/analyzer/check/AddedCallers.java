@@ -58,7 +58,7 @@ record AddedCallers(LintResult earlier, LintResult current) {
   private boolean isAnalyzedOrEdited(Flow pipeline) {
     String file = pipeline.entry().file();
     return current.owners().callers().pipelines().stream()
-            .anyMatch(other -> inOneModule(other, pipeline))
+            .anyMatch(other -> inOneModule(pipeline, other))
         || !textOf(file, current.sources()).equals(textOf(file, earlier.sources()));
   }
 
