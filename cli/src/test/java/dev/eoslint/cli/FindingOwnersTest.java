@@ -77,7 +77,9 @@ final class FindingOwnersTest {
 
   @Test
   void sourceFolderLeavesOutTheRestOfItsModule() throws IOException {
-    project.write(RENTALS + "/samples/Relay.java", ScratchProject.relay("sample"));
+    project.write(
+        RENTALS + "/scripts/producer.properties",
+        "bootstrap.servers=kafka:9092\ntransactional.id=replay\n");
 
     assertThat(project.findings(GATE, RENTALS)).hasSize(1);
     assertThat(project.findings(GATE, RENTALS + "/src")).isEmpty();
