@@ -2,14 +2,19 @@ def text = { new File(basedir, it).text }
 def started = 'eoslint analyzes beside the build.'
 def finding = 'hardcoded-transactional-id: '
 
-// The compiler's output and its root of generated sources are no change.
+// The faulty module fails, and not the last one.
 for (log in ['early.log', 'parallel.log'].collect(text)) {
   assert log.count(started) == 1
   assert !log.contains('analyzes again')
   assert log.count(finding) == 1
   assert log.contains('on project relay: eoslint found 1 warning')
 }
-assert text('early.log').indexOf('Building jar') in 0..text('early.log').indexOf(finding)
+assert text('early.log') =~ /last \.+ SKIPPED/
+
+// The compiler's output and its root of generated sources are no change.
+def alone = text('alone.log')
+assert alone.count(started) == 1 && !alone.contains('analyzes again')
+assert alone.indexOf('Building jar') in alone.indexOf(started)..alone.indexOf('Analyzed ')
 
 // Without an early analysis, the same module fails.
 def inMaven = text('in-maven.log')
