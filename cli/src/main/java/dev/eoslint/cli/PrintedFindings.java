@@ -1,9 +1,9 @@
 package dev.eoslint.cli;
 
-import dev.eoslint.analyzer.library.LibraryCache;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import dev.eoslint.analyzer.source.path.FileNames;
+import dev.eoslint.reports.Printable;
 import dev.eoslint.reports.ReportFormat;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** The findings that the checks of one Gradle build have printed, which they pass on in a file. */
 @DirectFileAccess("The file changes what is printed, and no result.")
@@ -41,13 +40,15 @@ final class PrintedFindings {
 
   /** With the severity, since a strict project fails on what another has shown as an info. */
   private String key(ReportFormat format, Finding part) {
-    return LibraryCache.key(
-        Stream.of(
-            format.word(),
-            FileNames.toString(root),
-            part.site().toString(),
-            part.rule(),
-            part.severity().word(),
-            part.message()));
+    return Printable.lines(
+            String.join(
+                " ",
+                format.word(),
+                FileNames.toString(root),
+                part.site().toString(),
+                part.rule(),
+                part.severity().word(),
+                part.message()))
+        .replace('\n', ' ');
   }
 }
