@@ -6,6 +6,7 @@ import dev.eoslint.maven.SharedAnalyses.Shared;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
 import dev.eoslint.reports.cache.ResultCache;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -181,6 +182,10 @@ public final class CheckMojo extends GateMojo {
             failOnGaps == null ? check.settings().failOnGaps() : failOnGaps);
     List<ReportNotWritable> unwritten =
         targets.write(check, options, file -> build.keep(file, getLog()));
+    OutputStream console = StandardOutput.of(System.getProperties());
+    if (seesAll) {
+      targets.print(check, options, console);
+    }
     LoggedEntries logged = new LoggedEntries(build.stateOfExecution("logged", new HashSet<>()));
     ModuleLog.print(
         logged.takeNew(check.get(new GoalOutput.Findings(project.getId()))),
@@ -205,7 +210,8 @@ public final class CheckMojo extends GateMojo {
             listsAllInfos(options));
       }
       if (seesAll || !passed) {
-        targets.print(check, options, StandardOutput.of(System.getProperties()));
+        // A build that fails before its last Kotlin module has printed no report yet.
+        targets.print(check, options, console);
         summarize(check, Optional.of(targets.sarif()).filter(any -> unwritten.isEmpty()), options);
       }
     }
