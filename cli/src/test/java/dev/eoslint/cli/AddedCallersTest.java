@@ -9,9 +9,19 @@ import static dev.eoslint.cli.SharedLibraryProject.addListener;
 import static dev.eoslint.cli.SharedLibraryProject.removeKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.check.Checker;
+import dev.eoslint.analyzer.check.Comparison;
+import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.BuiltInRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +58,23 @@ final class AddedCallersTest {
 
     assertThat(project.findings(GATE, SINCE, REPAIRS)).containsExactly(KEYLESS);
     assertThat(project.findings(GATE, SINCE, RENTALS)).isEmpty();
+  }
+
+  /** Maven analyzes all modules of a build, and then asks which of them must fail. */
+  @Test
+  void oldCallerIsNotBlamedInARunOnTheWholeProject() throws Exception {
+    addListener(project, REPAIRS, "Damages", CHARGE);
+    LintRequest request =
+        new LintRequest(
+            project.root(),
+            List.of(project.root()),
+            LintSettings.defaults().withMinimumSeverity(Severity.WARNING));
+
+    LintResult result =
+        new Checker(new Linter(BuiltInRules.ruleSet()), request)
+            .run(new Comparison(false, Optional.of("main")));
+
+    assertThat(result.findings()).flatMap(result.owners()::harmedBy).containsExactly(REPAIRS);
   }
 
   @Test

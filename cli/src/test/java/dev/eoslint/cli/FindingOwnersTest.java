@@ -98,6 +98,59 @@ final class FindingOwnersTest {
             + " return all.send(\"fined\", \"x\"); });");
 
     assertThat(project.findings(GATE, REPAIRS)).contains(KEYLESS);
+
+    addListener(project, LIBRARY, "Fines", CHARGE);
+    assertThat(project.findings(GATE, REPAIRS)).containsExactly(KEYLESS);
+  }
+
+  @Test
+  void pollLoopThatSpringStartsInALibraryBelongsToTheServicesThatSwitchItOn() throws IOException {
+    String loop = LIBRARY + SOURCES + "Odometer.java";
+    project.write(
+        loop,
+        """
+        package bikes;
+        import java.util.*;
+        import org.apache.kafka.clients.consumer.KafkaConsumer;
+        class Odometer {
+          void count() {
+            KafkaConsumer<String, String> rides = new KafkaConsumer<>(Map.of("group.id", "miles"));
+            rides.subscribe(List.of("Starts-done"));
+            while (true) {
+              rides.poll(java.time.Duration.ofSeconds(1)).forEach(System.out::println);
+            }
+          }
+        }
+        """);
+    project.write(
+        LIBRARY + SOURCES + "Ignition.java",
+        """
+        package bikes;
+        @org.springframework.stereotype.Component
+        @org.springframework.boot.autoconfigure.condition.ConditionalOnProperty("odometer")
+        class Ignition implements org.springframework.boot.CommandLineRunner {
+          public void run(String... args) { new Odometer().count(); }
+        }
+        """);
+    project.write(REPAIRS + PROPERTIES, project.read(REPAIRS + PROPERTIES) + "odometer=on\n");
+
+    assertThat(project.findings(GATE, REPAIRS))
+        .containsExactly(loop + " transactional-topic-read-uncommitted");
+    assertThat(project.findings(GATE, RENTALS)).isEmpty();
+  }
+
+  @Test
+  void moduleThatDependsOnAServiceIsHarmedOnlyIfItStartsTheListeners() throws IOException {
+    String tool = "backend/tool";
+    removeKey(project);
+    addService(project, "tool");
+    project.replace("backend/pom.xml", "</modules>", "<module>tool</module></modules>");
+    project.replace(tool + "/pom.xml", "common", "rentals");
+    assertThat(project.findings(GATE, tool)).containsExactly(KEYLESS);
+
+    project.write(tool + SOURCES + "App.java", "package bikes; class Report {}");
+    assertThat(project.findings(GATE, tool)).isEmpty();
+    assertThat(project.findings(GATE, RENTALS)).containsExactly(KEYLESS);
   }
 
   @Test

@@ -145,7 +145,8 @@ public final class ApplicationReader {
                     deployed,
                     brokers,
                     brokerSettings,
-                    runtime.transactionalTopics()));
+                    runtime.transactionalTopics()),
+            module -> launches(moduleFiles.treeOf(List.of(module)), dialects, notices));
     KafkaApplication application = models.linked(byUnit.keySet());
 
     notices.addAll(sources.notices());

@@ -28,22 +28,24 @@ final class SharedCode {
   private final ClientCallers callers;
   private final Predicate<SourceFile> own;
   private final List<SourceFile> unused;
-  private final Set<SourceFile> extended;
+  private final Set<SourceFile> runUncalled;
   private final Set<MethodSymbol> helpers = new HashSet<>();
 
   SharedCode(
       JavaProject project,
       EntryPoints entries,
       Predicate<SourceFile> own,
+      Predicate<SourceFile> started,
       List<String> clientTypes) {
     this.project = project;
     this.callers = entries.callers();
     this.own = own;
     this.unused = new ArrayList<>(entries.files().stream().filter(own.negate()).toList());
-    this.extended = unused.stream().filter(this::callsBack).collect(Collectors.toSet());
+    this.runUncalled =
+        unused.stream().filter(started.or(this::callsBack)).collect(Collectors.toSet());
     for (SourceFile file : List.copyOf(unused)) {
       List<MethodSymbol> methods = entries.in(file);
-      if (!extended.contains(file)
+      if (!runUncalled.contains(file)
           && methods.stream().allMatch(method -> isHelper(method, clientTypes))) {
         helpers.addAll(methods);
         unused.remove(file);
@@ -80,7 +82,7 @@ final class SharedCode {
             .isPresent();
   }
 
-  /** Returns the files that the unit has called or extends, each of them only once. */
+  /** Returns the files that the unit has called, extends or starts, each of them only once. */
   List<SourceFile> takeUsed(Set<MethodSymbol> executed) {
     Set<String> called =
         executed.stream()
@@ -89,7 +91,7 @@ final class SharedCode {
             .collect(Collectors.toSet());
     List<SourceFile> used =
         unused.stream()
-            .filter(file -> called.contains(file.path()) || extended.contains(file))
+            .filter(file -> called.contains(file.path()) || runUncalled.contains(file))
             .toList();
     unused.removeAll(used);
     return used;

@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -178,11 +179,13 @@ final class UnitAnalysis {
     sessions.forEach(session -> semantics.addAll(session.semantics()));
     semantics.add(new JdkSemantics(configurations, configurations));
     Triggers triggers = Dialects.triggers(workspace.dialects());
+    Predicate<SourceFile> started =
+        file -> isShared(file) && sessions.stream().anyMatch(session -> session.starts(file));
     EntryPoints entries =
         EntryPoints.of(
             project,
             new RelevanceFilter(triggers.clients(), triggers.hints()),
-            file -> own.contains(file) || file.isInLibrary());
+            file -> own.contains(file) || file.isInLibrary() || started.test(file));
     Interpreter interpreter =
         new Interpreter(
             project,
@@ -206,7 +209,8 @@ final class UnitAnalysis {
     runMains(methods, interpreter);
     sessions.forEach(session -> session.runEntryPoints(interpreter));
     runRemaining(methods, interpreter);
-    SharedCode shared = new SharedCode(project, entries, own::contains, triggers.clients());
+    SharedCode shared =
+        new SharedCode(project, entries, own::contains, started, triggers.clients());
     Set<String> claimed = runSharedCode(shared, entries, interpreter);
     sessions.forEach(
         session ->
@@ -230,6 +234,12 @@ final class UnitAnalysis {
         Map.of(context.unit().main(), facts.flows().lacking()),
         List.of(),
         Optional.empty());
+  }
+
+  private boolean isShared(SourceFile file) {
+    return !own.contains(file)
+        && !file.isInLibrary()
+        && !workspace.modules().isService(workspace.modules().owning(file.path()));
   }
 
   private boolean isClaimed(MethodSymbol method) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -16,11 +17,13 @@ import java.util.stream.Stream;
  *
  * @param byUnit in folder order. The places in Kotlin code are those of the Java made from it
  * @param linker joins some models with the infrastructure, as it does all of them for the run
+ * @param launches whether a module has the code that starts an application of a framework
  */
 public record UnitModels(
     Modules modules,
     Map<AnalysisUnit, KafkaApplication> byUnit,
-    Function<List<KafkaApplication>, KafkaApplication> linker) {
+    Function<List<KafkaApplication>, KafkaApplication> linker,
+    Predicate<ApplicationModule> launches) {
 
   /** Returns the model that the project would have with only these units. */
   public KafkaApplication linked(Set<AnalysisUnit> units) {
@@ -46,6 +49,6 @@ public record UnitModels(
   }
 
   UnitModels andThen(UnaryOperator<KafkaApplication> step) {
-    return new UnitModels(modules, byUnit, linker.andThen(step));
+    return new UnitModels(modules, byUnit, linker.andThen(step), launches);
   }
 }

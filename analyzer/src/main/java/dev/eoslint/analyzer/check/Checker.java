@@ -172,6 +172,7 @@ public final class Checker {
     return result
         .withKnown(known, notes)
         .replacing(reopened)
+        .blaming(earlier.addedCallers())
         .withGuarantees(result.guarantees().since(earlier.verdicts()))
         .withMinimumConfidence(request.settings().minimumConfidence());
   }

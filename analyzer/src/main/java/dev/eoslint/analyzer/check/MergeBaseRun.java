@@ -175,6 +175,7 @@ record MergeBaseRun(
     for (Finding finding : preexisting) {
       addedCallers.put(finding, added.of(matching.counterpartOf(finding).orElseThrow(), finding));
     }
+    addedCallers.values().removeIf(List::isEmpty);
     // The copy is deleted next.
     GuaranteeMap verdicts = earlier.guarantees().map();
     return new Outcome(

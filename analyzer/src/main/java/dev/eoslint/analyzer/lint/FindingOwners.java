@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -96,6 +97,24 @@ public final class FindingOwners {
   /** Returns how many findings were made that the selection leaves out, accepted or not. */
   public int countOutside() {
     return outside.size();
+  }
+
+  /** Returns owners by which some findings harm only the modules of these callers. */
+  FindingOwners narrowedTo(Map<Finding, List<EffectCallers.Caller>> some) {
+    Map<List<Object>, Set<String>> modules = new HashMap<>();
+    some.forEach(
+        (finding, its) ->
+            modules.put(
+                placeOf(finding),
+                its.stream()
+                    .flatMap(caller -> caller.modules().stream())
+                    .collect(Collectors.toUnmodifiableSet())));
+    return new FindingOwners(
+        finding ->
+            Optional.ofNullable(modules.get(placeOf(finding))).orElseGet(() -> harmedBy(finding)),
+        deployed,
+        callers,
+        outside);
   }
 
   FindingOwners withOutside(List<Finding> more) {

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.AnalysisUnit;
+import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.rule.Severity;
@@ -51,11 +52,33 @@ final class HarmedModules {
     List<AnalysisUnit> candidates = candidatesFor(finding.site());
     boolean isPrivate =
         candidates.size() == 1 && models.reading(finding.site().file()).findAny().isPresent();
-    return (isPrivate ? candidates : harmedAmong(candidates, finding))
-        .stream()
-            .flatMap(unit -> modulesOf(unit, finding.site()))
-            .map(ApplicationModule::root)
-            .collect(Collectors.toUnmodifiableSet());
+    List<AnalysisUnit> harmed = isPrivate ? candidates : harmedAmong(candidates, finding);
+    return harmed.stream()
+        .filter(unit -> !onlyDependsOnOneOf(harmed, unit, finding.site()))
+        .flatMap(unit -> modulesOf(unit, finding.site()))
+        .map(ApplicationModule::root)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /**
+   * A client or a tool has the listeners of a service on its class path, but does not start them.
+   */
+  private boolean onlyDependsOnOneOf(List<AnalysisUnit> harmed, AnalysisUnit unit, Site site) {
+    Modules modules = models.modules();
+    if (harmed.stream()
+            .map(AnalysisUnit::main)
+            .noneMatch(other -> modules.isService(other) && unit.classPath().contains(other))
+        || models.launches().test(unit.main())) {
+      return false;
+    }
+    List<Flow> flows =
+        models.linked(Set.of(unit)).flows().stream().filter(flow -> isPartOf(site, flow)).toList();
+    return !flows.isEmpty()
+        && flows.stream()
+            .allMatch(
+                flow ->
+                    flow.origin().kind() == Flow.Kind.LISTENER
+                        && modules.isService(modules.owning(flow.entry().file())));
   }
 
   /** Returns the folders of the applications that a deployment file runs. */

@@ -313,6 +313,26 @@ public record LintResult(
     return with(open, notices, known, guarantees);
   }
 
+  /** Returns this result with some findings harming only the applications of these callers. */
+  @Internal
+  public LintResult blaming(Map<Finding, List<EffectCallers.Caller>> callers) {
+    return new LintResult(
+        root,
+        findings,
+        suppressed,
+        notices,
+        rules,
+        summary,
+        sources,
+        coverage,
+        docsUrl,
+        known,
+        guarantees,
+        fixes,
+        mistakes,
+        owners.narrowedTo(callers));
+  }
+
   /** Returns this result without the findings of lower confidence. */
   public LintResult withMinimumConfidence(Confidence minimum) {
     Predicate<Finding> kept = finding -> finding.confidence().isAtLeast(minimum);

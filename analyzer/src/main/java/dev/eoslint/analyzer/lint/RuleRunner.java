@@ -72,10 +72,18 @@ final class RuleRunner {
 
   /** Returns the findings of one rule on another model, and leaves this runner as it is. */
   List<Finding> judgeAgain(String name, Map<String, Rule> rules, KafkaApplication application) {
-    // A rule that fails here counts as silent: its findings on the whole project stand.
-    return new RuleRunner(
-            named(name).toList(), mitigationPolicy, libraryProblems, findings, failure -> {})
-        .judge(rules, application);
+    List<Notice> faults = new ArrayList<>();
+    List<Finding> found =
+        new RuleRunner(
+                named(name).toList(), mitigationPolicy, libraryProblems, findings, faults::add)
+            .judge(rules, application);
+    // A rule that fails here has cleared nobody: its findings on the whole project stand.
+    return faults.isEmpty()
+        ? found
+        : named(name)
+            .flatMap(
+                rule -> findings.findings(rule, problems.getOrDefault(name, List.of())).stream())
+            .toList();
   }
 
   /** Returns a finding for each of the problems that were merged into this one. */

@@ -8,11 +8,16 @@ import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** A dialect at work on one module. Each hook is called once, on one thread, in the order below. */
+/** A dialect at work on one module. The hooks are called on one thread, in the order below. */
 public interface DialectSession {
   /** Returns what the calls of the library do. */
   default List<LibrarySemantics> semantics() {
     return List.of();
+  }
+
+  /** Returns whether the framework starts code of a shared library's file in this application. */
+  default boolean starts(SourceFile shared) {
+    return false;
   }
 
   /** Returns what the framework does around the code: injection, proxies, life cycle. */

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.spring.bean.BeanType;
 import dev.eoslint.analyzer.dialect.spring.bean.BoundSettings;
 import dev.eoslint.analyzer.dialect.spring.bean.ConfigLookups;
 import dev.eoslint.analyzer.dialect.spring.bean.PostProcessors;
+import dev.eoslint.analyzer.dialect.spring.bean.SelfStartingBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.bean.UnusedFactories;
@@ -80,6 +81,11 @@ final class SpringApplication implements DialectSession {
         events,
         new Synchronizations(),
         databases);
+  }
+
+  @Override
+  public boolean starts(SourceFile shared) {
+    return new SelfStartingBeans(module, beans).areIn(shared);
   }
 
   @Override

@@ -72,10 +72,13 @@ public final class BootApplications {
                         && KNOWN_ANNOTATIONS.stream().noneMatch(type.name()::startsWith));
   }
 
+  boolean exist() {
+    return module.unit().kind() == AnalysisUnit.Kind.APPLICATION && !classes.get().isEmpty();
+  }
+
   /** Returns whether the module is a Boot application whose code nothing unread can call. */
   boolean isClosed() {
-    return module.unit().kind() == AnalysisUnit.Kind.APPLICATION
-        && !classes.get().isEmpty()
+    return exist()
         && module.project().sources().files(FileKind.OTHER_JVM_SOURCE).isEmpty()
         && module.project().filesContaining("ImportResource").stream()
             .allMatch(SourceFile::isInLibrary);

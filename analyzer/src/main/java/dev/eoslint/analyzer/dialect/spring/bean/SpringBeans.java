@@ -137,6 +137,14 @@ public final class SpringBeans {
         || beans.get().stream().anyMatch(bean -> bean.creates(type) && isDeclaredAs(bean, type));
   }
 
+  /** Returns whether a scan, an import or a bean method may make a bean of a shared class. */
+  boolean mayRegister(TypeSymbol type) {
+    return (Components.mayInclude(type)
+            && componentScan.mayInclude(type)
+            && !applications.leaveOut(type))
+        || makerOf(type).isPresent();
+  }
+
   /** Returns whether every application registers {@code type}. */
   boolean isEverywhere(TypeSymbol type) {
     return applications.registering(type).containsAll(applications.all());
