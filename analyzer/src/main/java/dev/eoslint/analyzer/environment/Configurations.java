@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.environment;
 
+import dev.eoslint.analyzer.config.ClientFileRoles;
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
@@ -28,10 +29,12 @@ import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +64,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
   private final Deferred<Set<String>> propertyNames = new Deferred<>(this::readPropertyNames);
   private final VariableSearch variables = new VariableSearch(this);
   private final Set<String> loadedByCode = new HashSet<>();
+  private final Set<CandidateFiles> candidates = new LinkedHashSet<>();
 
   /**
    * Creates the view of one unit.
@@ -274,14 +278,35 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     List<SourceFile> chosen =
         new NamedProperties(unit, modules, moduleFiles, Set.of(FileKind.PROPERTIES, FileKind.HOCON))
             .meantBy(name, fromFile);
-    if (chosen.size() != 1) {
+    Map<String, ConfigFile> contents = new TreeMap<>();
+    chosen.forEach(
+        file ->
+            contents.put(
+                file.path(),
+                reader
+                    .read(file)
+                    .orElseGet(() -> ConfigReaders.properties().read(reader.text(file)))));
+    // The files of a producer and of a consumer do not stand in for each other.
+    if (contents.values().stream()
+            .map(file -> file.documents().stream().map(ClientFileRoles::rolesByKeys).toList())
+            .distinct()
+            .count()
+        != 1) {
       return Optional.empty();
     }
-    loadedByCode.add(chosen.get(0).path());
-    SourceFile file = chosen.get(0);
-    return Optional.of(
-        asMap(
-            reader.read(file).orElseGet(() -> ConfigReaders.properties().read(reader.text(file)))));
+    loadedByCode.addAll(contents.keySet());
+    Map<String, ConfigMap> maps = new TreeMap<>();
+    contents.forEach((path, content) -> maps.put(path, asMap(content)));
+    CandidateFiles files = new CandidateFiles(maps);
+    if (maps.size() > 1) {
+      candidates.add(files);
+    }
+    return Optional.of(files.joined());
+  }
+
+  /** Returns the sets of files among which the unit's code chooses. */
+  public List<CandidateFiles> candidateFiles() {
+    return List.copyOf(candidates);
   }
 
   /** Returns the YAML and JSON files that code in {@code fromFile} can mean by {@code name}. */

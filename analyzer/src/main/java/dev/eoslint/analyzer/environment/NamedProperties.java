@@ -11,7 +11,9 @@ import dev.eoslint.analyzer.source.SourceFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -58,10 +60,20 @@ record NamedProperties(AnalysisUnit unit, Modules modules, ModuleFiles files, Se
   }
 
   private List<SourceFile> endingIn(String name, List<ApplicationModule> scope) {
+    Predicate<String> fits =
+        name.contains("*") ? wildcards("/" + name) : path -> path.endsWith("/" + name);
     return files
         .of(scope)
         .filter(file -> kinds.contains(file.kind()))
-        .filter(file -> FileKind.withLowerCaseExtension("/" + file.path()).endsWith("/" + name))
+        .filter(file -> fits.test(FileKind.withLowerCaseExtension("/" + file.path())))
         .toList();
+  }
+
+  private static Predicate<String> wildcards(String end) {
+    return Pattern.compile(
+            Stream.of(end.split("\\*+", 4))
+                .map(Pattern::quote)
+                .collect(Collectors.joining("[^/]*", "", "$")))
+        .asPredicate();
   }
 }

@@ -49,6 +49,13 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
   private static final List<String> OTHER_SOURCES =
       List.of("EnvironmentPostProcessor", "setDefaultProperties");
 
+  /** What adds to an environment, in a file that names its sources. Other code only reads them. */
+  private static final Pattern ADDITION =
+      Pattern.compile(
+          "(?:\\.|::)(?:add(?:First|Last|Before|After|OrMerge|PropertySource)|merge|replace|put|set(?:Default)?Propert|setLocation)"
+              + "|PropertySourceLocator|PropertySourceLoader\\s*\\{|ConfigDataLoader|@\\w+PropertySource|extends\\s+\\w*PropertySource"
+              + "|[(,]\\s*(?:env(?:ironment)?|[\\w.]*[sS]ources(?:\\(\\))?)\\s*[,)]");
+
   /**
    * Finds the sources.
    *
@@ -67,11 +74,16 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
                 .allMatch(
                     word ->
                         project.filesContaining(word).stream()
-                            .noneMatch(file -> mayConcernKafka(file, project))));
+                            .noneMatch(
+                                file ->
+                                    mayConcernKafka(file, project)
+                                        && ADDITION.matcher(project.contentOf(file)).find())));
     for (SourceFile file : project.filesContaining(WORD)) {
       boolean completeBefore = all.complete();
       String text = project.contentOf(file);
-      if (!deployed.test(file) || ANNOTATION.matcher(text).replaceAll("").contains(WORD)) {
+      if (!deployed.test(file)
+          || (ANNOTATION.matcher(text).replaceAll("").contains(WORD)
+              && ADDITION.matcher(text).find())) {
         all = all.incomplete();
       }
       if (deployed.test(file) && ANNOTATION.matcher(text).find()) {

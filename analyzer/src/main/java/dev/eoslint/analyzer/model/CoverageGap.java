@@ -105,7 +105,7 @@ public record CoverageGap(
     INTERNAL_ERROR,
     /** A poll, listener or send is in no pipeline. */
     UNREACHED_CODE,
-    /** A poll or send is in a private method that nothing calls. */
+    /** A poll or send is in a private method that nothing calls, or a listener is never started. */
     DEAD_CODE,
     /** A pipeline runs code that is not in the sources. */
     UNSEEN_CODE,

@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.setting.StreamsReaders;
 import dev.eoslint.rules.setting.TopicNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,14 @@ public final class TransactionalTopicReadUncommitted implements Rule {
             .flatMap(isolation -> problem(isolation, inputs, application).stream())
             .forEach(problems::add);
       }
+    }
+    for (Consumer streams : StreamsReaders.of(application)) {
+      inputs
+          .first(streams)
+          .ifPresent(
+              input ->
+                  Isolation.uncommitted(streams, application)
+                      .forEach(isolation -> problems.add(problem(isolation, "Topology", input))));
     }
     for (Consumer file : filesWithoutCode(application)) {
       inputs
@@ -103,7 +112,7 @@ public final class TransactionalTopicReadUncommitted implements Rule {
         .first(consumer)
         .map(
             input ->
-                problem(isolation, consumer, input)
+                problem(isolation, consumer.framework().readerNoun(), input)
                     .withIntent(intent(isolation, inputs, application)))
         .map(problem -> new Observers(application).weigh(problem, isolation))
         .or(() -> inputs.onOtherCluster(consumer).map(send -> onOtherCluster(isolation, send)))
@@ -172,11 +181,11 @@ public final class TransactionalTopicReadUncommitted implements Rule {
   }
 
   private static Problem problem(
-      Isolation isolation, Consumer consumer, TransactionalInputs.Input input) {
+      Isolation isolation, String reader, TransactionalInputs.Input input) {
     String topic =
         input.topic() instanceof Value.Unknown ? "" : " on '" + input.topic().display() + "'";
     return isolation
-        .problem(consumer.framework().readerNoun() + topic, input.why())
+        .problem(reader + topic, input.why())
         .withRelated(input.writer().site(), input.writer().label());
   }
 }

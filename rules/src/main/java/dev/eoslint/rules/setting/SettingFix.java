@@ -106,7 +106,10 @@ public record SettingFix(String file, Syntax syntax, String name, String value, 
 
   private static SettingFix add(Client client, ClientConfig config, String key, String value) {
     if (config.naming().isPresent()) {
-      String file = fileOfProfile(config).orElse(config.naming().get().file());
+      String main = config.naming().get().file();
+      boolean othersLackIt =
+          client.configs().stream().filter(each -> !each.mentions(key)).count() > 1;
+      String file = othersLackIt ? main : fileOfProfile(config).orElse(main);
       return new SettingFix(
           file, Syntax.of(file), config.naming().get().propertyFor(key), value, true);
     }

@@ -164,6 +164,13 @@ public final class SpringEnvironment {
     return SpringProperties.merge(profile, ordered, variables);
   }
 
+  /** Returns whether a profile expression holds, if the user has stated the active profiles. */
+  public Optional<Boolean> activates(String expression) {
+    return fixedProfiles.isEmpty()
+        ? Optional.empty()
+        : Optional.of(ProfileExpression.parse(expression).holds(active(Optional.empty()).names()));
+  }
+
   /** Returns the profiles that environment variables or the command line activate. */
   public List<String> deployedProfiles() {
     return variables.ofProperty("spring.profiles.active").flatMap(Value::text).stream()

@@ -40,6 +40,7 @@ public final class InjectDialect implements Dialect {
         case INJECTED_CONSTRUCTOR -> Set.of("Inject");
         // JUnit's set-up methods play the same part when tests are analysed.
         case INITIALISER -> Set.of("PostConstruct", "Before");
+        case PROPERTY -> Set.of();
       };
     }
   }

@@ -6,9 +6,12 @@ import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spi.Triggers;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.environment.CandidateFiles;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
+import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -59,6 +62,24 @@ public final class SettingsDialect implements Dialect {
       restatements = new Restatements(Set.copyOf(interpreter.enteredMethods()));
       if (!isLibrary()) {
         maps.addAll(new SettingsMaps(module, interpreter).in(own));
+      }
+    }
+
+    @Override
+    public void finish() {
+      for (CandidateFiles files : module.configurations().candidateFiles()) {
+        module.facts().sightings().forEach(client -> separate(client, files));
+      }
+    }
+
+    private static void separate(ClientFact client, CandidateFiles files) {
+      List<ClientConfig> joined = client.configs();
+      client.configure(joined.stream().flatMap(config -> files.separate(config).stream()).toList());
+      if (client.configs().size() > joined.size()
+          && !client.identities().isEmpty()
+          && client.framework() == Framework.KAFKA_CLIENTS) {
+        client.replaceIdentities(List.of());
+        client.settings(UnusedSettings.TRANSACTIONAL_ID).distinct().forEach(client::addIdentity);
       }
     }
 

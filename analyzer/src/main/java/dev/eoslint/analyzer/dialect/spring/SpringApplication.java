@@ -93,7 +93,7 @@ final class SpringApplication implements DialectSession {
     return List.of(
         calls,
         events,
-        new Coexistence(beans.applications(), module.facts()),
+        new Coexistence(beans.applications(), module),
         new SpringFrameworkModel(
             beans,
             boot.beanFactory(),

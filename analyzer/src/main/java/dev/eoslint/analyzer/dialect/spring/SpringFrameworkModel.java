@@ -26,7 +26,9 @@ record SpringFrameworkModel(
   @Override
   public Set<String> annotations(AnnotationRole role) {
     return switch (role) {
-      case INJECTED_CONSTRUCTOR, INITIALISER -> Set.of("Autowired");
+      case INJECTED_CONSTRUCTOR -> Set.of("Autowired");
+      case INITIALISER -> Set.of("Autowired", "Value");
+      case PROPERTY -> Set.of("Value", "ConfigProperty");
     };
   }
 
@@ -52,7 +54,12 @@ record SpringFrameworkModel(
 
   @Override
   public boolean neverRuns(MethodSymbol method) {
-    return unused.contains(method);
+    return definitions.activation().excludes(method) || unused.contains(method);
+  }
+
+  @Override
+  public boolean neverCreates(TypeSymbol type) {
+    return definitions.activation().excludes(type);
   }
 
   @Override

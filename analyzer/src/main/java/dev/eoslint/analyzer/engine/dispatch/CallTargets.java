@@ -116,7 +116,7 @@ public final class CallTargets {
   }
 
   private Stream<TypeSymbol> implementations(TypeSymbol type, EvaluatedCall call, State state) {
-    Predicate<TypeSymbol> runs = each -> runs(each, call, state);
+    Predicate<TypeSymbol> runs = each -> runs(each, call, state) && !framework.neverCreates(each);
     Optional<TypeSymbol> first =
         hasBody(choose(type, call, state))
             ? Optional.of(type)

@@ -78,6 +78,10 @@ record LibraryCalls(Interpreter interpreter) {
   void constructSuper(
       TypeSymbol type, List<AbstractValue> arguments, Site site, ExecutionContext at) {
     EvaluatedCall call = new EvaluatedCall(Method.CONSTRUCTOR, arguments, site);
+    // A subclass of Thread hands its task on, as new Thread(task) does.
+    type.superTypes().stream()
+        .filter(parent -> !arguments.isEmpty() && parent.is("java.lang.Thread"))
+        .forEach(thread -> call(Optional.of(thread), Optional.empty(), call, at));
     type.superTypes().stream()
         .limit(1)
         .filter(parent -> interpreter.semantics().followsSubclassesOf(parent.name()))

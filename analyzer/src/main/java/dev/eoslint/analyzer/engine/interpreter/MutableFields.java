@@ -21,6 +21,7 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -46,20 +47,43 @@ record MutableFields(
 
   private static final Set<String> FILLED_LATER = Set.of("String", "Map", "Properties", "Optional");
 
-  /**
-   * Forgets the constructed values of the fields that some method of {@code type} changes.
-   *
-   * @param settings whether a framework calls the setters, so that initial values are defaults
-   */
-  void forget(TypeSymbol type, AbstractValue self, State state, boolean settings) {
+  /** Who calls the setters of an object. */
+  enum Setters {
+    /** A framework does so with the configuration, so that initial values are defaults. */
+    BINDER,
+    /** Only the code of the project, since the object is a bean and no data. */
+    PROJECT,
+    /** Also a deserializer or an unseen caller. */
+    ANYONE
+  }
+
+  /** Forgets the constructed values of the fields that some method of {@code type} changes. */
+  void forget(TypeSymbol type, AbstractValue self, State state, Setters setters) {
     for (FieldSymbol field : fields(type)) {
       state
           .object(self, Instance.class)
           .map(instance -> instance.fields().get(field.declaration().name()))
-          .filter(value -> !(settings && isDefault(value, state)))
+          .filter(value -> !(setters == Setters.BINDER && isDefault(value, state)))
+          .filter(value -> !(setters == Setters.PROJECT && keepsInjected(field, value)))
           .ifPresent(value -> forget(field, value, self, state));
     }
     Escapes.share(self, state);
+  }
+
+  /** A setter that nothing calls, such as one of Lombok's, changes nothing. */
+  private boolean keepsInjected(FieldSymbol field, AbstractValue value) {
+    Variable declared = field.declaration();
+    return value instanceof AbstractValue.Scalar
+        && (declared.initialiser().isEmpty()
+            ? !isUnsetFlag(field, value)
+            : !declared.annotations().isEmpty())
+        && writes.isAssigned(field)
+        && !writes.isAssignedInUse(field);
+  }
+
+  /** A flag that its class never sets is there for other code or a deserializer to set. */
+  private static boolean isUnsetFlag(FieldSymbol field, AbstractValue value) {
+    return value.equals(AbstractValue.known("false", field.declaration().site()));
   }
 
   /** A binder fills the object in {@code Reader reader = new Reader()}, and does not replace it. */
@@ -297,9 +321,7 @@ record MutableFields(
             || (value instanceof AbstractValue.Null
                 && FILLED_LATER.contains(field.declaration().type().simpleName()))
             || isPlainLibraryObject(value, state);
-    // A flag that its class never sets is there for other code or a deserializer to set.
-    boolean unset = value.equals(AbstractValue.known("false", field.declaration().site()));
-    if (unset
+    if (isUnsetFlag(field, value)
         || (replaceable
             && (writes.isAssigned(field)
                 || (ScalarType.of(value) != ScalarType.TEXT

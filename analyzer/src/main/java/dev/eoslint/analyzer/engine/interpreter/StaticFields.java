@@ -37,7 +37,10 @@ final class StaticFields {
   private final Deque<FieldSymbol> initialising = new ArrayDeque<>();
   private final StaticAssignments assignments = new StaticAssignments();
 
+  private final StaticSettings settings;
+
   StaticFields(Interpreter interpreter) {
+    this.settings = new StaticSettings(interpreter);
     this.interpreter = interpreter;
   }
 
@@ -69,6 +72,7 @@ final class StaticFields {
       return value;
     }
     return (assignments.mayBeReassigned(field)
+                && !settings.isSetByBean(field)
                 && !interpreter.laterChanges().writes().isLazy(field)
                 && !interpreter.laterChanges().writes().isSetOnce(field))
             || isReadBeforeItsBlock(field)
@@ -173,7 +177,10 @@ final class StaticFields {
       at.state()
           .object(id, ConfigMap.class)
           .filter(
-              map -> !field.declaration().isFinal() && StaticAssignments.isAssignedInOwnFile(field))
+              map ->
+                  !field.declaration().isFinal()
+                      && StaticAssignments.isAssignedInOwnFile(field)
+                      && !settings.isSetByBean(field))
           .ifPresent(map -> at.state().update(id, map.overwritten()));
     }
     for (Statement.Block block : StaticAssignments.blocksUsing(field)) {
@@ -183,6 +190,7 @@ final class StaticFields {
         interpreter.statements().execute(block, inside);
       }
     }
+    settings.publish(field, at);
     at.state().restore(caller);
     heldBy(holder, name, at)
         .ifPresent(

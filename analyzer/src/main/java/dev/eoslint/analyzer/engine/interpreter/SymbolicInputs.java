@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -52,12 +53,33 @@ final class SymbolicInputs {
     for (Variable parameter : method.declaration().parameters()) {
       arguments.add(
           interpreter
-              .injected(parameter, method.owner(), state, frame)
+              .injected(withPropertyOf(method, parameter), method.owner(), state, frame)
               .orElseGet(() -> fromOutside(parameter, method.owner(), state)));
     }
     return frame.scopes().isEmpty()
         ? interpreter.semantics().passedIn(method, arguments, state, frame)
         : arguments;
+  }
+
+  /** The property that a setter names is that of its parameter. */
+  private Variable withPropertyOf(MethodSymbol method, Variable parameter) {
+    List<Annotation> ofMethod = method.declaration().annotations();
+    return namesProperty(ofMethod) && !namesProperty(parameter.annotations())
+        ? new Variable(
+            parameter.site(),
+            parameter.name(),
+            parameter.type(),
+            Optional.empty(),
+            parameter.modifiers(),
+            ofMethod)
+        : parameter;
+  }
+
+  private boolean namesProperty(List<Annotation> annotations) {
+    return !annotations.isEmpty()
+        && annotations.stream()
+            .map(Annotation::simpleName)
+            .anyMatch(interpreter.framework().annotations(AnnotationRole.PROPERTY)::contains);
   }
 
   private AbstractValue fromOutside(Variable variable, TypeSymbol owner, State state) {
@@ -182,10 +204,54 @@ final class SymbolicInputs {
   }
 
   private void start(TypeSymbol type, AbstractValue self, ExecutionContext at) {
-    lifecycle(type).starters().forEach(starter -> runIfDue(starter, self, at));
-    openLazyClients(type, self, at);
-    interpreter.laterChanges().forget(type, self, at.state(), interpreter.framework().fills(type));
-    interpreter.framework().fill(self, type, at.state());
+    replaceInitialValues(type, self, at);
+    List<Lifecycle.Starter> starters = lifecycle(type).starters();
+    if (interpreter.framework().fills(type)) {
+      interpreter.laterChanges().forget(type, self, at.state(), MutableFields.Setters.BINDER);
+      interpreter.framework().fill(self, type, at.state());
+      starters.forEach(starter -> runUnlessItRejects(starter, self, at));
+      openLazyClients(type, self, at);
+    } else {
+      starters.forEach(starter -> runIfDue(starter, self, at));
+      openLazyClients(type, self, at);
+      interpreter
+          .laterChanges()
+          .forget(
+              type,
+              self,
+              at.state(),
+              interpreter.framework().manages(type)
+                  ? MutableFields.Setters.PROJECT
+                  : MutableFields.Setters.ANYONE);
+    }
+  }
+
+  /** A container injects a property after the field's initializer has run. */
+  private void replaceInitialValues(TypeSymbol type, AbstractValue self, ExecutionContext at) {
+    for (TypeSymbol declaring : type.lineage()) {
+      for (Variable field : declaring.declaration().fields()) {
+        if (field.initialiser().isPresent()
+            && !field.isStatic()
+            && !field.isFinal()
+            && namesProperty(field.annotations())) {
+          interpreter
+              .injected(field, declaring, at.state(), at.frame())
+              .ifPresent(
+                  value ->
+                      Fields.write(self, new FieldSymbol(declaring, field), value, at.state()));
+        }
+      }
+    }
+  }
+
+  /** Where a validation rejects the settings in the files, a deployment supplies others. */
+  private void runUnlessItRejects(
+      Lifecycle.Starter starter, AbstractValue self, ExecutionContext at) {
+    State before = at.state().fork();
+    runIfDue(starter, self, at);
+    if (!at.state().isReachable()) {
+      at.state().become(before);
+    }
   }
 
   /** All methods share the client in a memoizing supplier, whichever of them asks for it first. */

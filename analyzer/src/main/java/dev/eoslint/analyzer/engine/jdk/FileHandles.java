@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +35,10 @@ public final class FileHandles implements LibrarySemantics {
           .filter(call -> call.contains("."))
           .map(call -> call.substring(0, call.lastIndexOf('.')))
           .collect(Collectors.toUnmodifiableSet());
+
+  /** A file in an unknown folder, or of any name, need not be one of the repository. */
+  private static final Pattern NAMED_PATTERN =
+      Pattern.compile("(?!\\*)(?:.*/)?(?!\\*+\\.\\w+$)[^/]+\\.\\w+");
 
   FileHandles() {}
 
@@ -83,12 +88,24 @@ public final class FileHandles implements LibrarySemantics {
         .or(
             () ->
                 inWorkingDirectory(source.asValue())
+                    .or(() -> patternOf(source.asValue()))
                     .map(name -> AbstractValue.known(name, call.site())));
   }
 
   /** Returns whether {@code source} stands for a resource. */
   public static boolean isOnClassPath(AbstractValue source, Invocation call) {
     return call.state().attribute(source, ON_CLASS_PATH).isPresent();
+  }
+
+  /** Returns {@code consumer-*.properties} for a name with an unknown region in it. */
+  private static Optional<String> patternOf(Value path) {
+    return path instanceof Value.Composite composite
+        ? Optional.of(
+                composite.parts().stream()
+                    .map(part -> part.text().orElse("*"))
+                    .collect(Collectors.joining()))
+            .filter(NAMED_PATTERN.asMatchPredicate())
+        : Optional.empty();
   }
 
   private static Optional<String> inWorkingDirectory(Value path) {

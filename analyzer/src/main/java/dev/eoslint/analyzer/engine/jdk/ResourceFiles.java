@@ -13,9 +13,10 @@ public interface ResourceFiles {
 
   /**
    * Returns the content of the property file that code in {@code fromFile} means by {@code name},
-   * or nothing when no file or more than one file of the tree can be meant.
+   * or what holds for all if it chooses among several. Returns nothing if no file can be meant.
    *
-   * @param name a resource name or file path as the code writes it
+   * @param name a resource name or file path as the code writes it, with a star for each unknown
+   *     part
    * @param fromFile path of the Java file relative to the root of the tree
    */
   Optional<ConfigMap> properties(String name, String fromFile);

@@ -23,6 +23,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Models the methods of {@code String} and {@code StringBuilder} that build, convert or compare
@@ -210,7 +211,22 @@ final class TextSemantics implements LibrarySemantics {
     Optional<String> to = invocation.argument(1).flatMap(AbstractValue::text);
     return from.isPresent() && to.isPresent()
         ? mapped(text, value -> value.replace(from.get(), to.get()))
-        : Optional.empty();
+        : from.flatMap(mark -> filled(text, mark, invocation.argumentOrOpaque(1)));
+  }
+
+  /** A template such as {@code orders.{region}} keeps its constant parts. */
+  private static Optional<AbstractValue> filled(Scalar template, String mark, AbstractValue value) {
+    return template
+        .text()
+        .filter(whole -> !mark.isEmpty())
+        .map(
+            whole ->
+                Scalars.concatenation(
+                    Stream.of(whole.split(Pattern.quote(mark), -1))
+                        .<AbstractValue>flatMap(
+                            part -> Stream.of(value, Scalars.textOf(Scalars.part(template, part))))
+                        .skip(1)
+                        .toList()));
   }
 
   private static Optional<AbstractValue> compared(Scalar text, Invocation invocation) {

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.query;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -54,6 +55,25 @@ public final class FieldChanges {
   /** Returns whether {@code method}, of the type that declares {@code field}, gives it a value. */
   boolean assigns(Method method, FieldSymbol field) {
     return changes(method, field, Change::assigned);
+  }
+
+  boolean isChangedOnStartup(FieldSymbol field) {
+    return instanceMethods(field.owner()).stream()
+        .filter(this::isStarting)
+        .anyMatch(
+            method ->
+                assigns(method, field)
+                    || changes(method, field, Change::filled)
+                    || assignsByClassName(method, field));
+  }
+
+  private static boolean assignsByClassName(Method method, FieldSymbol field) {
+    return TreeWalk.find(Expression.Assignment.class, method)
+        .anyMatch(
+            write ->
+                write.target() instanceof Expression.Select select
+                    && select.name().equals(field.declaration().name())
+                    && select.scope().isName(field.owner().declaration().name()));
   }
 
   private boolean isChangedLater(FieldSymbol field, Function<Change, Set<String>> way) {

@@ -321,8 +321,56 @@ public final class FieldWrites {
         .filter(
             setter ->
                 find(assignment.in(), setter.name(), setter.modifiers(), FieldWrites::calledBy)
+                    .filter(call -> !isOnLibraryObject(call, assignment.in()))
                     .allMatch(call -> fillsNewObject(call.expression(), call)))
         .isPresent();
+  }
+
+  /** A factory of a library often has the same setter as the settings that it is made from. */
+  private static boolean isOnLibraryObject(Use call, TypeSymbol owner) {
+    return receiverOf(call.expression()).orElse(null) instanceof Expression.Name name
+        && new LocalDeclarations()
+            .of(name, call.in())
+            .map(
+                local ->
+                    local.initialiser().orElse(null) instanceof Expression.Creation made
+                        ? made.type()
+                        : local.type())
+            .filter(type -> !type.name().equals("var"))
+            .map(call.in()::resolve)
+            .filter(
+                type ->
+                    type.symbol().isEmpty()
+                        && !type.isVariable()
+                        && !owner.superTypeNames().contains(type.name()))
+            .isPresent();
+  }
+
+  /**
+   * Returns whether only the methods that a container calls on startup set or fill {@code field}.
+   */
+  public boolean isSetByContainer(FieldSymbol field) {
+    return changes.isChangedOnStartup(field) && !isAssignedInUse(field);
+  }
+
+  /**
+   * Returns the method such as {@code static void load()} that alone gives {@code field} a value.
+   */
+  public Optional<MethodSymbol> loaderOf(FieldSymbol field) {
+    return field
+        .owner()
+        .declaredMethods(
+            method ->
+                field.declaration().initialiser().isEmpty()
+                    && method.isStatic()
+                    && method.parameters().isEmpty()
+                    && method.returnType().name().equals("void")
+                    && changes.assigns(method, field))
+        .filter(
+            loader ->
+                assignments(field)
+                    .allMatch(use -> loader.declaration().site().contains(use.expression().site())))
+        .findFirst();
   }
 
   private static Optional<String> calledBy(Expression expression) {

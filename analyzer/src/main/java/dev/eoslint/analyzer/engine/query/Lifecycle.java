@@ -49,7 +49,13 @@ public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starte
       TypeSymbol type, Set<String> injecting, FieldChanges changes, Predicate<JavaType> isClient) {
     return new Lifecycle(
         chosenConstructor(type, injecting),
-        type.lineage().stream().flatMap(each -> starters(each, changes, isClient)).toList());
+        type.lineage().stream()
+            .flatMap(each -> starters(each, changes, isClient))
+            // A container injects through setters before it calls the methods without parameters.
+            .sorted(
+                Comparator.comparing(
+                    starter -> starter.method().declaration().parameters().isEmpty()))
+            .toList());
   }
 
   private static Stream<Starter> starters(

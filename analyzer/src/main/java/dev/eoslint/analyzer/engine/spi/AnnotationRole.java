@@ -9,5 +9,7 @@ public enum AnnotationRole {
   /** Marks the constructor that the container calls. */
   INJECTED_CONSTRUCTOR,
   /** Marks a method that the container calls after construction. */
-  INITIALISER
+  INITIALISER,
+  /** Names the property that the container puts into a field, or passes to a setter. */
+  PROPERTY
 }

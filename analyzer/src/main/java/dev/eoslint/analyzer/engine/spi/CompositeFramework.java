@@ -69,6 +69,11 @@ public record CompositeFramework(List<FrameworkModel> parts) implements Framewor
   }
 
   @Override
+  public boolean neverCreates(TypeSymbol type) {
+    return parts.stream().anyMatch(part -> part.neverCreates(type));
+  }
+
+  @Override
   public void afterCall(Invocation call) {
     parts.forEach(part -> part.afterCall(call));
   }

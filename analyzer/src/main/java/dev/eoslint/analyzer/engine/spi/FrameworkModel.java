@@ -92,6 +92,11 @@ public interface FrameworkModel {
     return false;
   }
 
+  /** Returns whether it is known that no object of {@code type} exists. */
+  default boolean neverCreates(TypeSymbol type) {
+    return false;
+  }
+
   /** Does what the framework does when a call of a library has returned. */
   default void afterCall(Invocation call) {}
 

@@ -254,7 +254,8 @@ public record ConfigMap(
         : this;
   }
 
-  ConfigMap joinedWith(ConfigMap other) {
+  /** Returns the map that is either this one or {@code other}. */
+  public ConfigMap joinedWith(ConfigMap other) {
     Map<String, Entry> joined = new LinkedHashMap<>();
     entries.forEach(
         (key, entry) -> {

@@ -3,10 +3,13 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.environment.VariableSearch;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,12 +17,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Decides the conditions of a library's beans that depend on the application's properties and class
- * path. Those that depend on other beans are left to {@link BackingOff}.
+ * Decides the conditions of beans that depend on the application's properties and class path. Those
+ * that depend on other beans are left to {@link BackingOff}.
  *
  * <p>Source: {@code OnPropertyCondition} and {@code OnClassCondition} of Spring Boot.
+ *
+ * @param ofLibrary whether a property that the application leaves out is taken to stay unset
  */
-record BeanConditions(ModuleContext module) {
+record BeanConditions(ModuleContext module, boolean ofLibrary) {
+  BeanConditions(ModuleContext module) {
+    this(module, true);
+  }
+
+  /** An application has its own beans for a reason, so a deployment may well switch them on. */
+  static BeanConditions ofOwnCode(ModuleContext module) {
+    return new BeanConditions(module, false);
+  }
+
   /** Whether conditions hold, in every profile. */
   enum Match {
     NO,
@@ -45,6 +59,10 @@ record BeanConditions(ModuleContext module) {
         .and(type.outer().map(this::of).orElse(Match.YES));
   }
 
+  Match of(Annotation condition, TypeSymbol scope) {
+    return of(condition, scope, new HashSet<>());
+  }
+
   Match of(MethodSymbol method) {
     return of(method.declaration().annotations(), method.owner(), new HashSet<>());
   }
@@ -68,9 +86,19 @@ record BeanConditions(ModuleContext module) {
       case "ConditionalOnClass" -> onClasses(annotation, scope, true);
       case "ConditionalOnMissingClass" -> onClasses(annotation, scope, false);
       case BackingOff.ON_MISSING_BEAN, BackingOff.ON_BEAN -> Match.YES;
-      case "Profile" -> Match.MAYBE;
+      case "Profile" -> onProfiles(annotation, scope);
       default -> annotation.simpleName().startsWith("Conditional") ? Match.MAYBE : Match.YES;
     };
+  }
+
+  private Match onProfiles(Annotation annotation, TypeSymbol scope) {
+    return values(annotation, scope, "value")
+        .map(
+            value ->
+                Match.of(
+                    value.text().flatMap(module.configurations().springEnvironment()::activates)))
+        .max(Comparator.naturalOrder())
+        .orElse(Match.MAYBE);
   }
 
   private Match onProperty(Annotation annotation, TypeSymbol scope, String expectedByDefault) {
@@ -94,23 +122,33 @@ record BeanConditions(ModuleContext module) {
 
   private Match onProperty(String name, String expected, Optional<Boolean> ifMissing) {
     SpringEnvironment environment = module.configurations().springEnvironment();
-    return Match.ofCases(
-        environment.views().stream()
-            .map(
-                view ->
-                    Match.of(
-                        view.find(name)
-                            .map(
-                                property ->
-                                    property
-                                        .value()
-                                        .text()
-                                        .map(
-                                            text ->
-                                                expected.isEmpty()
-                                                    ? !text.equalsIgnoreCase("false")
-                                                    : text.equalsIgnoreCase(expected)))
-                            .orElse(ifMissing.filter(any -> environment.complete())))));
+    Match match =
+        Match.ofCases(
+            environment.views().stream()
+                .map(
+                    view ->
+                        Match.of(
+                            view.find(name)
+                                .map(
+                                    property ->
+                                        property
+                                            .value()
+                                            .text()
+                                            .map(
+                                                text ->
+                                                    expected.isEmpty()
+                                                        ? !text.equalsIgnoreCase("false")
+                                                        : text.equalsIgnoreCase(expected)))
+                                .orElse(ifMissing.filter(any -> environment.complete())))));
+    return match == Match.NO && !ofLibrary && !isSettled(name) ? Match.MAYBE : match;
+  }
+
+  /** Returns whether the files set a property, and nothing else is seen to. */
+  private boolean isSettled(String name) {
+    Configurations configurations = module.configurations();
+    return configurations.springEnvironment().complete()
+        && !configurations.hasUnreadPropertySources()
+        && new VariableSearch(configurations).onlyDefinition(name).isPresent();
   }
 
   private Match onClasses(Annotation annotation, TypeSymbol scope, boolean wanted) {
@@ -120,7 +158,12 @@ record BeanConditions(ModuleContext module) {
   }
 
   private Optional<Boolean> exists(String className) {
-    return module.project().type(className).isPresent()
+    // Code that is analyzed for its use of Kafka runs with the classes for it.
+    boolean ofKafka =
+        !ofLibrary
+            && (SpringTypes.isKnown(className)
+                || className.startsWith("org.apache.kafka.clients."));
+    return ofKafka || module.project().type(className).isPresent()
         ? Optional.of(true)
         : module.classPath().hasClass(className);
   }

@@ -36,6 +36,7 @@ public final class BootApplications {
   private final ModuleContext module;
   private final Deferred<List<TypeSymbol>> classes = new Deferred<>(this::findClasses);
   private final Deferred<Map<TypeSymbol, ComponentScan>> scans = new Deferred<>(this::follow);
+  private final Deferred<Boolean> closed = new Deferred<>(this::seesAllCallers);
   private final Map<TypeSymbol, Set<TypeSymbol>> registering = new HashMap<>();
 
   BootApplications(ModuleContext module) {
@@ -78,6 +79,10 @@ public final class BootApplications {
 
   /** Returns whether the module is a Boot application whose code nothing unread can call. */
   boolean isClosed() {
+    return closed.get();
+  }
+
+  private boolean seesAllCallers() {
     return exist()
         && module.project().sources().files(FileKind.OTHER_JVM_SOURCE).isEmpty()
         && module.project().filesContaining("ImportResource").stream()
@@ -146,10 +151,13 @@ public final class BootApplications {
   }
 
   /**
-   * Returns the profiles that other applications activate in code, and those of {@code type} do
-   * not.
+   * Returns false for a profile that only other applications than those of {@code type} activate.
    */
-  public Set<String> profilesOfOthers(TypeSymbol type) {
+  public boolean mayRun(TypeSymbol type, Optional<String> profile) {
+    return profile.filter(name -> profilesOfOthers(type).contains(name)).isEmpty();
+  }
+
+  private Set<String> profilesOfOthers(TypeSymbol type) {
     Set<TypeSymbol> own = running(type);
     List<String> ofOwn = own.stream().flatMap(BootApplications::profilesOf).toList();
     return all().stream()

@@ -27,6 +27,7 @@ public final class Components {
           "Lazy",
           "PropertySource",
           "EnableKafka",
+          "KafkaListener",
           "EnableTransactionManagement",
           "EnableConfigurationProperties",
           "Slf4j",

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.spring.bean;
 
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -15,12 +16,29 @@ import java.util.stream.Stream;
 /** Beans that exist under a condition: a profile, a property, a missing other bean. */
 public final class ConditionalBeans {
 
+  private record Condition(Annotation annotation, TypeSymbol scope) {}
+
   private ConditionalBeans() {}
 
   /** Returns whether a condition of Spring decides on whether the code of {@code frame} runs. */
   public static boolean isAround(Frame frame) {
     return frame.entered().stream().anyMatch(ConditionalBeans::isConditional)
         || (frame.isStartup() && conditions(frame.type(), new HashSet<>()).findAny().isPresent());
+  }
+
+  /** Returns whether there is such a condition, and the application is not known to meet it. */
+  public static boolean isOpenAround(Frame frame, ModuleContext module) {
+    BeanConditions decision = BeanConditions.ofOwnCode(module);
+    return Stream.concat(
+                frame.entered().stream().flatMap(ConditionalBeans::conditions),
+                frame.isStartup() ? conditions(frame.type(), new HashSet<>()) : Stream.empty())
+            .anyMatch(
+                each ->
+                    each.annotation().simpleName().endsWith("Bean")
+                        || decision.of(each.annotation(), each.scope()) != BeanConditions.Match.YES)
+        || frame.entered().stream()
+            .anyMatch(
+                method -> method.declaration().hasAnnotation("Bean") && hasRivalHeirs(method));
   }
 
   public static boolean isConditional(MethodSymbol method) {
@@ -31,6 +49,7 @@ public final class ConditionalBeans {
   /** Returns whether nothing but another bean of its type keeps {@code method} from running. */
   static boolean onlyBacksOff(MethodSymbol method) {
     return conditions(method)
+        .map(Condition::annotation)
         .allMatch(
             condition ->
                 condition.simpleName().equals(BackingOff.ON_MISSING_BEAN)
@@ -48,7 +67,7 @@ public final class ConditionalBeans {
         .anyMatch(type -> Components.heirsOf(type).size() > 1);
   }
 
-  private static Stream<Annotation> conditions(MethodSymbol method) {
+  private static Stream<Condition> conditions(MethodSymbol method) {
     Set<TypeSymbol> seen = new HashSet<>();
     return Stream.concat(
         among(method.declaration().annotations(), method.owner(), seen),
@@ -56,7 +75,7 @@ public final class ConditionalBeans {
   }
 
   /** A class also depends on the class around it, on its only heir, and on what imports it. */
-  private static Stream<Annotation> conditions(TypeSymbol type, Set<TypeSymbol> seen) {
+  private static Stream<Condition> conditions(TypeSymbol type, Set<TypeSymbol> seen) {
     if (!seen.add(type)) {
       return Stream.empty();
     }
@@ -88,14 +107,14 @@ public final class ConditionalBeans {
   }
 
   /** An annotation of the project, such as {@code @OnlyInProduction}, can carry the condition. */
-  private static Stream<Annotation> among(
+  private static Stream<Condition> among(
       List<Annotation> annotations, TypeSymbol scope, Set<TypeSymbol> seen) {
     return annotations.stream()
         .flatMap(
             annotation ->
                 annotation.simpleName().equals("Profile")
                         || annotation.simpleName().startsWith("Conditional")
-                    ? Stream.of(annotation)
+                    ? Stream.of(new Condition(annotation, scope))
                     : scope
                         .resolveName(annotation.name())
                         .flatMap(JavaType::symbol)

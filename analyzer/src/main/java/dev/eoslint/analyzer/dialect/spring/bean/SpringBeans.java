@@ -49,6 +49,7 @@ public final class SpringBeans {
   private final Map<TypeSymbol, Optional<MethodSymbol>> makers = new HashMap<>();
   private final Map<TypeSymbol, List<TypeSymbol>> heirs = new HashMap<>();
   private final BootApplications applications;
+  private final Activation activation;
 
   /** The bean methods on the class path, whichever application registers them. */
   private final Deferred<List<Bean>> declared;
@@ -64,6 +65,7 @@ public final class SpringBeans {
     this.componentScan = new ComponentScan(module);
     BootApplications boot = new BootApplications(module);
     this.applications = boot;
+    this.activation = new Activation(module, boot);
     this.views = new HashMap<>();
     this.declared = new Deferred<>(this::scan);
     this.isVisible = type -> !boot.leaveOut(type);
@@ -76,6 +78,7 @@ public final class SpringBeans {
     this.xml = all.xml;
     this.componentScan = all.componentScan;
     this.applications = all.applications;
+    this.activation = all.activation;
     this.views = all.views;
     this.declared = all.declared;
     this.isVisible = isVisible;
@@ -83,7 +86,14 @@ public final class SpringBeans {
   }
 
   private List<Bean> visible() {
-    return declared.get().stream().filter(bean -> isVisible.test(bean.method().owner())).toList();
+    return declared.get().stream()
+        .filter(
+            bean -> isVisible.test(bean.method().owner()) && !activation.excludes(bean.method()))
+        .toList();
+  }
+
+  public Activation activation() {
+    return activation;
   }
 
   /** Returns the Boot applications of the module. */

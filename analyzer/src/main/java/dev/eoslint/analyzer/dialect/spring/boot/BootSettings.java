@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.model.KeyNaming;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
+import dev.eoslint.analyzer.source.Folders;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -233,7 +234,10 @@ public final class BootSettings {
     return view.under("spring").stream()
         .map(property -> property.site().file())
         .filter(file -> file.startsWith("application", file.lastIndexOf('/') + 1))
-        .max(Comparator.naturalOrder())
+        // A line in the file of one profile would leave the others without it.
+        .max(
+            Comparator.comparing((String file) -> !Folders.name(file).contains("-"))
+                .thenComparing(Comparator.naturalOrder()))
         .orElse("application.properties");
   }
 

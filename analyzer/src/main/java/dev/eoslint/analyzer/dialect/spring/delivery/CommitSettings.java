@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.spring.delivery;
 import dev.eoslint.analyzer.config.spring.SpringProperty;
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.inject.Execution;
+import dev.eoslint.analyzer.dialect.spring.bean.BootApplications;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
@@ -21,9 +22,11 @@ final class CommitSettings implements CallObserver {
   private static final String ASYNC_ACKS = "setAsyncAcks";
 
   private final Configurations configurations;
+  private final BootApplications applications;
   private boolean changedElsewhere;
 
-  CommitSettings(Configurations configurations) {
+  CommitSettings(Configurations configurations, BootApplications applications) {
+    this.applications = applications;
     this.configurations = configurations;
   }
 
@@ -128,6 +131,7 @@ final class CommitSettings implements CallObserver {
   List<SpringProperty> property(ListenerContainer container, String key) {
     return container.configuredByBoot()
         ? configurations.springEnvironment().views().stream()
+            .filter(view -> applications.mayRun(container.method().owner(), view.profile()))
             .flatMap(view -> view.find(key).stream())
             .toList()
         : List.of();

@@ -57,7 +57,7 @@ public final class Deliveries {
   public Deliveries(ModuleContext module, SpringBeans beans, BeanFactory beanFactory) {
     this.facts = module.facts();
     this.beans = beans;
-    this.settings = new CommitSettings(module.configurations());
+    this.settings = new CommitSettings(module.configurations(), beans.applications());
     this.unread = new ClassPathHint(module);
     this.flows = new ListenerFlows(facts, beans);
     // Spring Kafka 2.x needs clients of about its own number, so old clients bound its release.

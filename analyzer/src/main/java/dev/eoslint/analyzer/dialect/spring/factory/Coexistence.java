@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.spring.factory;
 
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.BootApplications;
 import dev.eoslint.analyzer.dialect.spring.bean.ConditionalBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
@@ -8,7 +9,6 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.ClientFact;
-import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -17,16 +17,17 @@ import java.util.Set;
 /**
  * Marks the producers that need not live in one process with the others: those of another Boot
  * application, those of a class that no application registers, and those of beans with a profile or
- * another condition.
+ * another condition that may not hold.
  */
-public record Coexistence(BootApplications applications, FactCollector facts)
+public record Coexistence(BootApplications applications, ModuleContext module)
     implements FrameworkModel {
 
   @Override
   public void afterCall(Invocation call) {
     if (call.creates(KafkaTypes.KAFKA_PRODUCER)
         || call.creates(SpringTypes.DEFAULT_PRODUCER_FACTORY)) {
-      facts
+      module
+          .facts()
           .latestProducer()
           .filter(producer -> producer.creation().equals(call.site()))
           .ifPresent(producer -> mark(producer, call.frame()));
@@ -34,7 +35,7 @@ public record Coexistence(BootApplications applications, FactCollector facts)
   }
 
   private void mark(ClientFact producer, Frame frame) {
-    if (ConditionalBeans.isAround(frame)) {
+    if (ConditionalBeans.isOpenAround(frame, module)) {
       producer.setCopies(new Copies.Unclear());
     }
     // What a main method creates belongs to that program, whatever Spring registers.

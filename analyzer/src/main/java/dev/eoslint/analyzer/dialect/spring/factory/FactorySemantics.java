@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.spring.factory;
 
-import dev.eoslint.analyzer.dialect.spring.bean.ConditionalBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
 import dev.eoslint.analyzer.dialect.spring.boot.ProfileMaps;
@@ -15,7 +14,6 @@ import dev.eoslint.analyzer.facts.ConsumerFactoryFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
-import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
@@ -77,10 +75,7 @@ public record FactorySemantics(
 
   private AbstractValue createProducerFactory(Invocation invocation) {
     ClientFact fact = fact(ClientRole.PRODUCER, invocation);
-    if (ConditionalBeans.isAround(invocation.frame())) {
-      // It may exclude the others.
-      fact.setCopies(new Copies.Unclear());
-    }
+
     producers.register(fact, ProducerFactories.beanAround(invocation.frame()));
     attachToSubclass(fact, invocation);
     AbstractValue.Reference factory = allocate(invocation);

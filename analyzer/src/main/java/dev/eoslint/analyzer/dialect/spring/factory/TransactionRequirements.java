@@ -115,7 +115,6 @@ public final class TransactionRequirements implements CallObserver {
     return holder
         .filter(value -> !mayServeAnotherApplication(call.frame()))
         .flatMap(value -> factories.of(value, Execution.of(call)))
-        .filter(factory -> !isConditional(factory) && !ConditionalBeans.isAround(call.frame()))
         .map(
             factory ->
                 new Use(
@@ -170,6 +169,8 @@ public final class TransactionRequirements implements CallObserver {
       Optional<String> profile = factories.productionWithoutPrefix(use.factory());
       if ((factories.isNonTransactional(use.factory()) || profile.isPresent())
           && !isOptional(use)
+          && !isConditional(use.factory())
+          && !ConditionalBeans.isOpenAround(use.frame(), module)
           && !guards.mayDecideOn(use.frame(), "isTransactional", "transactionCapable")) {
         // A use without doubt takes the place of an earlier one with doubt.
         firstByFactory.merge(
@@ -285,7 +286,11 @@ public final class TransactionRequirements implements CallObserver {
     Optional<String> doubt =
         doubts
             .aboutTemplate(send.frame())
-            .or(() -> doubts.aboutTransaction(send.factory(), send.frame(), send.wrapped()));
+            .or(() -> doubts.aboutTransaction(send.factory(), send.frame(), send.wrapped()))
+            .or(
+                () ->
+                    Optional.of("This assumes that the conditions of the producer factory hold.")
+                        .filter(any -> isConditional(send.factory())));
     Optional<PipelineFact> listener = module.facts().processing(send.frame());
     if (listener.isPresent()) {
       ContainerFacts containers = module.facts().containers();

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spi.ClassPathHint;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spring.bean.BootApplications;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
@@ -39,10 +40,12 @@ final class ListenerConsumers {
   private final Configurations configurations;
   private final AutoConfiguration boot;
   private final FactCollector facts;
+  private final BootApplications applications;
   private final ClassPathHint hint;
   private final boolean leavesAutoCommit;
 
-  ListenerConsumers(ModuleContext module, AutoConfiguration boot) {
+  ListenerConsumers(ModuleContext module, AutoConfiguration boot, BootApplications applications) {
+    this.applications = applications;
     this.configurations = module.configurations();
     this.boot = boot;
     this.facts = module.facts();
@@ -73,7 +76,7 @@ final class ListenerConsumers {
                 .orElse(listener.annotation().site()),
             Framework.SPRING_KAFKA,
             factory
-                .map(known -> relevantProfiles(known.configs(), container))
+                .map(known -> relevantProfiles(ownProfiles(known.configs(), listener), container))
                 .orElseGet(() -> List.of(ClientConfig.unknown(ClientRole.CONSUMER)))
                 .stream()
                 .map(config -> inContainer(config).withIgnored(ignored))
@@ -143,6 +146,14 @@ final class ListenerConsumers {
         "Include the module that defines the %s, or review its settings manually."
             .formatted(missing),
         hint.forSetup(listener.method().owner().qualifiedName()));
+  }
+
+  private List<ClientConfig> ownProfiles(List<ClientConfig> configs, Listener listener) {
+    List<ClientConfig> own =
+        configs.stream()
+            .filter(config -> applications.mayRun(listener.bean(), config.profile()))
+            .toList();
+    return own.isEmpty() ? configs : own;
   }
 
   /** A container that Boot makes transactional is so only in the profiles that set a prefix. */

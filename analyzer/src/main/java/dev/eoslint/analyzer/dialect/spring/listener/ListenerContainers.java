@@ -20,7 +20,6 @@ import dev.eoslint.analyzer.model.IgnoredSetting;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -186,10 +185,10 @@ record ListenerContainers(
 
   /** Returns whether only the profiles of other applications in the module set Boot's prefix. */
   private boolean isManagerOfSibling(TypeSymbol listener) {
-    Set<String> foreign = beans.applications().profilesOfOthers(listener);
+
     return configurations.springEnvironment().views().stream()
         .filter(BootSettings::hasManager)
-        .allMatch(view -> view.profile().filter(foreign::contains).isPresent());
+        .noneMatch(view -> beans.applications().mayRun(listener, view.profile()));
   }
 
   /** A bean that is declared by a general type matches only if it happens to be created early. */

@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.ShareUse;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
@@ -52,7 +53,7 @@ public final class SpringListeners {
     this.facts = module.facts();
     this.containersAmong =
         visible -> new ListenerContainers(visible, boot, module.configurations(), module.facts());
-    this.consumers = new ListenerConsumers(module, boot);
+    this.consumers = new ListenerConsumers(module, boot, beans.applications());
   }
 
   /** Returns the consumers of the listeners that have run. */
@@ -63,6 +64,11 @@ public final class SpringListeners {
   /** Executes every listener in the scope that its container holds open. */
   public void run(Interpreter interpreter) {
     for (Listener listener : ListenerMethods.find(beans)) {
+      Optional<String> obstacle = beans.activation().obstacleTo(listener.bean());
+      if (obstacle.isPresent()) {
+        facts.addGap(neverStarted(listener, obstacle.get()));
+        continue;
+      }
       Execution at = calls.start(listener.method(), interpreter);
       ListenerContainers containers = containersAmong.apply(beans.seenBy(listener.bean()));
       Container container = containers.container(listener, at);
@@ -84,6 +90,15 @@ public final class SpringListeners {
         noteShareUses(processing);
       }
     }
+  }
+
+  private static CoverageGap neverStarted(Listener listener, String obstacle) {
+    return new CoverageGap(
+        listener.annotation().site(),
+        CoverageGap.Kind.DEAD_CODE,
+        "The listener '%s' was not checked, since %s."
+            .formatted(listener.method().displayName(), obstacle),
+        "If production runs it, name its settings under 'configuration', or register its class.");
   }
 
   /**

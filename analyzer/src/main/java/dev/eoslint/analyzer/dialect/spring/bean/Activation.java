@@ -1,0 +1,84 @@
+package dev.eoslint.analyzer.dialect.spring.bean;
+
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spring.bean.BeanConditions.Match;
+import dev.eoslint.analyzer.engine.query.CalledNames;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Tells whether Spring runs the application's own code: yes, no or unknown. A no needs a Boot
+ * application whose registrations are all known, so a library or a sketch counts as running.
+ */
+public final class Activation {
+  private final ModuleContext module;
+  private final BootApplications applications;
+  private final Map<TypeSymbol, Optional<String>> obstacles = new HashMap<>();
+
+  Activation(ModuleContext module, BootApplications applications) {
+    this.module = module;
+    this.applications = applications;
+  }
+
+  /** Returns whether no object of {@code type} exists. */
+  public boolean excludes(TypeSymbol type) {
+    return obstacleTo(type).isPresent();
+  }
+
+  /** Returns whether Spring never calls {@code method}. */
+  public boolean excludes(MethodSymbol method) {
+    return (!method.declaration().isStatic() && excludes(method.owner()))
+        || (method.declaration().hasAnnotation("Bean")
+            && isOwn(method.owner())
+            && BeanConditions.ofOwnCode(module).of(method) == Match.NO);
+  }
+
+  /** Returns why no object of {@code type} exists, as a clause. */
+  public Optional<String> obstacleTo(TypeSymbol type) {
+    return obstacles.computeIfAbsent(type, this::findObstacle);
+  }
+
+  private Optional<String> findObstacle(TypeSymbol type) {
+    if (!type.isConcreteClass() || type.isLocal() || !isOwn(type)) {
+      return Optional.empty();
+    }
+    Optional<String> obstacle = Optional.empty();
+    if (!type.declaration().annotations().isEmpty()
+        && BeanConditions.ofOwnCode(module).of(type) == Match.NO) {
+      obstacle = Optional.of("the configuration switches its bean off");
+    } else if (hasListener(type)
+        && applications.isInMainModule(type.file().path())
+        && applications.leaveOut(type)) {
+      obstacle = Optional.of("no scan or import makes its class a bean");
+    }
+    return obstacle.filter(any -> !mayBeCreatedByCode(type));
+  }
+
+  private boolean isOwn(TypeSymbol type) {
+    return Site.libraryOf(type.file().path()).isEmpty() && applications.isClosed();
+  }
+
+  private static boolean hasListener(TypeSymbol type) {
+    return type.declaration().methods().stream()
+        .anyMatch(
+            method ->
+                method.hasAnnotation("KafkaListener") || method.hasAnnotation("KafkaHandler"));
+  }
+
+  private boolean mayBeCreatedByCode(TypeSymbol type) {
+    JavaProject project = module.project();
+    String name = type.declaration().name();
+    return project.subtypesOf(type).findAny().isPresent()
+        || type.declaration().annotation("Builder").isPresent()
+        || project.mentions(name + "::new")
+        || project.filesContaining(name).stream()
+            .flatMap(file -> project.typesIn(file).stream())
+            .anyMatch(
+                user -> CalledNames.in(user.declaration()).contains(CalledNames.ofCreation(name)));
+  }
+}
